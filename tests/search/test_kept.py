@@ -1,6 +1,7 @@
 """Kernels are kept as machine code: for all copies of the sources, made by one process, run without numba."""
 
 import io
+import math
 import os
 import shutil
 import subprocess
@@ -36,8 +37,8 @@ def total(pair: Any, table: Any, key: Any, share: Any) -> Any:
     sums[0], sums[1] = 0, 0
     for i in range(table.shape[0]):
         sums[1] += table[i, 2] + np.int64(key) + np.int64(share * 4)
-    for number in pair.numbers:
-        sums[0] += times(number, pair.factor)
+    for i in range(len(pair.numbers)):
+        sums[0] += times(pair.numbers[i], pair.factor)
     return sums[0] + sums[1]
 
 
@@ -47,8 +48,8 @@ def new_array(length: int) -> int:
 
 
 @Kernel
-def reshaped(numbers: Any) -> Any:
-    return numbers.reshape(numbers.size)[0]
+def exponent(number: float) -> int:
+    return math.frexp(number)[1]
 
 
 @Kernel
@@ -105,7 +106,7 @@ def test_what_a_kernel_may_not_do() -> None:
     with pytest.raises(errors.TypingError, match="empty"):
         new_array(3)
     with pytest.raises(AssertionError, match="may call nothing outside"):
-        reshaped(TABLE)
+        exponent(0.5)
     with pytest.raises(errors.UnsupportedError, match="raise"):
         checks(1)
 

@@ -25,8 +25,7 @@ def build(
 
     What the properties over pairs see of two processes, and those over all of all, is remembered once.
     """
-    actions, parts, slots, dense = p.actions, p.parts, p.slots, p.dense
-    map_keys, map_values, outcomes, sent = p.map_keys, p.map_values, p.outcomes, p.sent
+    actions, dense, outcomes, sent = p.actions, p.dense, p.outcomes, p.sent
     rank, local_seen, message_seen, faces, views = p.rank, p.local_seen, p.message_seen, p.faces, p.views
     processes, bag = p.processes, p.bag
     current = scratch(processes, np.int32)
@@ -50,10 +49,7 @@ def build(
             for j in range(count):
                 sends[j] = sent[first_sent + j]
         else:
-            count = attempt(
-                actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-                rows, r, aid, current, sends, used, result,
-            )  # fmt: skip
+            count = attempt(p, rows, r, aid, current, sends, used, result)
         if count and not bag:
             upto_message = processes
             while upto_message < rows.shape[1] and rows[r, upto_message] >= 0:

@@ -75,10 +75,7 @@ def _waits(p, x, kind):
     """Return whether a kind waits for an urgent action that is enabled in `here`: 1, 0 or UNKNOWN."""
     if p.kinds[kind, 3] != PATIENT:
         return 0
-    return hurries(
-        p.kinds, p.about, p.actions, p.parts, p.slots, p.dense, p.map_keys, p.map_values, p.outcomes, p.sent,
-        x.here, 0, p.processes, x.current, x.sends, x.used, x.result,
-    )  # fmt: skip
+    return hurries(p, x.here, 0, x.current, x.sends, x.used, x.result)
 
 
 @part
@@ -122,7 +119,7 @@ def _go_on(p, x, looks, level, task, most_late, prompt, depth, room, again, left
     """Take the steps of a task; return how many tasks are left to do again: what waits is put there."""
     at, kind, which = task[AT], task[KIND], task[WHICH]
     is_about = p.kinds[kind, 0] >= 0
-    aid = p.about[level[at, which], p.kinds[kind, 0]] if is_about else np.int32(which)
+    aid = p.about[level[at, which], p.kinds[kind, 0]] if is_about else which
     for i in range(MOST_CHOICES):
         x.choices[i] = (task[CHOSEN] >> (2 * i)) & 3
     more = aid >= 0

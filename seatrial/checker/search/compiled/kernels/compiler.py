@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, cached_property
+from hashlib import sha256
 from importlib import import_module
 from pathlib import Path
 from subprocess import run
@@ -11,7 +12,7 @@ from types import FunctionType
 from typing import Any
 
 import numpy as np
-from llvmlite import binding, ir
+from llvmlite import binding
 from numba import types
 from numba.core.codegen import CPUCodeLibrary, JITCPUCodegen
 from numba.core.compiler import CompilerBase
@@ -34,13 +35,11 @@ from numba.core.untyped_passes import (
 )
 from numba.extending import infer_getattr, intrinsic, lower_getattr_generic, models, register_model
 from numba.np import linalg
-from numba.np.arrayobj import make_array, populate_array
 from numba.np.numpy_support import from_dtype
 
 from seatrial.checker.search.compiled.kernels import instructions, processor
+from seatrial.checker.search.compiled.kernels.instructions import ADDRESS, WORD, Table, table_at, widened
 from seatrial.checker.search.compiled.kernels.kept import SELDOM, Kernel
-
-WORD = ir.IntType(64)
 
 DATA, SHAPE = (object.__basicsize__ + offset for offset in (0, 16))
 """Where an array of numpy has the addresses of its first item and of its shape (`PyArrayObject_fields`)."""
@@ -156,9 +155,10 @@ def compiled(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]
 
 def _kind_of(value: Any) -> Any:
     if isinstance(value, np.ndarray):
-        return types.Array(from_dtype(value.dtype), value.ndim, "C")
+        return Table(from_dtype(value.dtype), value.ndim)
     if isinstance(value, tuple):
-        return Fields({name: _kind_of(one) for name, one in value._asdict().items()})  # type: ignore[attr-defined]
+        kinds = {name: _kind_of(one) for name, one in value._asdict().items()}  # type: ignore[attr-defined]
+        return Fields(type(value), kinds)
     if isinstance(value, float):
         return types.float64
     return types.uint64 if isinstance(value, np.uint64) else types.int64
@@ -168,11 +168,13 @@ class Fields(types.Type):
     """A named tuple, as the address of its words: what is used of it is read there.
 
     Numba would give each array of it to each function that is called with it, which takes long to compile.
+    Its class may have `WIDTHS`: how long the rows of some of its arrays always are.
     """
 
-    def __init__(self, kinds: dict[str, Any]) -> None:
-        self.kinds = kinds
-        super().__init__(f"Fields({kinds})")
+    def __init__(self, of: type, kinds: dict[str, Any]) -> None:
+        self.kinds, self.widths = kinds, getattr(of, "WIDTHS", {})
+        # The name tells types apart. It is short, as the name of each function that takes one has it.
+        super().__init__(of.__name__ + sha256(repr(kinds).encode()).hexdigest()[:16])
 
 
 @register_model(Fields)
@@ -192,7 +194,8 @@ class _KindOfField(AttributeTemplate):
 @lower_getattr_generic(Fields)
 def _field(context: Any, builder: Any, fields: Fields, words: Any, name: str) -> Any:
     at = sum(_size(kind) for kind in [*fields.kinds.values()][: [*fields.kinds].index(name)])
-    return _read(context, builder, words, at, fields.kinds[name])
+    value = _read(context, builder, words, at, fields.kinds[name])
+    return builder.insert_value(value, WORD(fields.widths[name]), 2) if name in fields.widths else value
 
 
 def _size(kind: Any) -> int:
@@ -214,15 +217,9 @@ def _read(context: Any, builder: Any, words: Any, at: int, kind: Any) -> Any:
     if isinstance(kind, types.Number):
         return load(words, 8 * at, context.get_value_type(kind))
     there = load(words, 8 * at, WORD)
-    array = make_array(kind)(context, builder)
-    lengths = [load(load(there, SHAPE, WORD), 8 * axis, WORD) for axis in range(kind.ndim)]
-    size = WORD(context.get_abi_sizeof(context.get_data_type(kind.dtype)))
-    strides = [size]
-    for length in lengths[:0:-1]:
-        strides.insert(0, builder.mul(strides[0], length))
-    data = load(there, DATA, array.data.type)
-    populate_array(array, data=data, shape=lengths, strides=strides, itemsize=size, meminfo=None)
-    return array._getvalue()  # noqa: SLF001  # as numba's own functions do
+    shape = load(there, SHAPE, WORD)
+    lengths = [load(shape, 8 * axis, WORD) for axis in range(kind.ndim)]
+    return table_at(builder, load(there, DATA, ADDRESS), lengths)
 
 
 @cache
@@ -237,7 +234,7 @@ def _part(function: Callable[..., Any]) -> Any:
     made = FunctionType(function.__code__, names, function.__name__, closure=function.__closure__)
     ready: Any = _Function(made)
     ask = ready.get_call_template
-    ready.get_call_template = lambda given, named: ask([_widened(kind) for kind in given], named)
+    ready.get_call_template = lambda given, named: ask([widened(kind) for kind in given], named)
     return ready
 
 
@@ -248,11 +245,6 @@ def _within(value: Any) -> Any:
     if not isinstance(value, FunctionType):
         return value
     return getattr(instructions, value.__name__) if value.__module__ == processor.__name__ else _part(value)
-
-
-def _widened(kind: Any) -> Any:
-    kind = types.unliteral(kind)
-    return types.int64 if kind in types.signed_domain else kind
 
 
 def _object_code(library: Any, function: str, name: str) -> bytes:
@@ -272,8 +264,7 @@ def _object_code(library: Any, function: str, name: str) -> bytes:
     for other in module.functions:
         if not other.is_declaration and other.name != name:
             other.linkage = "internal"
-            if SELDOM in other.name:
-                other.add_function_attribute("noinline")
+            other.add_function_attribute("noinline" if SELDOM in other.name else "inlinehint")
     here = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
         *here, opt=3, reloc="pic", codemodel="small", jit=True

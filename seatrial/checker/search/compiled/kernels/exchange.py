@@ -119,10 +119,7 @@ def _remove(x, place):
 @part
 def _take(p, x, aid, place, news):
     """Take an action, about the message at a place or none: 1, DISABLED (or beyond a bound), or UNKNOWN."""
-    sent = attempt(
-        p.actions, p.parts, p.slots, p.dense, p.map_keys, p.map_values, p.outcomes, p.sent,
-        x.here, 0, aid, x.current, x.sends, x.used, x.result,
-    )  # fmt: skip
+    sent = attempt(p, x.here, 0, aid, x.current, x.sends, x.used, x.result)
     if sent < 0:
         return sent
     removed = p.actions[aid, 2]

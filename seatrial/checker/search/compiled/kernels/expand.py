@@ -312,10 +312,7 @@ def _closely(p, rows, r, aid, in_flight, base, sums, result):
     sends, used = scratch(MOST_SENDS, np.int32), scratch(MOST_PARTS, np.int32)
     for j in range(p.processes):
         current[j] = rows[r, j]
-    count = attempt(
-        p.actions, p.parts, p.slots, p.dense, p.map_keys, p.map_values, p.outcomes, p.sent,
-        rows, r, aid, current, sends, used, result,
-    )  # fmt: skip
+    count = attempt(p, rows, r, aid, current, sends, used, result)
     if count < 0:
         return count
     removed = p.actions[aid, 2]
@@ -357,10 +354,7 @@ def _note_steps(p, rows, r, aid, steps, pending, state):
     for j in range(p.processes):
         current[j] = rows[r, j]
     used, result = scratch(MOST_PARTS, np.int32), scratch(RESULTS, np.int64)
-    attempt(
-        p.actions, p.parts, p.slots, p.dense, p.map_keys, p.map_values, p.outcomes, p.sent,
-        rows, r, aid, current, scratch(MOST_SENDS, np.int32), used, result,
-    )  # fmt: skip
+    attempt(p, rows, r, aid, current, scratch(MOST_SENDS, np.int32), used, result)
     for i in range(first, last):
         old, new = rows[r, p.parts[i, 0]], current[p.parts[i, 0]]
         if p.actions[aid, 3] != REPEATS:

@@ -50,6 +50,8 @@ LOWER_HALF = np.uint64(0xFFFFFFFF)
 class Program(NamedTuple):
     """The tables as arrays: everything that a kernel reads of a system (and the marks it leaves)."""
 
+    WIDTHS = {"kinds": 4, "segments": 4, "actions": 6, "parts": 3, "outcomes": 8, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
+
     kinds: Any
     """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
     URGENT, PATIENT or 0."""

@@ -20,31 +20,29 @@ from seatrial.checker.search.compiled.kernels.program import (
 
 
 @part
-def outcome_of(slots, dense, map_keys, map_values, local, eid):
-    slot = slots[eid]
+def outcome_of(p, local, eid):
+    slot, map_keys = p.slots[eid], p.map_keys
     if slot >= 0:
-        outcome = dense[local, slot]
+        outcome = p.dense[local, slot]
     else:
         key = ((np.uint64(local) << HALF) | np.uint64(eid)) + ONE
         mask = np.uint64(map_keys.shape[0] - 1)
         place = ((key * GOLDEN) >> HALF) & mask
         while map_keys[place] != key and map_keys[place] != ZERO:
             place = (place + ONE) & mask
-        outcome = map_values[place] if map_keys[place] == key else UNKNOWN
+        outcome = p.map_values[place] if map_keys[place] == key else UNKNOWN
     return outcome
 
 
 @part
-def attempt(
-    actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-    rows, r, aid, current, sends, used, result,
-):  # fmt: skip
+def attempt(p, rows, r, aid, current, sends, used, result):
     """Take the parts of an action in `current`: the number of messages sent, DISABLED or UNKNOWN.
 
     Writes the mask of bounds into result[0]; for UNKNOWN the local and the eid into result[1:3]. If
     nothing is taken, `current` is as it was: as in row `r`.
     """
-    first, last = actions[aid, 0], actions[aid, 1]
+    parts, outcomes, sent = p.parts, p.outcomes, p.sent
+    first, last = p.actions[aid, 0], p.actions[aid, 1]
     count = 0
     mask = 0
     outcome = 0
@@ -55,7 +53,7 @@ def attempt(
         if eid == PASSED:
             eid = sent[outcomes[outcome, 3]] + process
         local = current[process]
-        outcome = outcome_of(slots, dense, map_keys, map_values, local, eid)
+        outcome = outcome_of(p, local, eid)
         if outcome < 0:
             result[1] = local
             result[2] = eid
@@ -195,15 +193,13 @@ def merge(rows, r, processes, rank, removed, sends, count, into, at):
 
 
 @part
-def hurries(
-    kinds, abouts, actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-    rows, r, processes, current, sends, used, result,
-):  # fmt: skip
+def hurries(p, rows, r, current, sends, used, result):
     """Return whether an urgent action is enabled in a row: 1, 0, or UNKNOWN (as `attempt`).
 
     `current` must be as in the row, and is left so.
     """
-    for kind in range(kinds.shape[0]):
+    kinds, abouts, processes = p.kinds, p.about, p.processes
+    for kind in range(len(kinds)):
         if kinds[kind, 3] != URGENT:
             continue
         about = kinds[kind, 0]
@@ -211,14 +207,11 @@ def hurries(
         while at < (rows.shape[1] if about >= 0 else kinds[kind, 2]):
             if about >= 0 and rows[r, at] < 0:
                 break
-            aid = abouts[rows[r, at], about] if about >= 0 else np.int32(at)
+            aid = abouts[rows[r, at], about] if about >= 0 else at
             at += 1
             if aid < 0:
                 continue
-            count = attempt(
-                actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-                rows, r, aid, current, sends, used, result,
-            )  # fmt: skip
+            count = attempt(p, rows, r, aid, current, sends, used, result)
             if count == UNKNOWN:
                 return UNKNOWN
             if count != DISABLED:

@@ -1,7 +1,6 @@
 """Walking: one state after another, by actions drawn at random, without a memory of where one was.
 
-A walk is drawn from its seed alone, so that any run can be walked again. (More than 300 lines: the
-kernel is one loop, as a call in it costs more than what it would do.)
+A walk is drawn from its seed alone, so that any run can be walked again.
 """
 
 import numpy as np
@@ -16,7 +15,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     MOST_SENDS,
     NO_MESSAGE,
     ONE,
-    PASSED,
     PATIENT,
     REPEATS,
     UNKNOWN,
@@ -80,12 +78,10 @@ def walk(
     walk halts after the step that it came in: what it shows counts for the next runs, too, and
     nothing is walked after a violation. `record` gets the actions of the run.
     """
-    actions, parts, slots, dense = p.actions, p.parts, p.slots, p.dense
-    map_keys, map_values, outcomes, sent = p.map_keys, p.map_values, p.outcomes, p.sent
+    actions, parts = p.actions, p.parts
     kinds, abouts, taken, rank = p.kinds, p.about, p.taken, p.rank
     local_seen, message_seen, faces, views = p.local_seen, p.message_seen, p.faces, p.views
     processes, bag, capacity, most_copies = p.processes, p.bag, p.capacity, p.copies
-    map_mask = np.uint64(map_keys.shape[0] - 1)
     width = rows.shape[1]
     current = scratch(processes, np.int32)
     sends = scratch(MOST_SENDS, np.int32)
@@ -162,55 +158,24 @@ def walk(
                     if aid < 0:
                         continue
                 else:
-                    aid = np.int32(kinds[kind, 1] + index)
+                    aid = kinds[kind, 1] + index
                 if kinds[kind, 3] == PATIENT:
                     if hurry < 0:
-                        hurry = hurries(
-                            kinds, abouts, actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-                            rows, 0, processes, current, sends, used, result,
-                        )  # fmt: skip
+                        hurry = hurries(p, rows, 0, current, sends, used, result)
                         if hurry == UNKNOWN:
                             state[LOCAL], state[EVENT] = result[1], result[2]
                             state[WHY] = MISSES
                             return
                     if hurry == 1:
                         continue
-                # This is `attempt`, written out: see there.
-                first, last = actions[aid, 0], actions[aid, 1]
-                sending = 0
-                mask = 0
-                outcome = 0
-                part = first
-                while part < last:
-                    eid = parts[part, 1]
-                    if eid == PASSED:
-                        eid = sent[outcomes[outcome, 3]] + parts[part, 0]
-                    local = current[parts[part, 0]]
-                    slot = slots[eid]
-                    if slot >= 0:
-                        outcome = dense[local, slot]
-                    else:
-                        key = ((np.uint64(local) << HALF) | np.uint64(eid)) + ONE
-                        place = ((key * GOLDEN) >> HALF) & map_mask
-                        there = map_keys[place]
-                        while there not in (key, ZERO):
-                            place = (place + ONE) & map_mask
-                            there = map_keys[place]
-                        outcome = map_values[place] if there == key else UNKNOWN
-                    if outcome < 0:
-                        if outcome == UNKNOWN:
-                            state[LOCAL], state[EVENT] = local, eid
-                            state[WHY] = MISSES
-                            return
-                        break
-                    used[part - first] = outcome
-                    current[parts[part, 0]] = outcomes[outcome, 0]
-                    mask |= outcomes[outcome, 1]
-                    for j in range(outcomes[outcome, 2], outcomes[outcome, 3]):
-                        sends[sending] = sent[j]
-                        sending += 1
-                    part += 1
-                if part == last and not mask:
+                sending = attempt(p, rows, 0, aid, current, sends, used, result)
+                if sending == UNKNOWN:
+                    state[LOCAL], state[EVENT] = result[1], result[2]
+                    state[WHY] = MISSES
+                    return
+                if sending < 0:
+                    continue
+                if not result[0]:
                     removed = actions[aid, 2]
                     upto = processes + in_flight
                     too_many = False
@@ -236,15 +201,12 @@ def walk(
                         random += GOLDEN
                         if np.float64(mixed(random) >> np.uint64(11)) * 2.0**-53 * weight_enabled < weight:
                             enabled[0], enabled[1] = aid, kind
-                for j in range(first, part):
+                for j in range(actions[aid, 0], actions[aid, 1]):
                     current[parts[j, 0]] = rows[0, parts[j, 0]]
             if chosen < 0 and number_enabled > 0:
                 # Take the one that was kept; it is known to be possible.
-                chosen, chosen_kind = np.int32(enabled[0]), enabled[1]
-                count = attempt(
-                    actions, parts, slots, dense, map_keys, map_values, outcomes, sent,
-                    rows, 0, chosen, current, sends, used, result,
-                )  # fmt: skip
+                chosen, chosen_kind = enabled[0], enabled[1]
+                count = attempt(p, rows, 0, chosen, current, sends, used, result)
                 removed = actions[chosen, 2]
                 upto = processes + in_flight
                 count, _ = add(rows, 0, processes, upto, removed, bag, sends, 0, count, sends)
