@@ -1,14 +1,19 @@
-"""The program that searches: how much memory it uses, and Ctrl-C, held back while figures are changed."""
+"""The program that searches: its memory, its stack, and Ctrl-C, held back while figures are changed."""
 
 import os
 import resource
 import signal
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import wraps
 from pathlib import Path
 from types import FrameType
+from typing import ParamSpec, TypeVar
+
+Given = ParamSpec("Given")
+T = TypeVar("T")
 
 
 def peak_bytes() -> int:
@@ -29,6 +34,22 @@ def resident_bytes() -> int:
 def all_memory() -> int:
     """Return how many bytes of memory the machine has."""
     return os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+
+
+def with_large_stack(function: Callable[Given, T]) -> Callable[Given, T]:
+    """Let all that a function calls have its frames in one piece of memory.
+
+    CPython keeps frames in pieces of 16 KB, and gives a piece back to the system as soon as it is empty. A
+    loop that happens to run at the end of one pays for two system calls and a page fault with each call. A
+    frame of 256 KB gets a piece of twice its size, whose rest is for the frames above it.
+    """
+
+    @wraps(function)
+    def call(*given: Given.args, **named: Given.kwargs) -> T:
+        return function(*given, **named)
+
+    call.__code__ = call.__code__.replace(co_stacksize=1 << 15)  # type: ignore[attr-defined]
+    return call
 
 
 @contextmanager

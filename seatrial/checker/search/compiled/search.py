@@ -20,7 +20,7 @@ from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.store.memory import Store
 from seatrial.checker.search.compiled.watch import Step
 from seatrial.checker.search.compiled.worker import ROWS
-from seatrial.checker.search.resources import held_back
+from seatrial.checker.search.resources import held_back, with_large_stack
 from seatrial.checker.search.runs import take
 from seatrial.checker.search.verdict import (
     DEADLOCK,
@@ -94,6 +94,7 @@ class Exploration(Expansion):
         """How many states were visited."""
         return self.store.states
 
+    @with_large_stack
     def run(self) -> Result:
         violation = None
         level, after, done = self._resume() if self.store.kept else self._begin()

@@ -40,6 +40,7 @@ from numba.np.numpy_support import from_dtype
 from seatrial.checker.search.compiled.kernels import instructions, processor
 from seatrial.checker.search.compiled.kernels.instructions import ADDRESS, WORD, Table, table_at, widened
 from seatrial.checker.search.compiled.kernels.kept import SELDOM, Kernel
+from seatrial.checker.search.resources import with_large_stack
 
 DATA, SHAPE = (object.__basicsize__ + offset for offset in (0, 16))
 """Where an array of numpy has the addresses of its first item and of its shape (`PyArrayObject_fields`)."""
@@ -128,6 +129,7 @@ def _load_numba() -> None:
         linalg.ensure_blas = ask
 
 
+@with_large_stack
 def compiled(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
     """Return the object code of a function for arguments like these, with all that it calls.
 
@@ -232,6 +234,7 @@ def _part(function: Callable[..., Any]) -> Any:
     names = {name: _within(known[name]) for name in function.__code__.co_names if name in known}
     names["__name__"] = function.__module__
     made = FunctionType(function.__code__, names, function.__name__, closure=function.__closure__)
+    made.__qualname__ = function.__name__  # by which numba names the code
     ready: Any = _Function(made)
     ask = ready.get_call_template
     ready.get_call_template = lambda given, named: ask([widened(kind) for kind in given], named)
@@ -264,7 +267,7 @@ def _object_code(library: Any, function: str, name: str) -> bytes:
     for other in module.functions:
         if not other.is_declaration and other.name != name:
             other.linkage = "internal"
-            other.add_function_attribute("noinline" if SELDOM in other.name else "inlinehint")
+            other.add_function_attribute("noinline" if SELDOM in other.name else "alwaysinline")
     here = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
         *here, opt=3, reloc="pic", codemodel="small", jit=True
