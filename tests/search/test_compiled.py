@@ -13,7 +13,8 @@ from toys import Count, below, counters, never_back
 from seatrial.checker.search import reference
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.arrays import Visited
-from seatrial.checker.search.compiled.kernels.expand import STEPS
+from seatrial.checker.search.compiled.kernels import interleave
+from seatrial.checker.search.compiled.kernels.settle import Steps
 from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
@@ -128,7 +129,7 @@ def test_more_is_missing_than_there_is_room_for(room: int, monkeypatch: pytest.M
     assert comparable(compiled.search(system, stated)) == comparable(reference.search(system, stated))
 
 
-def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_many_steps_to_the_same_states() -> None:
     """Each step is noted for the properties, also where there are far more of them than of states."""
     one, many = ProcessId("one"), 60
 
@@ -144,12 +145,11 @@ def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
     searching.keeps_rows = True
     assert searching.run().states == 1 + 2 * many
 
-    monkeypatch.setattr("seatrial.checker.search.compiled.worker.ROWS", 50)
     another = Worker(1, 0)
     another.begin(0, many)
     while not another.is_done:
-        another.expand(searching.tables.program, searching.levels[1].block(0), 2)
-    assert len(another.steps.take()[0]) == many * many == another.counters[STEPS]
+        another.expand(searching.tables.program, searching.levels[1].block(0))
+    assert len(another.watched.take()[0]) == many * many == another.taken.sum()
     assert another.found < many * many
 
 
@@ -173,16 +173,16 @@ def test_keys_that_wait_are_kept_when_buffers_grow() -> None:
         return compiled.Exploration(system, stated, limits, lambda _: None, None, False, 1)  # noqa: FBT003
 
     growing, large = searching(), searching()
-    few = len(growing.crew.workers[0].prints)
+    few = len(growing.crew.workers[0].steps.prints)
     for worker in large.crew.workers:
         worker._make_room_for(enough)
-        for keys in (worker.steps, worker.pairs, worker.alls):
+        for keys in (worker.watched, worker.pairs, worker.alls):
             keys.make_room(enough)
     expected = comparable(large.run())
     assert expected["states"] >= 150_000
     assert expected == comparable(growing.run())
-    assert any(few < len(worker.prints) for worker in growing.crew.workers), "they grew"
-    assert all(enough == len(worker.prints) for worker in large.crew.workers), "they did not"
+    assert any(few < len(worker.steps.prints) for worker in growing.crew.workers), "they grew"
+    assert all(enough == len(worker.steps.prints) for worker in large.crew.workers), "they did not"
 
 
 def many_at_once(processes: int) -> System:
@@ -315,8 +315,7 @@ def _put(visited: Visited, prints: list[int], buckets: list[int], threads: int =
     half = len(prints) // 2
     for share in (slice(half), slice(half, None)):
         found = np.array(prints[share], np.uint64), np.array(buckets[share], np.uint16)
-        keys, count = np.arange(len(found[0])), len(found[0])
-        marks.append((*found, keys, count, count, np.ones(count, np.uint8)))
+        marks.append((*found, np.zeros(len(found[0]), np.bool_)))
     visited.admit(marks, threads)
     return [bool(mark) for *_, fresh in marks for mark in fresh]
 
@@ -331,11 +330,15 @@ def test_a_state_is_told_by_its_bucket_too(threads: int) -> None:
 
 
 def test_what_comes_later_may_be_first() -> None:
-    """Of equal states the one with the least key is new, though it comes behind the early ones."""
-    prints, keys = np.array([5, 6, 7, 6, 5, 8], np.uint64), np.array([1, 3, 5, 2, 4, 6])
-    fresh = np.ones(6, np.uint8)
-    Visited().admit([(prints, np.zeros(6, np.uint16), keys, 3, 6, fresh)])
-    assert fresh.tolist() == [1, 0, 1, 1, 0, 1]
+    """Steps that were found late are put among the early ones, each with all that is known of it."""
+
+    def steps(*keys: int) -> Steps:
+        return Steps(*(np.array(keys, one.dtype) for one in Worker(1, 0).steps))
+
+    found, taken = steps(1, 3, 4, 0, 0, 0), np.zeros(6, np.int64)
+    interleave(found, 3, steps(0, 2, 5), taken)
+    assert [[0, 1, 2, 3, 4, 5]] * 4 == [one.tolist() for one in found]
+    assert [1, 0, 1, 0, 0, 1] == taken.tolist()
 
 
 def test_one_bucket_gets_full() -> None:

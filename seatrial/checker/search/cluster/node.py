@@ -125,7 +125,7 @@ class Node(Member):
         first = self.system.initial()
         self.tables.row_of(first, len(first.locals) + len(first.messages))
         self._number, self._nodes, self._begin_at = number, nodes, 0
-        self.crew.workers[0].recent = np.zeros(BUCKETS * REMEMBERED, np.uint64)
+        self.crew.workers[0].recent = np.zeros((BUCKETS, REMEMBERED), np.uint64)
         self._candidates = Candidates()
         self._mine: list[Offer] = []
         self._plain = [NO_QUESTION]
@@ -189,12 +189,12 @@ class Node(Member):
             first = at // CHUNK * CHUNK
             self._expand(self._held, self._found, first, at - first, min(end, at + ROWS) - first)
             (worker,) = self.crew.workers
-            keys = worker.keys[: worker.found] + (self._begin_at + first << 16)
-            offers = deal(worker.prints, worker.buckets, keys, self._nodes)
+            keys = worker.steps.keys[: worker.found] + (self._begin_at + first << 16)
+            offers = deal(worker.steps.prints, worker.steps.buckets, keys, self._nodes)
             self._mine.append(offers[self._number])
             offers[self._number] = NOTHING
             dealt.append(offers)
-            self._count(self._held, first)
+            self._count(first)
             self.watch.look(self.crew.workers)
         return [joined(offers) for offers in zip(*dealt, strict=True)]
 

@@ -7,20 +7,22 @@ import numpy as np
 import numpy.typing as npt
 
 from seatrial.checker.search.compiled import kernels
+from seatrial.checker.search.compiled.kernels.hashing import Keys
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 Array = npt.NDArray[Any]
 
 T = TypeVar("T")
 
-Found = tuple[Array, Array, Array, int, int, Array]
-"""What was found: fingerprints, their buckets and keys; how many are in the order of their keys before others
-follow, how many they are, and room to mark those that are new."""
+Found = tuple[Array, Array, Array]
+"""What was found: fingerprints, their buckets, and as many times False, to mark those that are new."""
 
 FIRST_KEYS = 1 << 12
 
 FIRST_PLACES = 256
 """In each bucket of the visited set, to begin with."""
+
+LARGE_PAGE = 1 << 21
 
 FULLEST = 0.7
 """Beyond this share of places in use, the visited set doubles: probing gets slow, and slower."""
@@ -130,13 +132,29 @@ class KeySet:
             size *= 2
         if size > len(self.table):
             old, self.table = self.table, np.zeros(size, np.uint64)
-            kernels.put_keys(self.table, old[old != 0])
+            if used:
+                kernels.put_keys(self.table, old[old != 0])
+
+    @property
+    def arrays(self) -> Keys:
+        """The set as a kernel takes it, until more room is made."""
+        return Keys(self.table, self.pending, self.rows, self.state)
 
     def take(self) -> tuple[Array, Array]:
         """Return the keys that came since the last time, and what was kept beside them."""
         count = int(self.state[1])
         self.state[1] = 0
         return self.pending[:count].copy(), self.rows[:count].copy()
+
+
+def empty_buckets(places: int) -> Array:
+    """Return a table of fingerprints with so many places in each bucket, a multiple of `LINE`.
+
+    It begins where a large page of the memory does, and so each line is one of the processor's.
+    """
+    memory = np.zeros(BUCKETS * places + LARGE_PAGE // 8, np.uint64)
+    begin = -memory.ctypes.data % LARGE_PAGE // 8
+    return memory[begin : begin + BUCKETS * places].reshape(BUCKETS, places)
 
 
 class Visited:
@@ -147,13 +165,13 @@ class Visited:
     """
 
     def __init__(self) -> None:
-        self.table: Array = np.zeros((BUCKETS, FIRST_PLACES), np.uint64)
+        self.table: Array = empty_buckets(FIRST_PLACES)
         self.states = 0
 
     def put(self, prints: Array, buckets: Array) -> Array:
-        """Put in fingerprints, and return which are new: 1 for the first of a state that was not there."""
-        new: Array = np.empty(len(prints), np.uint8)
-        self.admit([(prints, buckets, buckets.astype(np.int64), len(prints), len(prints), new)])
+        """Put in fingerprints, and return which are new: the first of a state that was not there."""
+        new: Array = np.zeros(len(prints), np.bool_)
+        self.admit([(prints, buckets, new)])
         return new
 
     def admit(self, finders: Sequence[Found], threads: int = 1, at_once: Any = map) -> None:
@@ -166,14 +184,12 @@ class Visited:
         def move(share: tuple[int, int]) -> None:
             kernels.rehash(self.table, larger, *share)
 
-        for *_, found, fresh in finders:
-            fresh[:found] = 0
-        most = self.states + sum(found for *_, found, _ in finders)
+        most = self.states + sum(len(fresh) for *_, fresh in finders)
         while most > FULLEST * self.table.size or not all(at_once(put, shares)):
-            larger = np.zeros((BUCKETS, 2 * self.table.shape[1]), np.uint64)
+            larger = empty_buckets(2 * self.table.shape[1])
             list(at_once(move, shares))
             self.table = larger
-        self.states += sum(int(np.count_nonzero(fresh[:found])) for *_, found, fresh in finders)
+        self.states += sum(int(np.count_nonzero(fresh)) for *_, fresh in finders)
 
 
 def both(key: int) -> tuple[int, int]:

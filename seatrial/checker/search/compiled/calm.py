@@ -27,7 +27,6 @@ from seatrial.checker.search.compiled.kernels.exchange import (
     ORIGIN,
     TAKEN,
     Exchange,
-    Keys,
 )
 from seatrial.checker.search.compiled.kernels.program import MOST_PARTS, MOST_SENDS
 from seatrial.checker.search.compiled.symmetry import renamings
@@ -149,7 +148,7 @@ class _Search:
         left = kernels.calm(
             self.tables.program, self.exchange, self.looks, self.levels[-1], self.cursor, self.tasks,
             self.late, len(self.levels), self.news_a_step,
-            again, _keys(self.known), _keys(self.made), _keys(self.news), count,
+            again, self.known.arrays, self.made.arrays, self.news.arrays, count,
         )  # fmt: skip
         self.tasks = np.concatenate([again[:left], self.tasks[count[0] :]])
         self.steps += int(count[1])
@@ -218,7 +217,3 @@ class _Search:
             return inspector.of_pair(tables.faces[one], tables.faces[other])
         local_states = tuple(tables.locals[number] for number in row[-len(self.system.processes) :])
         return inspector.of_all(tables.views[one], local_states)
-
-
-def _keys(keys: KeySet) -> Keys:
-    return Keys(keys.table, keys.pending, keys.rows, keys.state)

@@ -9,7 +9,6 @@ from seatrial.checker.search.compiled.kernels.expand import (
     BOUNDS,
     MISSED,
     ORBITS,
-    STEPS,
     STUCK,
     TOO_WIDE,
 )
@@ -63,16 +62,16 @@ class Expansion:
             self._take_steps(level, after, first)
         self.steps_a_row = max(self.steps_a_row, sum(worker.found for worker in workers) // (end - begin))
 
-    def _count(self, level: Level, first: int) -> None:
+    def _count(self, first: int) -> None:
         """Add up what the workers met in a batch of the block that begins with row `first`."""
         self.taken = resized(self.taken, (len(self.tables.actions),))
-        rows, known = level.block(first), len(self.tables.locals)
-        visits: Array = np.sum(self.crew.each(lambda _, worker: worker.visits(rows, known)), axis=0)
-        self.transitions += int(self.tables.rests() @ visits)
-        self.visits = resized(self.visits, visits.shape) + visits
+        self.visits = resized(self.visits, (len(self.tables.locals),))
+        rests = self.tables.rests()
         for worker in self.crew.workers:
-            self.taken += worker.taken[: len(self.taken)]
-            self.transitions += int(worker.counters[STEPS])
+            taken, visits = worker.taken[: len(self.taken)], worker.visits[: len(self.visits)]
+            self.taken[: len(taken)] += taken
+            self.visits[: len(visits)] += visits
+            self.transitions += int(taken.sum() + rests[: len(visits)] @ visits)
             self.bounds |= int(worker.counters[BOUNDS])
             self.orbits += int(worker.counters[ORBITS])
             if worker.counters[STUCK] >= 0 and self.stuck is None:
@@ -88,16 +87,22 @@ class Expansion:
 
     def _take_steps(self, level: Level, after: Level, first: int) -> None:
         """Let the workers expand until they are done or lack something, and fill in what they lack."""
-        program, rows, most_parts = self.tables.program, level.block(first), self.tables.most_repeated_parts
-        self.crew.each(lambda _, worker: worker.expand(program, rows, most_parts))
+        program, rows = self.tables.program, level.block(first)
+        self.crew.each(lambda _, worker: worker.expand(program, rows))
         missing = [worker.missing[: worker.counters[MISSED]] for worker in self.crew.workers]
         if any(map(len, missing)):
             self._learn(np.concatenate(missing))
         widest = max(int(worker.counters[TOO_WIDE]) for worker in self.crew.workers)
         if widest:
-            check_width(self.system, widest + 2)
+            room = self._room_for(widest + 2)
             for one in (level, after):
-                one.widen(len(self.system.processes) + widest + 2)
+                one.widen(len(self.system.processes) + room)
+
+    def _room_for(self, messages: int) -> int:
+        """Return for how many messages a row gets room: for so many, if the network has it."""
+        room = min(messages, self.system.network.capacity or messages)
+        check_width(self.system, room)
+        return room
 
     def _learn(self, missing: Array) -> None:
         """Ask the model for reactions that are missing: pairs of a local state and an event."""
@@ -123,11 +128,11 @@ class Expansion:
 
     def _build(self, level: Level, after: Level, first: int) -> None:
         """Build the rows of what the workers chose: each worker's behind those of the one before it."""
-        program, rows, most_parts = self.tables.program, level.block(first), self.tables.most_parts
+        program, rows = self.tables.program, level.block(first)
         into = [after.reserve(len(worker.chosen)) for worker in self.crew.workers]
 
         def build(number: int, worker: Worker) -> tuple[Array, Array]:
-            return worker.build(program, rows, first, after, into[number], most_parts)
+            return worker.build(program, rows, first, after, into[number])
 
         for parents, ordinals in self.crew.each(build):
             self.origins.append(parents, ordinals)
@@ -141,7 +146,7 @@ class Expansion:
         level.block(level.reserve(1))[0] = self.tables.row_of(first, width)
         self.tables.fill(np.zeros((1, 2), np.int64))
         (worker,) = self.crew.workers
-        worker.keys[0], worker.aids[0], worker.chosen = 0, 0, np.zeros(1, np.int64)
+        worker.steps.keys[0], worker.steps.aids[0], worker.chosen = 0, 0, np.zeros(1, np.int64)
         self._build(level, after, 0)
 
 

@@ -68,14 +68,14 @@ def _graph_of(exploration: Exploration) -> Graph:
         for begin in range(0, len(rows), ROWS):
             worker.begin(begin, min(len(rows), begin + ROWS))
             while not worker.is_done:  # for lack of room only
-                worker.expand(tables.program, rows, tables.most_repeated_parts)
+                worker.expand(tables.program, rows)
             found = worker.found
             targets.append(np.empty(found, np.int32))
-            kernels.values_of(numbers.keys, numbers.values, worker.prints, found, targets[-1])
-            labels.append(worker.aids[:found].copy())
-            np.add.at(degrees, (worker.keys[:found] >> 16) + first + 1, 1)
+            kernels.values_of(numbers.keys, numbers.values, worker.steps.prints, found, targets[-1])
+            labels.append(worker.steps.aids[:found].copy())
+            np.add.at(degrees, (worker.steps.keys[:found] >> 16) + first + 1, 1)
             forbidden.append(np.add(worker.forbidden[: worker.counters[FORBIDDEN]], (first, 0)))
-            worker.steps.take()
+            worker.watched.take()
 
     def ask(stated: LivenessProperty, goal: Goal) -> Array:
         return _ask(exploration, stated, goal)

@@ -15,7 +15,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
-from seatrial.checker.search.compiled.limits import MOST_IN_LEVEL, check_width
+from seatrial.checker.search.compiled.limits import MOST_IN_LEVEL
 from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.store.memory import Store
 from seatrial.checker.search.compiled.watch import Step
@@ -121,8 +121,7 @@ class Exploration(Expansion):
     def _begin(self) -> tuple[Level, Level, int]:
         """Return the first level, the next one, and how many rows of the first are expanded."""
         first = self.system.initial()
-        width = len(first.locals) + max(FIRST_WIDTH, len(first.messages))
-        check_width(self.system, width)
+        width = len(first.locals) + self._room_for(FIRST_WIDTH)
         level = self.store.level(width)
         block, at, _ = level.stretch(level.reserve(1), 1)
         block[at] = self.tables.row_of(first, width)
@@ -215,7 +214,7 @@ class Exploration(Expansion):
                     is_settled = self.store.offer(self.crew, first)
                     if is_settled:
                         self._build(level, after, first)
-                    self._count(level, first)
+                    self._count(first)
                     self.watch.look(self.crew.workers)
                 begin = end
             # The first step that is violated is in the batch in which it is first taken, or none is.

@@ -38,7 +38,7 @@ from seatrial.core.encoding import holds
 from seatrial.core.network import order_of
 from seatrial.core.process import Event, Local, Message, Passed, ProcessId, exceeded
 from seatrial.core.property import Property, Shape
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import About, Action, System, World
 
 COLUMNS = 256
 """So many events of a process have a column each, at four bytes for each local state."""
@@ -63,7 +63,6 @@ class Tables:
         self.bounds = {"in-flight": IN_FLIGHT_BIT, "copies": COPIES_BIT}
         self._asked_renamed = 0
         self.most_parts = 1
-        self.most_repeated_parts = 1  # in actions in which a process has several
         properties = tuple(properties)
         self.views = _alike(stated for stated in properties if stated.shape is Shape.ALL)
         """The properties over all processes, those together that see the same of a local state."""
@@ -92,7 +91,7 @@ class Tables:
         words = max(1, -(-static // 64))
         self._grown = {
             "about": Growing(np.int32, max(1, abouts)),
-            "actions": Growing(np.int32, 6),
+            "actions": Growing(np.int32, 8),
             "parts": Growing(np.int32, 3),
             **{name: Growing(np.uint64, words) for name in ("offers", "moves", "rests", "sends")},
             "exceeds": Growing(np.int32),
@@ -109,6 +108,7 @@ class Tables:
             "faces": Growing(np.int32),
             "views": Growing(np.uint64, len(self.views)),
         }
+        self._abouts: list[tuple[About, int]] = []  # each with its pace
         self._kinds = self._compile_menu()
         self._segments = self._join(self._kinds)
         self._begins, self._static = self._compile_static()
@@ -310,33 +310,30 @@ class Tables:
         ]
         self._numbered.check(prints[0], message)
         self._grown["message_numbers"].append(prints)
-        made = [about(message) for _, about in self.system.menu if about is not None]
-        self._grown["about"].append([-1 if one is None else self._number_action(one) for one in made] or [-1])
+        made = [(about(message), pace) for about, pace in self._abouts]
+        aids = [-1 if action is None else self._number_action(action, pace) for action, pace in made]
+        self._grown["about"].append(aids or [-1])
         return number
 
-    def _number_action(self, action: Action) -> int:
-        parts, slots = self._grown["parts"], self._grown["slots"]
-        first = parts.size
+    def _number_action(self, action: Action, pace: int) -> int:
         check_parts(len(action.parts))
+        first, columns = self._grown["parts"].size, []
         for process, event in action.parts:
             number = (
                 PASSED if isinstance(event, Passed) else self._number_event(process, event, action.message)
             )
-            parts.append((self._place[process], number, -1 if number == PASSED else slots.array[number]))
+            columns.append(-1 if number == PASSED else self._grown["slots"].array[number])
+            self._grown["parts"].append((self._place[process], number, columns[-1]))
         self.actions.append(action)
         repeats = len({process for process, _ in action.parts}) < len(action.parts)
         self.most_parts = max(self.most_parts, len(action.parts))
-        if repeats:
-            self.most_repeated_parts = max(self.most_repeated_parts, len(action.parts))
         check_sends(self._most_sends, self.most_parts)
         consumed = NO_MESSAGE
         if action.consumes and action.message is not None:
             consumed = self._message_numbers[action.message]
-        columns = parts.array[first : parts.size, 2]
-        kind = REPEATS if repeats else PLAIN if columns.min() >= 0 else OTHER
-        return self._grown["actions"].append(
-            (first, parts.size, consumed, kind, parts.array[first, 0], columns[0])
-        )
+        kind = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
+        begins = self._place[action.parts[0][0]], columns[0]
+        return self._grown["actions"].append((first, first + len(columns), consumed, kind, *begins, pace, 0))
 
     def _number_event(self, process: ProcessId, event: Event, message: Message | None) -> int:
         number = self._event_numbers.get((process, event))
@@ -366,16 +363,15 @@ class Tables:
 
     def _compile_menu(self) -> Array:
         kinds: list[tuple[int, int, int, int]] = []
-        abouts = 0
         for kind, (static, about) in zip(self.system.kinds, self.system.menu, strict=True):
             pace = URGENT if kind.urgent else PATIENT if kind.patient else 0
             if about is not None:
-                kinds.append((abouts, 0, 0, pace))
-                abouts += 1
+                kinds.append((len(self._abouts), 0, 0, pace))
+                self._abouts.append((about, pace))
                 continue
             first = len(self.actions)
             for action in static:
-                self._number_action(action)
+                self._number_action(action, pace)
             kinds.append((-1, first, len(self.actions), pace))
         return np.array(kinds, np.int32).reshape(-1, 4)
 
@@ -394,14 +390,17 @@ class Tables:
 
     @staticmethod
     def _join(kinds: Array) -> Array:
-        """Return the kinds, with those that follow each other and have static actions only as one."""
+        """Return the `segments` of the program."""
         joined: list[list[int]] = []
-        for about, first, last, pace in kinds.tolist():
-            if about < 0 and joined and joined[-1][0] < 0 and joined[-1][3] == pace:
-                joined[-1][2] = last
-            else:
-                joined.append([about, first, last, pace])
-        return np.array(joined, np.int32).reshape(-1, 4)
+        for about, first, last, _ in kinds.tolist():
+            for word, one in (
+                [(-1, about)] if about >= 0 else [(aid // 64, aid) for aid in range(first, last)]
+            ):
+                if joined and joined[-1][0] == word:
+                    joined[-1][2] += 1
+                else:
+                    joined.append([word, one, one + 1])
+        return np.array(joined, np.int32).reshape(-1, 3)
 
     def _make_program(self) -> Program:
         network = self.system.network
@@ -423,6 +422,8 @@ class Tables:
             bag=network.bag,
             capacity=-1 if network.capacity is None else network.capacity,
             copies=-1 if network.copies is None else network.copies,
+            network_bounds=IN_FLIGHT_BIT * (network.capacity is not None)
+            | COPIES_BIT * bool(network.bag and network.copies),
             **grown,
         )
 

@@ -74,7 +74,7 @@ class Watch:
                 ):
                     self.bad_alls.add((view, key))
         for worker in workers:
-            for key in unknown_in(worker.steps.take()[0].tolist(), self._known_steps):
+            for key in unknown_in(worker.watched.take()[0].tolist(), self._known_steps):
                 self._look_at_step(*both(key))
 
     def _look_at_marks(self) -> None:

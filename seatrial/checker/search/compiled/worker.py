@@ -13,9 +13,11 @@ from typing import Any, TypeVar
 import numpy as np
 
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import Array, KeySet, Visited, resized
-from seatrial.checker.search.compiled.kernels.expand import COUNTERS, FOUND, LEFT, STUCK, TOO_MANY
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, Program
+from seatrial.checker.search.compiled.arrays import Array, Found, KeySet, Visited, resized
+from seatrial.checker.search.compiled.kernels.expand import COUNTERS, FOUND, LEFT, STUCK, TOO_MANY, Share
+from seatrial.checker.search.compiled.kernels.processor import LINE
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, MOST_PARTS, Program
+from seatrial.checker.search.compiled.kernels.settle import Steps
 from seatrial.checker.search.compiled.store.levels import Level
 
 T = TypeVar("T")
@@ -25,47 +27,43 @@ ROWS = 1 << 15
 
 MISSING_ROOM = 1 << 14
 
-KEYS_AT_ONCE = 1 << 17
-"""For so many keys of pairs there is room at least before rows are built."""
+KEYS_AT_ONCE = 1 << 10
+"""For so many new keys there is room in a set, beyond those of one row, when a kernel begins."""
+
+RECENT = 4
+"""So many fingerprints of each bucket are remembered, in the processor's cache, as found a moment ago."""
 
 
 class Worker:
     """The buffers of one worker, and what it met that the properties are to be held against."""
 
     def __init__(self, processes: int, views: int) -> None:
-        self.counters: Array = np.zeros(COUNTERS, np.int64)
+        self.counters: Array = np.zeros(COUNTERS + LINE, np.int64)  # no line is shared with another's
         self.missing: Array = np.zeros((MISSING_ROOM, 2), np.int64)
-        self.steps, self.pairs, self.alls = KeySet(), KeySet(), KeySet(across=1 + processes)
+        self.watched, self.pairs, self.alls = KeySet(), KeySet(), KeySet(across=1 + processes)
         self._processes, self._views = processes, views
-        self.recent: Array = np.zeros(BUCKETS, np.uint64)
+        self.recent: Array = np.zeros((BUCKETS, RECENT), np.uint64)
         self.taken: Array = np.zeros(0, np.int64)
         """How often each action was taken in the batch."""
+        self.visits: Array = np.zeros(0, np.int64)
+        """In how many rows of the share there is each local state."""
         self.which: Array = np.empty(0, np.int64)
-        """The rows that are left to expand."""
-        self._share = 0, 0
-        self.early = 0
-        """So many steps were found at once; rows that lacked something come later."""
-        self.prints: Array = np.empty(0, np.uint64)
-        self.buckets: Array = np.empty(0, np.uint16)
-        self.keys: Array = np.empty(0, np.int64)
-        self.aids: Array = np.empty(0, np.int32)
+        self.steps = Steps(*(np.empty(0, kind) for kind in (np.uint64, np.uint16, np.int64, np.int32)))
+        self.fresh: Array = np.empty(0, np.bool_)
         self.chosen: Array = np.empty(0, np.int64)
         self.forbidden: Array = np.empty((0, 2), np.int64)
+        self._share = slice(0)
         self._make_room_for(ROWS * 2)
 
     def _make_room_for(self, steps: int) -> None:
         """Let the buffers hold so many steps; what is in them is kept."""
-        self.prints = resized(self.prints, (steps,))
-        self.buckets = resized(self.buckets, (steps,))
-        self.keys = resized(self.keys, (steps,))
-        self.aids = resized(self.aids, (steps,))
-        self.fresh: Array = np.empty(steps, np.uint8)
+        self.steps = Steps(*(resized(one, (steps,)) for one in self.steps))
         if len(self.forbidden):
             self.notice_forbidden()
 
     def notice_forbidden(self) -> None:
-        """Let the worker write down what only a bound forbids, with as much room as for other steps."""
-        self.forbidden = resized(self.forbidden, (len(self.prints), 2))
+        """Let the worker write down every step, and what only a bound forbids."""
+        self.forbidden = resized(self.forbidden, (len(self.steps.keys), 2))
 
     @property
     def found(self) -> int:
@@ -73,86 +71,70 @@ class Worker:
 
     def begin(self, begin: int, end: int) -> None:
         """Take a share of a batch: the rows from `begin` to `end` of a block."""
-        self._share = begin, end
-        self.which = np.arange(begin, end)
-        self.early = 0
-        self.taken[:] = 0
-        self.counters[:] = 0
-        self.counters[LEFT] = end - begin
-        self.counters[STUCK] = -1
+        self._share, self.which = slice(begin, end), np.arange(begin, end)
+        self.taken[:], self.visits[:], self.counters[:] = 0, 0, 0
+        self.counters[LEFT], self.counters[STUCK] = end - begin, -1
 
     @property
     def is_done(self) -> bool:
         """Return whether all rows of the share are expanded."""
         return not self.counters[LEFT]
 
-    def expand(self, program: Program, rows: Array, most_parts: int) -> None:
+    def expand(self, program: Program, rows: Array) -> None:
         """Take every action of the rows that are left; those that lack something are left again."""
-        self.steps.make_room(most_parts * len(self.prints))
+        if self.is_done:
+            return
+        self.watched.make_room(KEYS_AT_ONCE + MOST_PARTS)
         self.taken = resized(self.taken, (len(program.actions),))
-        before = self.found
-        kernels.expand(
-            program, rows, self.which, int(self.counters[LEFT]), self.prints, self.buckets, self.keys,
-            self.aids, self.recent, self.taken, self.missing, self.steps.table, self.steps.pending,
-            self.steps.state, self.forbidden, self.counters,
-        )  # fmt: skip
+        early, is_first = self.found, self.counters[LEFT] == len(self.which)
+        share = Share(self.which, self.missing, self.forbidden, self.counters)
+        kernels.expand(program, rows, share, self.steps, self.watched.arrays)
+        if is_first and not len(self.forbidden):
+            self.counters[FOUND] = kernels.sift(self.steps, self.found, self.recent, self.taken)
+        else:
+            # These are not sifted: a step that was found before one of them may belong behind it.
+            late = Steps(*(one[early : self.found].copy() for one in self.steps))
+            kernels.interleave(self.steps, early, late, self.taken)
         if self.counters[TOO_MANY]:
-            self._make_room_for(2 * len(self.prints))
-        if not self.early:
-            self.early = self.found
-        elif before > self.early:
-            self._sort_late()
+            self._make_room_for(2 * len(self.steps.keys))
+        if is_first:
+            self.visits = np.zeros(len(program.dense), np.int64)
+            kernels.tally(rows[self._share], self._processes, self.visits)
 
-    def visits(self, rows: Array, local_states: int) -> Array:
-        """Return in how many rows of the share there is each of so many local states."""
-        visits: Array = np.zeros(local_states, np.int64)
-        kernels.tally(rows, *self._share, self._processes, visits)
-        return visits
-
-    def _sort_late(self) -> None:
-        """Put the steps that were not found at once in the order of their keys."""
-        late = slice(self.early, self.found)
-        order = np.argsort(self.keys[late], kind="stable")
-        for of_steps in (self.prints, self.buckets, self.keys, self.aids):
-            of_steps[late] = of_steps[late][order]
+    def offered(self) -> Found:
+        """Return what was found, for the visited set to mark what is new."""
+        self.fresh = np.zeros(self.found, np.bool_)
+        return self.steps.prints[: self.found], self.steps.buckets[: self.found], self.fresh
 
     def choose(self) -> None:
         """Pick what is new of what this worker found."""
-        self.chosen = np.flatnonzero(self.fresh[: self.found].view(np.bool_))
-        if self.early < self.found:
-            self.chosen = self.chosen[np.argsort(self.keys[self.chosen], kind="stable")]
+        self.chosen = np.flatnonzero(self.fresh)
 
     def take(self, program: Program, rows: Array, keys: Array) -> None:
         """Choose steps that were found earlier, by their keys among the rows of a block."""
-        while len(keys) > len(self.keys):
-            self._make_room_for(2 * len(self.keys))
-        self.keys[: len(keys)] = keys
+        while len(keys) > len(self.steps.keys):
+            self._make_room_for(2 * len(self.steps.keys))
+        self.steps.keys[: len(keys)] = keys
         self.chosen = np.arange(len(keys))
-        kernels.actions_of(program, rows, self.keys, len(keys), self.aids)
+        kernels.actions_of(program, rows, self.steps.keys, len(keys), self.steps.aids)
 
-    def build(  # noqa: PLR0917  # what the kernel needs
-        self, program: Program, rows: Array, first: int, level: Level, into: int, most_parts: int
+    def build(
+        self, program: Program, rows: Array, first: int, level: Level, into: int
     ) -> tuple[Array, Array]:
         """Write the rows of the new states into a level, from the row `into` on; return where each came from.
 
-        `first` is the number of the state of the first of the rows that were expanded; an action changes
-        at most `most_parts` processes.
+        `first` is the number of the state of the first of the rows that were expanded.
         """
-        new = len(self.chosen)
+        done, new = 0, len(self.chosen)
         parents, ordinals = np.empty(new, np.uint32), np.empty(new, np.uint16)
-        pairs_a_row = max(1, 2 * self._processes * min(self._processes, most_parts))
-        at_once = max(1, KEYS_AT_ONCE // pairs_a_row)
-        done = 0
         while done < new:
-            block, at, count = level.stretch(into + done, min(new - done, at_once))
-            self.pairs.make_room(count * pairs_a_row)
-            self.alls.make_room(count * self._views)
-            kernels.build(
-                program, rows, self.keys, self.aids, self.chosen, done, done + count, block, at,
-                parents, ordinals, first, self.pairs.table, self.pairs.pending, self.pairs.state,
-                self.alls.table, self.alls.pending, self.alls.rows, self.alls.state,
+            block, at, count = level.stretch(into + done, new - done)
+            self.pairs.make_room(KEYS_AT_ONCE + 2 * MOST_PARTS * self._processes)
+            self.alls.make_room(KEYS_AT_ONCE + self._views)
+            done += kernels.build(
+                program, rows, self.steps, self.chosen[done : done + count], block[at:],
+                parents[done:], ordinals[done:], first, self.pairs.arrays, self.alls.arrays,
             )  # fmt: skip
-            done += count
         return parents, ordinals
 
 
@@ -180,11 +162,7 @@ class Crew:
 
     def admit(self, visited: Visited) -> None:
         """Put what the workers found into the visited set, and let them choose what is new."""
-        found = [
-            (worker.prints, worker.buckets, worker.keys, worker.early, worker.found, worker.fresh)
-            for worker in self.workers
-        ]
-        visited.admit(found, self.threads, self.at_once)
+        visited.admit([worker.offered() for worker in self.workers], self.threads, self.at_once)
         self.at_once(Worker.choose, self.workers)
 
     def close(self) -> None:

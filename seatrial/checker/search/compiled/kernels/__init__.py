@@ -12,12 +12,11 @@ from seatrial.checker.search.compiled.kernels.hashing import (
     put_in_map,
     put_keys,
     rehash,
-    tally,
     values_of,
 )
 from seatrial.checker.search.compiled.kernels.kept import are_shared, is_kept
 from seatrial.checker.search.compiled.kernels.paths import nearest
-from seatrial.checker.search.compiled.kernels.settle import actions_of, offer, strike
+from seatrial.checker.search.compiled.kernels.settle import actions_of, interleave, offer, sift, strike, tally
 from seatrial.checker.search.compiled.kernels.steps import learn
 from seatrial.checker.search.compiled.kernels.walk import walk
 
@@ -28,6 +27,7 @@ __all__ = [
     "build",
     "calm",
     "expand",
+    "interleave",
     "is_kept",
     "learn",
     "nearest",
@@ -36,6 +36,7 @@ __all__ = [
     "put_in_map",
     "put_keys",
     "rehash",
+    "sift",
     "strike",
     "tally",
     "values_of",

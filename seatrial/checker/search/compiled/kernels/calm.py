@@ -96,8 +96,8 @@ def _keep(p, x, looks, depth, known, made):
     look = _look_of(p, x, looks, 0, np.uint64(depth) * GOLDEN)
     if known.table[place_of(known.table, state)] != ZERO:
         return
-    if remember(made.table, look, made.pending, made.state):
-        remember(known.table, state, known.pending, known.state)
+    if remember(made, look):
+        remember(known, state)
         row = made.rows[made.state[1] - 1]
         width = len(row) - len(x.marks)
         for i in range(len(row)):

@@ -55,20 +55,11 @@ class Exchange(NamedTuple):
     options: Any
 
 
-class Keys(NamedTuple):
-    """A `KeySet` as a kernel takes it."""
-
-    table: Any
-    pending: Any
-    rows: Any
-    state: Any
-
-
 @part
 def _tell(x, news, what, one, other, key):
     """Write down what is met for the first time."""
     key = mixed(key + np.uint64(what + 1) * GOLDEN) | ONE
-    if remember(news.table, key, news.pending, news.state):
+    if remember(news, key):
         row = news.rows[news.state[1] - 1]
         row[WHAT], row[ONE_OF], row[OTHER] = what, one, other
         for i in range(len(x.marks)):
@@ -124,7 +115,7 @@ def _take(p, x, aid, place, news):
         return sent
     removed = p.actions[aid, 2]
     beyond = x.result[0] != 0 or x.marks[TAKEN] == MOST_ACTIONS
-    sent, copies = add(x.here, 0, p.processes, x.at[END], removed, p.bag, x.sends, 0, sent, x.sends)
+    sent, copies = add(x.here, 0, p.processes, x.at[END], removed, p.bag, x.sends, sent)
     beyond |= copies > p.copies > 0
     after = x.at[END] - p.processes + sent - (removed >= 0)
     beyond |= p.capacity >= 0 and after + x.marks[LOST] > p.capacity

@@ -1,28 +1,39 @@
 """Hash tables of 64-bit keys in open addressing, 0 for a free place; and the visited set, which is one."""
 
+from typing import Any, NamedTuple
+
 import numpy as np
 
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
-from seatrial.checker.search.compiled.kernels.processor import flat, prefetch, scratch
+from seatrial.checker.search.compiled.kernels.processor import (
+    LINE,
+    equal_in_line,
+    lowest_bit,
+    prefetch,
+    scratch,
+)
 from seatrial.checker.search.compiled.kernels.program import GOLDEN, HALF, LOWER_HALF, ONE, ZERO
 
-AHEAD = 16
+AHEAD = 24
 """So many fingerprints ahead, the memory of the visited set is asked for."""
 
-AT_ONCE = 1024
+AT_ONCE = 2048
 """So many fingerprints are looked up at once."""
 
 
-@kernel
-def put_in_map(keys, values, new_keys, new_values):
-    """Put keys that are not there yet into the map; it must be large enough."""
-    mask = np.uint64(keys.shape[0] - 1)
-    for i in range(new_keys.shape[0]):
-        place = ((new_keys[i] * GOLDEN) >> HALF) & mask
-        while keys[place] != ZERO:
-            place = (place + ONE) & mask
-        keys[place] = new_keys[i]
-        values[place] = new_values[i]
+class Keys(NamedTuple):
+    """A `KeySet` as a kernel takes it; `state` has how many keys there are, and how many are `pending`."""
+
+    table: Any
+    pending: Any
+    rows: Any
+    state: Any
+
+
+@part
+def key_of(one, other):
+    """Return the key for two numbers of 32 bits."""
+    return np.uint64((one << 32 | other) + 1)
 
 
 @kernel
@@ -36,114 +47,105 @@ def place_of(table, key):
 
 
 @kernel
-def put_keys(table, keys):
-    """Put keys into a set that is large enough."""
-    mask = np.uint64(table.shape[0] - 1)
-    for i in range(keys.shape[0]):
-        place = ((keys[i] * GOLDEN) >> HALF) & mask
-        while table[place] != ZERO and table[place] != keys[i]:
-            place = (place + ONE) & mask
-        table[place] = keys[i]
-
-
-@part
-def remember(table, key, pending, state):
-    """Put a key into a set; if it is new, append it to `pending`. state = [keys, pending]."""
-    mask = np.uint64(table.shape[0] - 1)
-    place = ((key * GOLDEN) >> HALF) & mask
-    while True:
-        found = table[place]
-        if found == key:
-            return False
-        if found == ZERO:
-            table[place] = key
-            state[0] += 1
-            pending[state[1]] = key
-            state[1] += 1
-            return True
-        place = (place + ONE) & mask
-
-
-@part
-def place_in(places, key):
-    """Return where in a bucket with so many places a fingerprint belongs."""
-    return ((key & LOWER_HALF) * places) >> HALF
-
-
-@part
-def look_up(table, begin, places, key):
-    """Return the place of a fingerprint in the bucket that begins there, or the free place where it belongs.
-
-    If others have every place of the bucket, that is the one behind it.
-    """
-    home = begin + place_in(places, key)
-    place = home
-    while table[place] != key and table[place] != ZERO:
-        place += ONE
-        if place == begin + places:
-            place = begin
-        if place == home:
-            return begin + places
-    return place
+def put_in_map(keys, values, new_keys, new_values):
+    """Put keys into a map that is large enough."""
+    for i in range(len(new_keys)):
+        place = place_of(keys, new_keys[i])
+        keys[place], values[place] = new_keys[i], new_values[i]
 
 
 @kernel
-def admit(table, first, last, prints, buckets, keys, early, found, fresh):
+def put_keys(table, keys):
+    """Put keys into a set that is large enough."""
+    for i in range(len(keys)):
+        table[place_of(table, keys[i])] = keys[i]
+
+
+@part
+def remember(keys, key):
+    """Put a key into a set that has room; return whether it is new, and so one of the pending."""
+    place = place_of(keys.table, key)
+    if keys.table[place]:
+        return False
+    keys.table[place] = keys.pending[keys.state[1]] = key
+    keys.state[0] += 1
+    keys.state[1] += 1
+    return True
+
+
+@part
+def place_in(bucket, key):
+    """Return where in a bucket the line begins that a fingerprint belongs in."""
+    return np.int64((key & LOWER_HALF) * np.uint64(len(bucket)) >> HALF) & -LINE
+
+
+@part
+def look_up(bucket, key):
+    """Return the place of a fingerprint in its bucket, or the free place where it belongs; -1: it is full.
+
+    A whole line is compared at once: how far to go in it is a branch that the processor cannot foresee.
+    """
+    home = place = place_in(bucket, key)
+    while True:
+        bits = equal_in_line(bucket, place, key) | equal_in_line(bucket, place, ZERO)
+        if bits:
+            return place + lowest_bit(bits)
+        place = place + LINE if place + LINE < len(bucket) else 0
+        if place == home:
+            return -1
+
+
+@kernel
+def admit(table, first, last, prints, buckets, fresh):
     """Put fingerprints into their buckets, if these are from `first` to `last`; mark in `fresh` what is new.
 
-    That is the first appearance of a state that was not visited, in the order of the keys: the `early` ones
-    are in this order, and so are those behind them. Returns whether there was room: if not, a bucket is full,
-    and all can be done again with a larger table.
+    That is the first appearance of a state that was not visited. Returns whether there was room: if not, a
+    bucket is full, and all can be done again with a larger table.
     """
-    places = np.uint64(table.shape[1])
-    table, mine = flat(table), scratch(AT_ONCE, np.int64)
-    early_one, late_one = 0, early
-    while early_one < early or late_one < found:
-        # First those that belong here are picked, without a branch that nobody can foresee.
-        count = 0
-        while count < AT_ONCE and (early_one < early or late_one < found):
-            is_late = late_one < found and (early_one == early or keys[late_one] < keys[early_one])
-            i = late_one if is_late else early_one
-            late_one += is_late
-            early_one += not is_late
+    mine, has_room = scratch(AT_ONCE, np.int64), True
+    for begin in range(0, len(prints), AT_ONCE):
+        count, new = 0, 0
+        for i in range(begin, min(begin + AT_ONCE, len(prints))):
             mine[count] = i
-            count += first <= buckets[i] < last
-        for k in range(count):
-            ahead = mine[min(k + AHEAD, count - 1)]
-            prefetch(table, np.int64(buckets[ahead] * places + place_in(places, prints[ahead])))
+            count += (first <= buckets[i]) & (buckets[i] < last)
+        for k in range(-AHEAD, count):
+            if k + AHEAD < count:
+                ask_for(table[buckets[mine[k + AHEAD]]], prints[mine[k + AHEAD]])
+            if k < 0:
+                continue
             i = mine[k]
-            begin = np.uint64(buckets[i]) * places
-            place = look_up(table, begin, places, prints[i])
-            if place == begin + places:
-                return False
-            if table[place] == ZERO:
-                table[place] = prints[i]
-                fresh[i] = 1
-    return True
+            bucket, key = table[buckets[i]], prints[i]
+            place = look_up(bucket, key)
+            if place < 0:
+                has_room = False
+                break
+            mine[new] = i
+            new += bucket[place] != key
+            bucket[place] = key
+        for k in range(new):  # together, as other threads write to the same lines
+            fresh[mine[k]] = 1
+        if not has_room:
+            break
+    return has_room
+
+
+@part
+def ask_for(bucket, key):
+    """Ask for the memory where a fingerprint will soon be looked up."""
+    prefetch(bucket, place_in(bucket, key))
 
 
 @kernel
 def rehash(old, new, first, last):
     """Move the fingerprints of some buckets into a table with more places in each."""
-    places = np.uint64(new.shape[1])
-    for bucket in range(first, last):
-        for i in range(old.shape[1]):
-            key = old[bucket, i]
-            if key != ZERO:
-                place = place_in(places, key)
-                while new[bucket, place] != ZERO:
-                    place += ONE
-                    if place == places:
-                        place = ZERO
-                new[bucket, place] = key
-
-
-@kernel
-def tally(table, begin, end, across, into):
-    """Count how often each number is among the first `across` of the rows from `begin` to `end`."""
-    for i in range(begin, end):
-        for j in range(across):
-            into[np.uint64(table[i, j])] += 1
+    for number in range(first, last):
+        source, bucket = old[number], new[number]
+        for i in range(0, len(bucket), LINE):
+            bucket[i] = ZERO  # a page that is read before it is written is given twice
+        # Across the lines: to compare one just after it was written to, the processor would have to wait.
+        for within in range(LINE):
+            for i in range(within, len(source), LINE):
+                bucket[look_up(bucket, source[i])] = source[i]
 
 
 @kernel

@@ -10,6 +10,8 @@ from numba.core import cgutils
 from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, infer_global
 from numba.extending import infer_getattr, intrinsic, lower_builtin, lower_getattr, models, register_model
 
+from seatrial.checker.search.compiled.kernels.processor import LINE
+
 INT, WORD, ADDRESS = ir.IntType(32), ir.IntType(64), ir.IntType(8).as_pointer()
 
 TABLE = ir.LiteralStructType([ADDRESS, WORD, WORD])
@@ -140,12 +142,16 @@ def prefetch(typing: Any, array: Any, place: Any) -> Any:
 
 
 @intrinsic
-def flat(typing: Any, table: Any) -> Any:
+def equal_in_line(typing: Any, array: Any, place: Any, key: Any) -> Any:
     def generate(context: Any, builder: Any, signature: Any, values: Any) -> Any:
-        there, *shape = cgutils.unpack_tuple(builder, values[0], 3)
-        return table_at(builder, there, [builder.mul(*shape)])
+        line = ir.VectorType(WORD, LINE)
+        there = builder.bitcast(_address(context, builder, signature, values), line.as_pointer())
+        first = builder.insert_element(line(None), values[2], INT(0))
+        keys = builder.shuffle_vector(first, first, ir.VectorType(INT, LINE)(None))
+        equal = builder.icmp_unsigned("==", builder.load(there, align=8), keys)
+        return builder.zext(builder.bitcast(equal, ir.IntType(LINE)), WORD)
 
-    return Table(table.dtype, 1)(table), generate
+    return types.uint64(array, types.int64, types.uint64), generate
 
 
 @intrinsic

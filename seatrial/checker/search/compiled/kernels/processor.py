@@ -5,9 +5,12 @@
 
 from typing import Any
 
+LINE = 8
+"""So many numbers of 64 bits come from the memory together."""
 
-def flat(table) -> Any:
-    """Return all rows of a table as one, without a copy."""
+
+def equal_in_line(array, place, key) -> Any:
+    """Return a bit for each of the `LINE` numbers of 64 bits from a place on: whether it is the key."""
 
 
 def lowest_bit(bits) -> Any:

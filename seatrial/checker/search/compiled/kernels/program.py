@@ -40,8 +40,7 @@ MARKS = 31
 
 ALL_MARKS = np.uint64(0xFFFFFFFF00000000)
 
-ZERO, ONE, TWO, THREE, FOUR, FIVE, SIX = map(np.uint64, range(7))
-EIGHT = np.uint64(8)
+ZERO, ONE = np.uint64(0), np.uint64(1)
 SIXTEEN = np.uint64(16)
 HALF = np.uint64(32)
 LOWER_HALF = np.uint64(0xFFFFFFFF)
@@ -50,18 +49,19 @@ LOWER_HALF = np.uint64(0xFFFFFFFF)
 class Program(NamedTuple):
     """The tables as arrays: everything that a kernel reads of a system (and the marks it leaves)."""
 
-    WIDTHS = {"kinds": 4, "segments": 4, "actions": 6, "parts": 3, "outcomes": 8, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
+    WIDTHS = {"kinds": 4, "segments": 3, "actions": 8, "parts": 3, "outcomes": 8, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
 
     kinds: Any
     """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
     URGENT, PATIENT or 0."""
     segments: Any
-    """int32 [segments, 4]: as `kinds`, with the static actions of neighbours of one pace as one."""
+    """int32 [segments, 3]: all actions in their order. Static ones: their word in `offers`, first and last
+    + 1 aid. Those about messages: -1, first and last + 1 column of `about`."""
     about: Any
     """int32 [messages, kinds about messages]: the aid, -1 if there is none."""
     actions: Any
-    """int32 [aids, 6]: first part, last + 1, the message that is consumed or -1; PLAIN, REPEATS or OTHER; the
-    process and the column of the first part."""
+    """int32 [aids, 8]: first part, last + 1, the message that is consumed or -1; PLAIN, REPEATS or OTHER; the
+    process and the column of the first part; URGENT, PATIENT or 0; nothing."""
     parts: Any
     """int32 [parts, 3]: process, eid (PASSED: that which the part before it passes on), column or -1."""
     offers: Any
@@ -116,3 +116,5 @@ class Program(NamedTuple):
     bag: bool
     capacity: int
     copies: int
+    network_bounds: int
+    """The mask of the bounds that the network has."""

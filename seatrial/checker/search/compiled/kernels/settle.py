@@ -1,11 +1,69 @@
-"""Settling what was found later than at once: where the visited set is not, or not only, in this memory."""
+"""Settling what of the steps that were found is new.
+
+Before the visited set is asked, they are sifted and put in order. Where it is not, or not only, in this
+memory, they wait.
+"""
+
+from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.hashing import AHEAD, look_up, place_in
-from seatrial.checker.search.compiled.kernels.kept import kernel
-from seatrial.checker.search.compiled.kernels.processor import flat, prefetch
-from seatrial.checker.search.compiled.kernels.program import ZERO
+from seatrial.checker.search.compiled.kernels.hashing import AHEAD, ask_for, look_up
+from seatrial.checker.search.compiled.kernels.kept import kernel, part
+
+
+class Steps(NamedTuple):
+    """Steps that were found, and room for more: each has one place in all four arrays."""
+
+    prints: Any
+    """uint64: the fingerprint of the state that it leads to."""
+    buckets: Any
+    """uint16: the bucket of that state."""
+    keys: Any
+    """int64: row << 16 | the place of the action among the candidates there."""
+    aids: Any
+    """int32."""
+
+
+@part
+def _copy(steps, i, into, at):
+    into.prints[at], into.buckets[at] = steps.prints[i], steps.buckets[i]
+    into.keys[at], into.aids[at] = steps.keys[i], steps.aids[i]
+
+
+@kernel
+def sift(steps, found, recent, taken):
+    """Count the actions as `taken`; drop steps to a state found a moment ago, and return how many stay.
+
+    `recent` has a row of fingerprints for each bucket, as many as a power of two.
+    """
+    kept, mask = 0, np.uint64(recent.shape[1] - 1)
+    for i in range(found):
+        key, lately = steps.prints[i], recent[steps.buckets[i]]
+        taken[steps.aids[i]] += 1
+        _copy(steps, i, steps, kept)
+        kept += lately[key & mask] != key
+        lately[key & mask] = key
+    return kept
+
+
+@kernel
+def interleave(steps, early, late, taken):
+    """Count the actions of `late` steps as `taken`, and put these among the first `early`, by their keys."""
+    for i in range(len(late.keys) - 1, -1, -1):
+        while early and steps.keys[early - 1] > late.keys[i]:
+            _copy(steps, early - 1, steps, early + i)
+            early -= 1
+        _copy(late, i, steps, early + i)
+        taken[late.aids[i]] += 1
+
+
+@kernel
+def tally(rows, across, into):
+    """Count how often each number is among the first `across` of the rows."""
+    for i in range(len(rows)):
+        for j in range(across):
+            into[rows[i, j]] += 1
 
 
 @kernel
@@ -15,54 +73,43 @@ def offer(visited, waiting, firsts, prints, buckets, keys, found, base):
     Returns how many came in; if a bucket of the waiting is full, -1 less that: then all can be done again,
     with more room.
     """
-    places, room = np.uint64(visited.shape[1]), np.uint64(waiting.shape[1])
-    visited, waiting, firsts = flat(visited), flat(waiting), flat(firsts)
     new = 0
     for i in range(found):
         if i + AHEAD < found:
-            key, bucket = prints[i + AHEAD], np.uint64(buckets[i + AHEAD])
-            prefetch(visited, np.int64(bucket * places + place_in(places, key)))
-            prefetch(waiting, np.int64(bucket * room + place_in(room, key)))
-        key, bucket = prints[i], np.uint64(buckets[i])
-        begin = bucket * places
-        place = look_up(visited, begin, places, key)
-        if place < begin + places and visited[place] == key:
+            ask_for(visited[buckets[i + AHEAD]], prints[i + AHEAD])
+            ask_for(waiting[buckets[i + AHEAD]], prints[i + AHEAD])
+        key, bucket = prints[i], buckets[i]
+        place = look_up(visited[bucket], key)
+        if place >= 0 and visited[bucket, place]:
             continue
-        begin = bucket * room
-        place = look_up(waiting, begin, room, key)
-        if place == begin + room:
+        place = look_up(waiting[bucket], key)
+        if place < 0:
             return -1 - new
         first = np.uint64(base + keys[i])
-        if waiting[place] == ZERO:
-            waiting[place] = key
-            firsts[place] = first
+        if not waiting[bucket, place]:
+            waiting[bucket, place], firsts[bucket, place] = key, first
             new += 1
-        elif first < firsts[place]:
-            firsts[place] = first
+        elif first < firsts[bucket, place]:
+            firsts[bucket, place] = first
     return new
 
 
 @kernel
 def strike(waiting, firsts, prints, buckets, settled):
     """Write `settled` as the key of those of the waiting that are among these fingerprints."""
-    room = np.uint64(waiting.shape[1])
-    waiting, firsts = flat(waiting), flat(firsts)
-    count = len(prints)
-    for i in range(count):
-        if i + AHEAD < count:
-            bucket = np.uint64(buckets[i + AHEAD])
-            prefetch(waiting, np.int64(bucket * room + place_in(room, prints[i + AHEAD])))
-        begin = np.uint64(buckets[i]) * room
-        place = look_up(waiting, begin, room, prints[i])
-        if place < begin + room and waiting[place] == prints[i]:
-            firsts[place] = settled
+    for i in range(len(prints)):
+        if i + AHEAD < len(prints):
+            ask_for(waiting[buckets[i + AHEAD]], prints[i + AHEAD])
+        place = look_up(waiting[buckets[i]], prints[i])
+        if place >= 0 and waiting[buckets[i], place]:
+            firsts[buckets[i], place] = settled
 
 
 @kernel
 def actions_of(p, rows, keys, count, into):
     """Write which action each of the first `count` keys (row << 16 | place among the candidates) means."""
     for i in range(count):
-        r, left = np.uint64(keys[i] >> 16), keys[i] & 0xFFFF
+        r, left = keys[i] >> 16, keys[i] & 0xFFFF
         for kind in range(p.kinds.shape[0]):
             about, first, last = p.kinds[kind, 0], p.kinds[kind, 1], p.kinds[kind, 2]
             if about < 0:

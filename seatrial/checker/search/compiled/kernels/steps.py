@@ -2,12 +2,11 @@
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     ALL_MARKS,
     DISABLED,
-    GOLDEN,
-    HALF,
     LOWER_HALF,
     NO_MESSAGE,
     ONE,
@@ -21,17 +20,11 @@ from seatrial.checker.search.compiled.kernels.program import (
 
 @part
 def outcome_of(p, local, eid):
-    slot, map_keys = p.slots[eid], p.map_keys
-    if slot >= 0:
-        outcome = p.dense[local, slot]
-    else:
-        key = ((np.uint64(local) << HALF) | np.uint64(eid)) + ONE
-        mask = np.uint64(map_keys.shape[0] - 1)
-        place = ((key * GOLDEN) >> HALF) & mask
-        while map_keys[place] != key and map_keys[place] != ZERO:
-            place = (place + ONE) & mask
-        outcome = p.map_values[place] if map_keys[place] == key else UNKNOWN
-    return outcome
+    """Return the outcome of an event in a local state, or DISABLED, UNKNOWN or ASKED."""
+    if p.slots[eid] >= 0:
+        return p.dense[local, p.slots[eid]]
+    place = place_of(p.map_keys, key_of(local, eid))
+    return p.map_values[place] if p.map_keys[place] else UNKNOWN
 
 
 @part
@@ -73,16 +66,15 @@ def attempt(p, rows, r, aid, current, sends, used, result):
 
 
 @part
-def add(rows, r, begin, end, removed, bag, source, first, last, sends):
+def add(rows, r, begin, end, removed, bag, sends, sent):
     """Add messages to those of a row, without the removed one; in a set, what is there stays as it is.
 
-    They are those of `source` from `first` to `last`. Writes those that are added to `sends`, which may be
-    `source` itself. Returns how many they are, and in a bag how many copies there are then of the one that
-    has the most.
+    They are the first `sent` of `sends`, which keeps those that are added. Returns how many these are, and in
+    a bag how many copies there are then of the one that has the most.
     """
     count, most = 0, 0
-    for j in range(first, last):
-        message = source[j]
+    for j in range(sent):
+        message = sends[j]
         there = -1 if message == removed else 0
         for k in range(begin, end):
             there += rows[r, k] == message
@@ -98,18 +90,19 @@ def add(rows, r, begin, end, removed, bag, source, first, last, sends):
 
 
 @part
-def least_print(rows, r, processes, current, removed, sends, count, base, numbers, message_numbers):
+def least_print(p, row, current, removed, sends, count, base):
     """Return the least fingerprint of the state that an action leads to, and the second sum of that renaming.
 
     `base` has both sums of the row for each renaming.
     """
+    numbers, message_numbers = p.local_numbers, p.message_numbers
     least, second = ZERO, ZERO
     for k in range(0, len(base), 2):
         total, other = base[k], base[k + 1]
-        for j in range(processes):
-            if current[j] != rows[r, j]:
-                total += numbers[current[j], k] - numbers[rows[r, j], k]
-                other += numbers[current[j], k + 1] - numbers[rows[r, j], k + 1]
+        for j in range(p.processes):
+            if current[j] != row[j]:
+                total += numbers[current[j], k] - numbers[row[j], k]
+                other += numbers[current[j], k + 1] - numbers[row[j], k + 1]
         if removed >= 0:
             total -= message_numbers[removed, k]
             other -= message_numbers[removed, k + 1]

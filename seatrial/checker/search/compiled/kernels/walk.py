@@ -5,12 +5,11 @@ A walk is drawn from its seed alone, so that any run can be walked again.
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.hashing import place_of
+from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
     GOLDEN,
-    HALF,
     MOST_PARTS,
     MOST_SENDS,
     NO_MESSAGE,
@@ -180,9 +179,7 @@ def walk(
                     upto = processes + in_flight
                     too_many = False
                     if sending > 0:
-                        sending, copies = add(
-                            rows, 0, processes, upto, removed, bag, sends, 0, sending, sends
-                        )
+                        sending, copies = add(rows, 0, processes, upto, removed, bag, sends, sending)
                         too_many = copies > most_copies > 0
                     after = in_flight + sending - (1 if removed >= 0 else 0)
                     if not too_many and (capacity < 0 or after <= capacity):
@@ -209,7 +206,7 @@ def walk(
                 count = attempt(p, rows, 0, chosen, current, sends, used, result)
                 removed = actions[chosen, 2]
                 upto = processes + in_flight
-                count, _ = add(rows, 0, processes, upto, removed, bag, sends, 0, count, sends)
+                count, _ = add(rows, 0, processes, upto, removed, bag, sends, count)
             state[RANDOM] = np.int64(random)
             if chosen < 0:
                 break
@@ -225,7 +222,7 @@ def walk(
                 for j in range(processes):
                     old, new = rows[0, j], rows[1, j]
                     if old != new and p.steps_watched[old]:
-                        key = ((np.uint64(old) << HALF) | np.uint64(new)) + ONE
+                        key = key_of(old, new)
                         place = place_of(step_keys, key)
                         if step_keys[place] == ZERO:
                             step_keys[place] = key
@@ -262,7 +259,7 @@ def walk(
                         continue
                     for turn in range(2):
                         x, y = (face, other) if turn == 0 else (other, face)
-                        key = ((np.uint64(x) << HALF) | np.uint64(y)) + ONE
+                        key = key_of(x, y)
                         place = place_of(pairs, key)
                         if pairs[place] == ZERO:
                             pairs[place] = key

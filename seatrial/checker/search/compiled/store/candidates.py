@@ -5,7 +5,8 @@ from collections.abc import Callable
 import numpy as np
 
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import FIRST_PLACES, FULLEST, Array
+from seatrial.checker.search.compiled.arrays import FIRST_PLACES, FULLEST, Array, empty_buckets
+from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 OLD = np.uint64(2**64 - 1)
@@ -14,10 +15,10 @@ OLD = np.uint64(2**64 - 1)
 AT_ONCE = 64
 """So many buckets of the candidates are looked at together."""
 
-NOTHING: Array = np.zeros((BUCKETS, 1), np.uint64)
+NOTHING: Array = np.zeros((BUCKETS, LINE), np.uint64)
 """The table of a visited set in which nothing is."""
 
-Steps = tuple[Array, Array, Array, int]
+Offered = tuple[Array, Array, Array, int]
 """Fingerprints, their buckets, the keys of the steps that lead there, and how many they are."""
 
 
@@ -29,10 +30,10 @@ class Candidates:
 
     def _make_room(self, places: int) -> None:
         self.used = 0
-        self.prints: Array = np.zeros((BUCKETS, places), np.uint64)
+        self.prints: Array = empty_buckets(places)
         self.firsts: Array = np.empty_like(self.prints)
 
-    def offer(self, visited: Array, found: Steps, base: int = 0) -> None:
+    def offer(self, visited: Array, found: Offered, base: int = 0) -> None:
         """Take steps, by their keys plus `base`, unless they lead to what is in the table `visited`."""
         most = self.used + found[-1]
         while most > FULLEST * self.prints.size or not self._put(visited, found, base):
@@ -40,7 +41,7 @@ class Candidates:
             self._make_room(2 * self.prints.shape[1])
             assert all(self._put(NOTHING, those) for those in old), "there is twice the room"
 
-    def _put(self, visited: Array, found: Steps, base: int = 0) -> bool:
+    def _put(self, visited: Array, found: Offered, base: int = 0) -> bool:
         new = int(kernels.offer(visited, self.prints, self.firsts, *found, base))
         self.used += new if new >= 0 else -1 - new
         return new >= 0
@@ -62,7 +63,7 @@ class Candidates:
         self._make_room(places if self.used * 8 > self.prints.size else max(places // 2, FIRST_PLACES))
         return keys[:new]
 
-    def _those(self, begin: int) -> Steps:
+    def _those(self, begin: int) -> Offered:
         """Return the candidates of some buckets that were not struck out."""
         prints, firsts = (table[begin : begin + AT_ONCE] for table in (self.prints, self.firsts))
         left = (prints != 0) & (firsts != OLD)

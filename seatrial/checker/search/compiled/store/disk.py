@@ -187,12 +187,12 @@ class Disk(Store):
         if self._has_room(sum(worker.found for worker in crew.workers)):
             super().offer(crew, first)
             for worker in crew.workers:
-                self._admit(worker.prints[worker.chosen], worker.buckets[worker.chosen])
+                self._admit(worker.steps.prints[worker.chosen], worker.steps.buckets[worker.chosen])
             self._in_memory = self._prints.size
             return True
         assert self._candidates is not None
         for worker in crew.workers:
-            found = worker.prints, worker.buckets, worker.keys, worker.found
+            found = worker.steps.prints, worker.steps.buckets, worker.steps.keys, worker.found
             self._candidates.offer(self.visited.table, found, first << 16)
         return False
 
