@@ -100,7 +100,8 @@ class Expansion:
 
     def _room_for(self, messages: int) -> int:
         """Return for how many messages a row gets room: for so many, if the network has it."""
-        room = min(messages, self.system.network.capacity or messages)
+        capacity = self.system.network.capacity
+        room = messages if capacity is None else min(messages, capacity)
         check_width(self.system, room)
         return room
 

@@ -18,8 +18,10 @@ from seatrial.checker.search.compiled.kernels.program import (
     BUCKET_SHIFT,
     COPIES_BIT,
     DISABLED,
+    FIRST,
     GOLDEN,
     IN_FLIGHT_BIT,
+    LAST,
     LOWER_HALF,
     MARKS,
     NO_MESSAGE,
@@ -27,8 +29,10 @@ from seatrial.checker.search.compiled.kernels.program import (
     PASSED,
     PATIENT,
     PLAIN,
+    PROCESS,
     REPEATS,
     UNKNOWN,
+    UNSURE,
     URGENT,
     Program,
 )
@@ -91,13 +95,14 @@ class Tables:
         words = max(1, -(-static // 64))
         self._grown = {
             "about": Growing(np.int32, max(1, abouts)),
-            "actions": Growing(np.int32, 8),
-            "parts": Growing(np.int32, 3),
+            "actions": Growing(np.int64, Program.WIDTHS["actions"]),
+            "parts": Growing(np.int32, Program.WIDTHS["parts"]),
             **{name: Growing(np.uint64, words) for name in ("offers", "moves", "rests", "sends")},
             "exceeds": Growing(np.int32),
             "slots": Growing(np.int32),
             "dense": Growing(np.int32, 16, fill=UNKNOWN),
-            "outcomes": Growing(np.int32, 8),
+            "outcomes": Growing(np.int32, Program.WIDTHS["outcomes"]),
+            "weights": Growing(np.uint64, Program.WIDTHS["weights"]),
             "taken": Growing(np.uint8),
             "sent": Growing(np.int32),
             "local_numbers": Growing(np.uint64, 2 * len(names)),
@@ -234,7 +239,7 @@ class Tables:
         sent = outcome.sends, outcome.passes
         first, last = self._sent.get(sent) or self._number_sent(*sent)
         self._outcome_before.append(local)
-        return self._grown["outcomes"].append((after, exceeded, first, last, 0, 0, 0, 0))
+        return self._grown["outcomes"].append((after, exceeded, first, last))
 
     def _bounds_of(self, local: Local) -> int:
         """Return the bounds that a local state is beyond, as a mask; a reaction led to it."""
@@ -292,7 +297,7 @@ class Tables:
         """Return the bits of all static actions that begin with a process: none is known to be refused."""
         words = [0] * self._grown["offers"].array.shape[1]
         for aid in self._static[:, 0].tolist():
-            if self._grown["actions"].array[aid, 4] == place:
+            if self._grown["actions"].array[aid, PROCESS] == place:
                 words[aid // 64] |= 1 << aid % 64
         return words
 
@@ -328,12 +333,16 @@ class Tables:
         repeats = len({process for process, _ in action.parts}) < len(action.parts)
         self.most_parts = max(self.most_parts, len(action.parts))
         check_sends(self._most_sends, self.most_parts)
-        consumed = NO_MESSAGE
+        consumed, sums = NO_MESSAGE, [0, 0]
         if action.consumes and action.message is not None:
             consumed = self._message_numbers[action.message]
+            sums = (-self._grown["message_numbers"].array[consumed, :2].view(np.int64)).tolist()
+        more = UNSURE * (len(self.renamings) > 1) - (consumed >= 0)  # weights know no renaming
         kind = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
         begins = self._place[action.parts[0][0]], columns[0]
-        return self._grown["actions"].append((first, first + len(columns), consumed, kind, *begins, pace, 0))
+        return self._grown["actions"].append(
+            (first, first + len(columns), consumed, kind, *begins, pace, *sums, more)
+        )
 
     def _number_event(self, process: ProcessId, event: Event, message: Message | None) -> int:
         number = self._event_numbers.get((process, event))
@@ -379,7 +388,7 @@ class Tables:
         """Return the static actions by the events that they begin with, as `kernels.learn` takes them."""
         actions, parts = self._grown["actions"].array, self._grown["parts"].array
         static = [
-            (parts[actions[aid, 0], 1], aid, pace == 0 and actions[aid, 1] == actions[aid, 0] + 1)
+            (parts[actions[aid, FIRST], 1], aid, pace == 0 and actions[aid, LAST] == actions[aid, FIRST] + 1)
             for about, first, last, pace in self._kinds.tolist()
             if about < 0
             for aid in range(first, last)
@@ -409,12 +418,12 @@ class Tables:
         for name in ("dense", "local_seen", "rests", "sends", "exceeds"):
             self._grown[name].reach(len(self.locals))
         self._grown["message_seen"].reach(len(self.messages))
-        self._grown["taken"].reach(len(self._outcome_before))
+        for name in ("taken", "weights"):
+            self._grown[name].reach(len(self._outcome_before))
         grown: dict[str, Any] = {name: one.array for name, one in self._grown.items()}
         return Program(
             kinds=self._kinds,
             segments=self._segments,
-            weights=grown["outcomes"].view(np.uint64),
             map_keys=self._map.keys,
             map_values=self._map.values,
             rank=self._ranks,

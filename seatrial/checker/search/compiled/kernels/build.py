@@ -5,7 +5,15 @@ import numpy as np
 from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
-from seatrial.checker.search.compiled.kernels.program import GOLDEN, MOST_PARTS, MOST_SENDS, ONE
+from seatrial.checker.search.compiled.kernels.program import (
+    CONSUMED,
+    FIRST,
+    GOLDEN,
+    LAST,
+    MOST_PARTS,
+    MOST_SENDS,
+    ONE,
+)
 from seatrial.checker.search.compiled.kernels.steps import add, attempt, merge
 
 
@@ -25,7 +33,7 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
         if pairs.state[1] > most_pairs or alls.state[1] > most_alls:
             return at
         key, aid = steps.keys[chosen[at]], steps.aids[chosen[at]]
-        r, removed = key >> 16, p.actions[aid, 2]
+        r, removed = key >> 16, p.actions[aid, CONSUMED]
         parents[at], ordinals[at] = level_start + r, key & 0xFFFF
         old, new = rows[r], into[at]
         for j in range(p.processes):
@@ -38,7 +46,7 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
             # To write what is there already would take the line from the other workers.
             if not p.message_seen[sends[j]]:
                 p.message_seen[sends[j]] = 1
-        for i in range(p.actions[aid, 0], p.actions[aid, 1]):
+        for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
             _note(p, old, new, p.parts[i, 0], pairs, alls)
     return len(chosen)
 

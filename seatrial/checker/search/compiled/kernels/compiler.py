@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cache, cached_property
-from hashlib import sha256
 from importlib import import_module
 from pathlib import Path
 from subprocess import run
@@ -11,7 +10,6 @@ from tempfile import TemporaryDirectory
 from types import FunctionType
 from typing import Any
 
-import numpy as np
 from llvmlite import binding
 from numba import types
 from numba.core.codegen import CPUCodeLibrary, JITCPUCodegen
@@ -25,7 +23,6 @@ from numba.core.typed_passes import (
     NopythonTypeInference,
     PreLowerStripPhis,
 )
-from numba.core.typing.templates import AttributeTemplate
 from numba.core.untyped_passes import (
     DeadBranchPrune,
     FixupArgs,
@@ -33,17 +30,13 @@ from numba.core.untyped_passes import (
     ReconstructSSA,
     TranslateByteCode,
 )
-from numba.extending import infer_getattr, intrinsic, lower_getattr_generic, models, register_model
 from numba.np import linalg
-from numba.np.numpy_support import from_dtype
 
 from seatrial.checker.search.compiled.kernels import instructions, processor
-from seatrial.checker.search.compiled.kernels.instructions import ADDRESS, WORD, Table, table_at, widened
+from seatrial.checker.search.compiled.kernels.arguments import entry_to, kind_of, unpacking
+from seatrial.checker.search.compiled.kernels.instructions import widened
 from seatrial.checker.search.compiled.kernels.kept import SELDOM, Kernel
 from seatrial.checker.search.resources import with_large_stack
-
-DATA, SHAPE = (object.__basicsize__ + offset for offset in (0, 16))
-"""Where an array of numpy has the addresses of its first item and of its shape (`PyArrayObject_fields`)."""
 
 
 class _Library(CPUCodeLibrary):
@@ -136,92 +129,12 @@ def compiled(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]
     The code has one entry, called `name`: it takes the address of the words that `Kernel` packs.
     """
     _load_numba()
-    enter, given = _part(function), [*map(_kind_of, arguments)]
-
-    def _unpack(typing: Any, words: Any) -> Any:  # noqa: ARG001  # as numba calls it
-        def generate(context: Any, builder: Any, signature: Any, values: Any) -> Any:
-            read, at = [], 0
-            for kind in given:
-                read.append(_read(context, builder, values[0], at, kind))
-                at += _size(kind)
-            return context.make_tuple(builder, signature.return_type, read)
-
-        return types.Tuple(given)(types.int64), generate
-
-    unpack: Any = intrinsic(_unpack)
+    enter, given = _part(function), [*map(kind_of, arguments)]
+    unpack = unpacking(given)
     entry = _Function(lambda words: enter(*unpack(words)))
     entry.compile((types.int64,))
     result: Any = entry.overloads[types.int64,]
-    return _object_code(result.library, result.fndesc.llvm_func_name, name)
-
-
-def _kind_of(value: Any) -> Any:
-    if isinstance(value, np.ndarray):
-        return Table(from_dtype(value.dtype), value.ndim)
-    if isinstance(value, tuple):
-        kinds = {name: _kind_of(one) for name, one in value._asdict().items()}  # type: ignore[attr-defined]
-        return Fields(type(value), kinds)
-    if isinstance(value, float):
-        return types.float64
-    return types.uint64 if isinstance(value, np.uint64) else types.int64
-
-
-class Fields(types.Type):
-    """A named tuple, as the address of its words: what is used of it is read there.
-
-    Numba would give each array of it to each function that is called with it, which takes long to compile.
-    Its class may have `WIDTHS`: how long the rows of some of its arrays always are.
-    """
-
-    def __init__(self, of: type, kinds: dict[str, Any]) -> None:
-        self.kinds, self.widths = kinds, getattr(of, "WIDTHS", {})
-        # The name tells types apart. It is short, as the name of each function that takes one has it.
-        super().__init__(of.__name__ + sha256(repr(kinds).encode()).hexdigest()[:16])
-
-
-@register_model(Fields)
-class _Address(models.PrimitiveModel):
-    def __init__(self, manager: Any, kind: Any) -> None:
-        super().__init__(manager, kind, WORD)
-
-
-@infer_getattr
-class _KindOfField(AttributeTemplate):
-    key = Fields
-
-    def generic_resolve(self, fields: Any, name: str) -> Any:  # type: ignore[override]
-        return fields.kinds.get(name)
-
-
-@lower_getattr_generic(Fields)
-def _field(context: Any, builder: Any, fields: Fields, words: Any, name: str) -> Any:
-    at = sum(_size(kind) for kind in [*fields.kinds.values()][: [*fields.kinds].index(name)])
-    value = _read(context, builder, words, at, fields.kinds[name])
-    return builder.insert_value(value, WORD(fields.widths[name]), 2) if name in fields.widths else value
-
-
-def _size(kind: Any) -> int:
-    """Return how many words there are of an argument."""
-    return sum(map(_size, kind.kinds.values())) if isinstance(kind, Fields) else 1
-
-
-def _read(context: Any, builder: Any, words: Any, at: int, kind: Any) -> Any:
-    """Generate code that reads an argument, or a field of one, whose word or words begin at a place."""
-
-    def load(address: Any, offset: int, kind: Any) -> Any:
-        there = builder.inttoptr(builder.add(address, WORD(offset)), kind.as_pointer())
-        found = builder.load(there)
-        found.set_metadata("invariant.load", builder.module.add_metadata([]))
-        return found
-
-    if isinstance(kind, Fields):
-        return builder.add(words, WORD(8 * at))
-    if isinstance(kind, types.Number):
-        return load(words, 8 * at, context.get_value_type(kind))
-    there = load(words, 8 * at, WORD)
-    shape = load(there, SHAPE, WORD)
-    lengths = [load(shape, 8 * axis, WORD) for axis in range(kind.ndim)]
-    return table_at(builder, load(there, DATA, ADDRESS), lengths)
+    return _object_code(result.library, result.fndesc.llvm_func_name, name, given)
 
 
 @cache
@@ -250,24 +163,16 @@ def _within(value: Any) -> Any:
     return getattr(instructions, value.__name__) if value.__module__ == processor.__name__ else _part(value)
 
 
-def _object_code(library: Any, function: str, name: str) -> bytes:
-    """Return the object code of a library with one entry, `name`, which calls a function in numba's way."""
-    entry = f"""
-        declare i32 @"{function}"(ptr, ptr, i64)
-        define i64 @"{name}"(i64 %words) {{
-          %result = alloca i64
-          %raised = alloca ptr
-          store i64 0, ptr %result
-          call i32 @"{function}"(ptr %result, ptr %raised, i64 %words)
-          %returned = load i64, ptr %result
-          ret i64 %returned
-        }}"""
+def _object_code(library: Any, function: str, name: str, given: list[Any]) -> bytes:
+    """Return the object code of a library with one entry, `name`, for a function of such arguments."""
     module = library._get_module_for_linking()  # noqa: SLF001  # numba keeps more than this
-    module.link_in(binding.parse_assembly(entry))
+    module.link_in(binding.parse_assembly(entry_to(function, name, given)))
     for other in module.functions:
         if not other.is_declaration and other.name != name:
             other.linkage = "internal"
-            other.add_function_attribute("noinline" if SELDOM in other.name else "alwaysinline")
+            # Only behind the entry, which writes them, do the words never change.
+            is_apart = other.name == function or SELDOM in other.name
+            other.add_function_attribute("noinline" if is_apart else "alwaysinline")
     here = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
         *here, opt=3, reloc="pic", codemodel="small", jit=True

@@ -13,9 +13,12 @@ import numpy as np
 from seatrial.checker.search.compiled.kernels.hashing import remember
 from seatrial.checker.search.compiled.kernels.kept import part
 from seatrial.checker.search.compiled.kernels.program import (
+    CONSUMED,
     DISABLED,
+    FIRST,
     GOLDEN,
     HALF,
+    LAST,
     NO_MESSAGE,
     ONE,
     UNKNOWN,
@@ -71,7 +74,7 @@ def _tell(x, news, what, one, other, key):
 @part
 def _tell_step(p, x, news, aid, sent):
     """Write down what the properties over steps, single processes and messages have not seen yet."""
-    for i in range(p.actions[aid, 0], p.actions[aid, 1]):
+    for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
         old, new = x.here[0, p.parts[i, 0]], x.current[p.parts[i, 0]]
         if old != new:
             _tell(x, news, A_STEP, old, new, (np.uint64(old) << HALF) | np.uint64(new))
@@ -113,7 +116,7 @@ def _take(p, x, aid, place, news):
     sent = attempt(p, x.here, 0, aid, x.current, x.sends, x.used, x.result)
     if sent < 0:
         return sent
-    removed = p.actions[aid, 2]
+    removed = p.actions[aid, CONSUMED]
     beyond = x.result[0] != 0 or x.marks[TAKEN] == MOST_ACTIONS
     sent, copies = add(x.here, 0, p.processes, x.at[END], removed, p.bag, x.sends, sent)
     beyond |= copies > p.copies > 0
@@ -145,14 +148,14 @@ def _arrive(p, x, place, process, news):
         for kind in range(p.kinds.shape[0]):
             aid = p.about[message, p.kinds[kind, 0]] if p.kinds[kind, 0] >= 0 else -1
             is_there = False
-            for i in range(p.actions[aid, 0] if aid >= 0 else 0, p.actions[aid, 1] if aid >= 0 else 0):
+            for i in range(p.actions[aid, FIRST] if aid >= 0 else 0, p.actions[aid, LAST] if aid >= 0 else 0):
                 is_there |= p.parts[i, 0] == process
             if is_there:
                 got = _take(p, x, aid, place, news)
                 if got != DISABLED:
                     break
         # What is only looked at stays, and arrives once more.
-        if got < 0 or p.actions[aid, 2] >= 0:
+        if got < 0 or p.actions[aid, CONSUMED] >= 0:
             return got
 
 
@@ -183,11 +186,11 @@ def exchange(p, x, aid, place, destinations, most_late, prompt, news):
     got = _take(p, x, aid, place, news)
     if got < 0:
         return got
-    if place >= 0 and p.actions[aid, 2] >= 0:
+    if place >= 0 and p.actions[aid, CONSUMED] >= 0:
         x.at[KEPT] -= 1
     for j in range(p.processes):
         x.reached[j] = prompt
-    for i in range(p.actions[aid, 0], p.actions[aid, 1]):
+    for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
         x.reached[p.parts[i, 0]] = 1
     while p.processes + x.at[KEPT] < x.at[END]:
         place = p.processes + x.at[KEPT]

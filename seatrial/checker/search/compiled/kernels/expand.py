@@ -9,23 +9,35 @@ import numpy as np
 
 from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
 from seatrial.checker.search.compiled.kernels.kept import kernel, part, seldom
-from seatrial.checker.search.compiled.kernels.processor import lowest_bit, scratch
+from seatrial.checker.search.compiled.kernels.processor import flat, lowest_bit, scratch
 from seatrial.checker.search.compiled.kernels.program import (
-    ALL_MARKS,
     ASKED,
     BUCKET_SHIFT,
+    COLUMN,
+    CONSUMED,
     COPIES_BIT,
     DISABLED,
+    FIRST,
+    FORM,
+    HALF,
     IN_FLIGHT_BIT,
+    LAST,
     LOWER_HALF,
+    MORE,
     MOST_PARTS,
     MOST_SENDS,
     ONE,
+    PACE,
     PATIENT,
     PLAIN,
+    PROCESS,
     REPEATS,
+    SECOND,
     SOME,
+    TOTAL,
     UNKNOWN,
+    UNSURE,
+    UNTAKEN,
     URGENT,
     ZERO,
 )
@@ -67,7 +79,7 @@ def expand(p, rows, share, steps, watched):
     which, counters = share.which, share.counters
     base, offered = scratch(p.local_numbers.shape[1], np.uint64), scratch(p.offers.shape[1], np.uint64)
     candidates = scratch(64 * len(offered) + rows.shape[1] * p.about.shape[1] + 1, np.int64)
-    messages = scratch(rows.shape[1] + 1, np.int64)
+    messages = scratch(rows.shape[1] * (p.about.shape[1] + 1), np.int64)
     left = 0
     counters[MISSED], counters[TOO_WIDE], counters[TOO_MANY] = 0, 0, 0
     for place in range(counters[LEFT]):
@@ -95,7 +107,10 @@ def expand(p, rows, share, steps, watched):
 
 @part
 def _read(p, row, base, messages):
-    """Write a row's sums and its distinct messages; return how many it has, how many differ, their marks."""
+    """Write a row's sums, and where in `about` the actions of each of its distinct messages begin.
+
+    Returns how many messages it has, how many of them differ, and their marks.
+    """
     first, second, marks = ZERO, ZERO, ANY_MARK
     for j in range(p.processes):
         numbers = p.local_numbers[row[j]]
@@ -108,7 +123,7 @@ def _read(p, row, base, messages):
         first += numbers[0]
         second += numbers[1]
         marks |= numbers[1]
-        messages[distinct] = message
+        messages[distinct] = message * p.about.shape[1]
         distinct += message != before
         before = message
         end += 1
@@ -155,7 +170,7 @@ def _offer(p, row, in_flight, share, offered):
 @part
 def _list(p, offered, messages, distinct, candidates):
     """Write aid << 16 | place among all candidates for the actions to look at; return how many they are."""
-    segments, abouts = p.segments, p.about
+    segments, abouts = p.segments, flat(p.about)
     count, skipped = 0, 0  # together, they are the next place
     for number in range(len(segments)):
         segment = segments[number]
@@ -170,92 +185,80 @@ def _list(p, offered, messages, distinct, candidates):
             skipped = place + last - first - count
             continue
         # One loop for kinds and messages, and no branch in it: the processor could foresee neither.
-        j = 0
-        for _ in range((last - first) * distinct):
-            aid = abouts[messages[j], first]
+        for i in range(first * distinct, last * distinct):
+            at = messages[i]
+            messages[i + distinct], aid = at + 1, abouts[at]
             candidates[count] = (aid << 16) + count + skipped
             count += aid >= 0
-            j += 1
-            first += j == distinct
-            j *= j != distinct
     return count
 
 
 @part
 def _take(p, rows, r, in_flight, base, marks, candidates, count, share, steps, watched):
     """Append the steps that the candidates of a row are; return what is known of the row."""
-    actions, parts, dense, outcomes, weights = p.actions, p.parts, p.dense, p.outcomes, p.weights
     row, counters, known = rows[r], share.counters, 0
-    plainest = PLAIN if len(base) == 2 else -1
-    # In a bag without a bound on copies, it does not matter what is there already.
-    all_marks = ALL_MARKS if not p.bag or p.copies > 0 else ZERO
-    found = counters[FOUND]
+    found, room = counters[FOUND], len(row) - p.processes
+    room = p.capacity if room > p.capacity >= 0 else room
     for i in range(count):
         aid = candidates[i] >> 16
-        action = actions[aid]
-        if known & URGENT and action[6] == PATIENT:
+        action = p.actions[aid]
+        if known & URGENT and action[PACE] == PATIENT:
             continue
-        total, second, after, mask, outcome = base[0], base[1], in_flight, 0, UNKNOWN
-        if action[3] <= plainest:
-            outcome, at = dense[row[action[4]], action[5]], action[0]
-            seen, common, is_new = marks, ZERO, False
-            while outcome >= 0:
-                reaction, added = outcomes[outcome], weights[outcome, 3]
-                mask |= reaction[1]
-                after += reaction[3] - reaction[2]
-                total += weights[outcome, 2]
-                second += added
-                common |= seen & added
-                seen |= added
-                is_new |= not p.taken[outcome]
-                at += 1
-                if at == action[1]:
-                    break
-                outcome = dense[row[parts[at, 0]], parts[at, 2]]
-            if outcome == DISABLED:
+        outcome, total, second, after, mask = _quickly(p, row, action, marks)
+        if outcome == DISABLED:
+            continue
+        total, second, after = total + base[0], second + base[1], after + in_flight
+        if mask or after > room:
+            is_sure = after < UNSURE
+            mask |= IN_FLIGHT_BIT * (is_sure and after % UNTAKEN > p.capacity >= 0)
+            # What is beyond a bound needs no closer look, unless it may show a new one.
+            may_show = mask if is_sure else mask | p.network_bounds
+            if mask and not may_show & ~counters[BOUNDS] and not len(share.forbidden):
+                known |= ENABLED | action[PACE]
                 continue
-            if action[2] >= 0:
-                after -= 1
-                total -= p.message_numbers[action[2], 0]
-                second -= p.message_numbers[action[2], 1]
-            # Perhaps a message is there already. Beyond a bound, that matters only if it shows a new one.
-            if common & all_marks and (not mask or p.network_bounds & ~counters[BOUNDS]):
-                outcome = UNKNOWN
-            elif after > p.capacity >= 0:
-                mask |= IN_FLIGHT_BIT
-            if is_new and not mask:
-                outcome = UNKNOWN
-        if outcome < 0:
-            outcome, total, second, after, mask = _closely(p, rows, r, aid, in_flight, base, share, watched)
-            if outcome == DISABLED:
+            outcome, total, second = _closely(p, rows, r, aid, in_flight, base, share, watched)
+            if outcome:
+                # What is unknown may hurry, too: then no property may see what waits.
+                known |= 0 if outcome == DISABLED else outcome | action[PACE]
                 continue
-        known |= ENABLED | action[6]  # what is unknown may hurry, too: then no property may see what waits
-        if outcome < 0:
-            known |= LACKS
-        elif mask:
-            counters[BOUNDS] |= mask
-            if len(share.forbidden):
-                share.forbidden[counters[FORBIDDEN], 0], share.forbidden[counters[FORBIDDEN], 1] = r, aid
-                counters[FORBIDDEN] += 1
-        elif after > len(row) - p.processes:
-            counters[TOO_WIDE] = max(counters[TOO_WIDE], after)
-            known |= LACKS
-        else:
-            steps.keys[found] = r << 16 | candidates[i] & 0xFFFF
-            steps.prints[found] = total or ONE
-            steps.buckets[found] = (second & LOWER_HALF) >> BUCKET_SHIFT
-            steps.aids[found] = aid
-            found += 1
+        known |= ENABLED | action[PACE]
+        steps.keys[found] = r << 16 | candidates[i] & 0xFFFF
+        steps.prints[found] = total or ONE
+        steps.buckets[found] = (second & LOWER_HALF) >> BUCKET_SHIFT
+        steps.aids[found] = aid
+        found += 1
     counters[FOUND] = found
     return known
+
+
+@part
+def _quickly(p, row, action, marks):
+    """Add up the weights of an action and of its parts' outcomes; return the last outcome, and these sums."""
+    total, second, more, mask = np.uint64(action[TOTAL]), np.uint64(action[SECOND]), action[MORE], 0
+    outcome = p.dense[row[action[PROCESS]], action[COLUMN]] if action[FORM] == PLAIN else UNKNOWN
+    at = action[FIRST]
+    while outcome >= 0:
+        weights = p.weights[outcome]
+        total += weights[0]
+        second += weights[1]
+        more += np.int64(weights[2])
+        mask |= np.int64(weights[3])
+        if (marks & weights[1]) >> HALF:  # perhaps a message is there already
+            more += UNSURE
+        at += 1
+        if at == action[LAST]:
+            return outcome, total, second, more, mask
+        marks |= weights[1]
+        outcome = p.dense[row[p.parts[at, 0]], p.parts[at, 2]]
+    return outcome, ZERO, ZERO, UNSURE, 0
 
 
 @seldom
 def _closely(p, rows, r, aid, in_flight, base, share, watched):
     """Take any action of a row, part by part; note what is missing, or what the properties are to see of it.
 
-    Returns 0, DISABLED, or less if it lacks something; then of the state that it leads to both sums, the
-    number of messages, and the bounds that it is beyond.
+    Returns 0 and both sums of the state that it leads to; or that it is DISABLED, ENABLED but beyond a bound,
+    or LACKS something.
     """
     sends, used, result = scratch(MOST_SENDS, np.int32), scratch(MOST_PARTS, np.int32), scratch(3, np.int64)
     current, counters, action = scratch(p.processes, np.int32), share.counters, p.actions[aid]
@@ -268,23 +271,29 @@ def _closely(p, rows, r, aid, in_flight, base, share, watched):
         counters[MISSED] += 1
         if p.slots[event] >= 0:
             p.dense[local, p.slots[event]] = ASKED
-    if watched.state[1] + MOST_PARTS > len(watched.pending):
-        count = ASKED
-    if count < 0:
-        return count, ZERO, ZERO, 0, 0
-    removed = action[2]
+    if count < 0 or watched.state[1] + MOST_PARTS > len(watched.pending):
+        return DISABLED if count == DISABLED else LACKS, ZERO, ZERO
+    removed = action[CONSUMED]
     count, copies = add(rows, r, p.processes, p.processes + in_flight, removed, p.bag, sends, count)
     after = in_flight + count - (removed >= 0)
     mask |= (copies > p.copies > 0) * COPIES_BIT | (after > p.capacity >= 0) * IN_FLIGHT_BIT
     if mask:
-        return 0, ZERO, ZERO, 0, mask
-    for i in range(action[1] - action[0]):
-        if action[3] == REPEATS:  # what a process does in several parts is no single reaction
-            process = p.parts[action[0] + i, 0]
+        counters[BOUNDS] |= mask
+        if len(share.forbidden):
+            share.forbidden[counters[FORBIDDEN], 0], share.forbidden[counters[FORBIDDEN], 1] = r, aid
+            counters[FORBIDDEN] += 1
+        return ENABLED, ZERO, ZERO
+    if after > rows.shape[1] - p.processes:
+        counters[TOO_WIDE] = max(counters[TOO_WIDE], after)
+        return LACKS, ZERO, ZERO
+    for i in range(action[LAST] - action[FIRST]):
+        if action[FORM] == REPEATS:  # what a process does in several parts is no single reaction
+            process = p.parts[action[FIRST] + i, 0]
             old, new = rows[r, process], current[process]
             if old != new and p.steps_watched[old]:
                 remember(watched, key_of(old, new))
         elif not p.taken[used[i]]:
             p.taken[used[i]] = 1
+            p.weights[used[i], 2] &= ~UNTAKEN
     total, second = least_print(p, rows[r], current, removed, sends, count, base)
-    return 0, total, second, after, 0
+    return 0, total, second

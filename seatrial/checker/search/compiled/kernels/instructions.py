@@ -155,6 +155,15 @@ def equal_in_line(typing: Any, array: Any, place: Any, key: Any) -> Any:
 
 
 @intrinsic
+def flat(typing: Any, table: Any) -> Any:
+    def generate(context: Any, builder: Any, signature: Any, values: Any) -> Any:
+        there, *shape = cgutils.unpack_tuple(builder, values[0], 3)
+        return table_at(builder, there, [builder.mul(*shape)])
+
+    return Table(table.dtype, 1)(table), generate
+
+
+@intrinsic
 def scratch(typing: Any, length: Any, kind: Any) -> Any:
     def generate(context: Any, builder: Any, signature: Any, values: Any) -> Any:
         there = builder.alloca(context.get_data_type(kind.instance_type), size=values[0])

@@ -13,6 +13,10 @@ def equal_in_line(array, place, key) -> Any:
     """Return a bit for each of the `LINE` numbers of 64 bits from a place on: whether it is the key."""
 
 
+def flat(table) -> Any:
+    """Return all rows of a table as one, without a copy."""
+
+
 def lowest_bit(bits) -> Any:
     """Return the place of the lowest bit that is set, from 0; 64 if none is."""
 

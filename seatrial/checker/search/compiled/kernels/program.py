@@ -33,6 +33,15 @@ BUCKETS = 4096
 BUCKET_SHIFT = np.uint64(20)
 """The highest of the lower 32 bits of the second sum say in which bucket a state is."""
 
+FIRST, LAST, CONSUMED, FORM, PROCESS, COLUMN, PACE, TOTAL, SECOND, MORE = range(10)
+"""Of an action: its first part, and the last + 1; the message it consumes or -1; PLAIN, REPEATS or OTHER;
+the process and the column of its first part; URGENT, PATIENT or 0; what it adds, apart from its outcomes, to
+both sums and to the number of messages."""
+
+UNTAKEN, UNSURE = 1 << 32, 1 << 48
+"""Added to a number of messages, so that one comparison finds all steps that need a closer look: no step has
+taken the outcome yet; the sums may be wrong."""
+
 PLAIN, REPEATS, OTHER = range(3)
 """PLAIN: each part has a column in `dense`, and none has the process of another; else it REPEATS."""
 
@@ -49,7 +58,7 @@ LOWER_HALF = np.uint64(0xFFFFFFFF)
 class Program(NamedTuple):
     """The tables as arrays: everything that a kernel reads of a system (and the marks it leaves)."""
 
-    WIDTHS = {"kinds": 4, "segments": 3, "actions": 8, "parts": 3, "outcomes": 8, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
+    WIDTHS = {"kinds": 4, "segments": 3, "actions": 10, "parts": 3, "outcomes": 4, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
 
     kinds: Any
     """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
@@ -60,8 +69,7 @@ class Program(NamedTuple):
     about: Any
     """int32 [messages, kinds about messages]: the aid, -1 if there is none."""
     actions: Any
-    """int32 [aids, 8]: first part, last + 1, the message that is consumed or -1; PLAIN, REPEATS or OTHER; the
-    process and the column of the first part; URGENT, PATIENT or 0; nothing."""
+    """int64 [aids, 10]: see FIRST."""
     parts: Any
     """int32 [parts, 3]: process, eid (PASSED: that which the part before it passes on), column or -1."""
     offers: Any
@@ -85,10 +93,10 @@ class Program(NamedTuple):
     map_values: Any
     """int32: outcome or DISABLED."""
     outcomes: Any
-    """int32 [outcomes, 8]: next local, mask of bounds exceeded, first and last + 1 in `sent`; then, as two
-    uint64, what it adds to both sums. The higher half of the second has the marks of what is sent."""
+    """int32 [outcomes, 4]: next local, mask of bounds exceeded, first and last + 1 in `sent`."""
     weights: Any
-    """uint64 [outcomes, 4]: the same memory."""
+    """uint64 [outcomes, 4]: what it adds to both sums, to the number of messages, and to the bounds exceeded.
+    The higher half of the second has the marks of what is sent."""
     taken: Any
     """uint8 [outcomes]: marked when a step takes it."""
     sent: Any

@@ -7,12 +7,15 @@ from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     ALL_MARKS,
     DISABLED,
+    FIRST,
+    LAST,
     LOWER_HALF,
     NO_MESSAGE,
     ONE,
     PASSED,
     SOME,
     UNKNOWN,
+    UNTAKEN,
     URGENT,
     ZERO,
 )
@@ -35,7 +38,7 @@ def attempt(p, rows, r, aid, current, sends, used, result):
     nothing is taken, `current` is as it was: as in row `r`.
     """
     parts, outcomes, sent = p.parts, p.outcomes, p.sent
-    first, last = p.actions[aid, 0], p.actions[aid, 1]
+    first, last = p.actions[aid, FIRST], p.actions[aid, LAST]
     count = 0
     mask = 0
     outcome = 0
@@ -157,8 +160,11 @@ def _weigh(p, before, outcome):
         mark = p.message_numbers[p.sent[i], 1] & ALL_MARKS
         # Perhaps it sends a message twice: then it is always looked at closely.
         marks |= ALL_MARKS if marks & mark else mark
-    p.weights[outcome, 2] = total
-    p.weights[outcome, 3] = marks | (second & LOWER_HALF)
+    if p.bag and p.copies < 0:
+        marks = ZERO  # it does not matter what is there already
+    weights = p.weights[outcome]
+    weights[0], weights[1] = total, marks | (second & LOWER_HALF)
+    weights[2], weights[3] = p.outcomes[outcome, 3] - p.outcomes[outcome, 2] + UNTAKEN, p.outcomes[outcome, 1]
 
 
 @part

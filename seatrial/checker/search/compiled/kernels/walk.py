@@ -9,7 +9,11 @@ from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
+    CONSUMED,
+    FIRST,
+    FORM,
     GOLDEN,
+    LAST,
     MOST_PARTS,
     MOST_SENDS,
     NO_MESSAGE,
@@ -175,7 +179,7 @@ def walk(
                 if sending < 0:
                     continue
                 if not result[0]:
-                    removed = actions[aid, 2]
+                    removed = actions[aid, CONSUMED]
                     upto = processes + in_flight
                     too_many = False
                     if sending > 0:
@@ -198,13 +202,13 @@ def walk(
                         random += GOLDEN
                         if np.float64(mixed(random) >> np.uint64(11)) * 2.0**-53 * weight_enabled < weight:
                             enabled[0], enabled[1] = aid, kind
-                for j in range(actions[aid, 0], actions[aid, 1]):
+                for j in range(actions[aid, FIRST], actions[aid, LAST]):
                     current[parts[j, 0]] = rows[0, parts[j, 0]]
             if chosen < 0 and number_enabled > 0:
                 # Take the one that was kept; it is known to be possible.
                 chosen, chosen_kind = enabled[0], enabled[1]
                 count = attempt(p, rows, 0, chosen, current, sends, used, result)
-                removed = actions[chosen, 2]
+                removed = actions[chosen, CONSUMED]
                 upto = processes + in_flight
                 count, _ = add(rows, 0, processes, upto, removed, bag, sends, count)
             state[RANDOM] = np.int64(random)
@@ -218,7 +222,7 @@ def walk(
             state[TAKEN] += 1
             state[STEP] += 1
             seen = state[SEEN]
-            if actions[chosen, 3] == REPEATS:
+            if actions[chosen, FORM] == REPEATS:
                 for j in range(processes):
                     old, new = rows[0, j], rows[1, j]
                     if old != new and p.steps_watched[old]:
@@ -229,7 +233,7 @@ def walk(
                             _tell(news, state, A_STEP, key)
                         seen |= step_bits[place]
             else:
-                for i in range(actions[chosen, 1] - actions[chosen, 0]):
+                for i in range(actions[chosen, LAST] - actions[chosen, FIRST]):
                     outcome = used[i]
                     if not taken[outcome]:
                         taken[outcome] = 1
