@@ -122,9 +122,9 @@ def _remembered(sees: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
     return lru_cache(SEEN_AT_ONCE)(sees)
 
 
-def _seen(sees: Callable[[Any], Any], given: tuple[Any, ...]) -> tuple[Any, ...]:
+def _seen(sees: Callable[[Any], Any], given: tuple[Any, ...]) -> list[Any]:
     """Return what a property sees of its arguments: two local states, or the tuple of all of them."""
-    return tuple(tuple(map(sees, one)) if isinstance(one, tuple) else sees(one) for one in given)
+    return [tuple(map(sees, one)) if isinstance(one, tuple) else sees(one) for one in given]
 
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from functools import cache
-from itertools import pairwise, permutations
+from itertools import pairwise, permutations, repeat
 from typing import Any
 
 from attrs import evolve, frozen
@@ -40,6 +40,7 @@ class Inspector:
 
     def __init__(self, properties: Sequence[Property]) -> None:
         self._of = {shape: [one for one in properties if one.shape is shape] for shape in Shape}
+        self._beside_itself = [one for one in self._of[Shape.PAIR] if one.itself]
         self.asked: set[str] = set()
         """The names of the properties that were asked about something."""
         self._rank = {stated.name: rank for rank, stated in enumerate(properties)}
@@ -83,7 +84,7 @@ class Inspector:
 
     def _look_at_locals(self, local_states: tuple[Local, ...]) -> Observations:
         said: Observations = ()
-        if self._of[Shape.ONE] or any(stated.itself for stated in self._of[Shape.PAIR]):
+        if self._of[Shape.ONE] or self._beside_itself:
             for local in local_states:
                 said += self.of_one(local)
         if self._of[Shape.PAIR]:
@@ -94,10 +95,8 @@ class Inspector:
         return self._in_order(said)
 
     def _look_at_one(self, local: Local) -> Observations:
-        beside_itself = (stated for stated in self._of[Shape.PAIR] if stated.itself)
-        return self._ask(self._of[Shape.ONE], (local,), local) + self._ask(
-            beside_itself, (local,), local, local
-        )
+        said = self._ask(self._of[Shape.ONE], (local,), local)
+        return said + self._ask(self._beside_itself, (local,), local, local)
 
     def _look_at_pair(self, a: Local, b: Local) -> Observations:
         return self._ask(self._of[Shape.PAIR], (a, b), a, b)
@@ -117,9 +116,11 @@ class Inspector:
         self, properties: Iterable[Property], of_its_class: tuple[Any, ...], *given: Any
     ) -> Observations:
         """Ask those properties of whose class all those are that must be. One that raises is violated."""
-        said = []
+        said, of, applies = [], None, False
         for stated in properties:
-            if not all(isinstance(one, stated.of) for one in of_its_class):
+            if stated.of is not of:  # most are of one class
+                of, applies = stated.of, all(map(isinstance, of_its_class, repeat(stated.of)))
+            if not applies:
                 continue
             self.asked.add(stated.name)
             try:

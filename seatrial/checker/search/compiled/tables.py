@@ -40,7 +40,7 @@ from seatrial.checker.search.compiled.limits import check_bounds, check_parts, c
 from seatrial.checker.search.compiled.symmetry import Renaming, check_symmetric
 from seatrial.core.encoding import holds
 from seatrial.core.network import order_of
-from seatrial.core.process import Event, Local, Message, Passed, ProcessId, exceeded
+from seatrial.core.process import Event, Local, Message, Outcome, Passed, ProcessId, exceeded
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import About, Action, System, World
 
@@ -147,6 +147,14 @@ class Tables:
         """Return the local states before and after an outcome."""
         return self._outcome_before[outcome], int(self.program.outcomes[outcome, 0])
 
+    def watched_steps(self, outcomes: list[int]) -> list[int]:
+        """Return keys of the local states before and after outcomes, where a property watches the change."""
+        before = np.array([self._outcome_before[one] for one in outcomes], np.int64)
+        after = self.program.outcomes[outcomes, 0]
+        is_watched = (before != after) & (self.program.steps_watched[before] != 0)
+        keys: list[int] = ((before << 32 | after) + 1)[is_watched].tolist()
+        return keys
+
     def rests(self) -> Array:
         """Return for each local state how many actions are known to change nothing in it."""
         counts: Array = np.bitwise_count(self.program.rests[: len(self.locals)]).sum(axis=1, dtype=np.int64)
@@ -209,7 +217,7 @@ class Tables:
         # Most batches are small: to sort a set takes less time than `np.unique`, which loads masked arrays.
         keys = np.array(sorted({*(missing[:, 0] << 32 | missing[:, 1]).tolist()}), np.int64)
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
-        outcomes = np.array([*map(self._react, local_states.tolist(), events.tolist())], np.int32)
+        outcomes = np.array(self._ask(local_states.tolist(), events.tolist()), np.int32)
         check_bounds(len(self.bounds))
         check_sends(self._most_sends, self.most_parts)
         columns = self._grown["slots"].array[events]
@@ -221,25 +229,31 @@ class Tables:
         kernels.learn(self.program, local_states, events, outcomes, self._begins, self._static)
         return keys
 
-    def _react(self, local: int, event: int) -> int:
-        process, asked = self.events[event]
-        if len(self.renamings) == 1:
-            outcome = self.system.react(process, self.locals[local], asked)
-        else:
-            # One renaming a question, each in its turn: all of them would take longer than the search.
-            self._asked_renamed = self._asked_renamed % (len(self.renamings) - 1) + 1
-            names = self.renamings[self._asked_renamed]
-            outcome = check_symmetric(self.system, names, process, self.locals[local], asked)
-        if outcome is None:
-            return DISABLED
-        after = self._number_local(self._place[process], outcome.local)
-        exceeded = self._exceeded[after]
-        if exceeded is None:
-            exceeded = self._exceeded[after] = self._bounds_of(outcome.local)
-        sent = outcome.sends, outcome.passes
-        first, last = self._sent.get(sent) or self._number_sent(*sent)
-        self._outcome_before.append(local)
-        return self._grown["outcomes"].append((after, exceeded, first, last))
+    def _ask(self, local_states: list[int], events: list[int]) -> list[int]:
+        """Ask how each local state reacts to its event; return the numbers of the outcomes, or DISABLED."""
+        react = self.system.react if len(self.renamings) == 1 else self._react_renamed
+        numbers, append = [], self._grown["outcomes"].append
+        for local, event in zip(local_states, events, strict=True):
+            (process, asked), before = self.events[event], self.locals[local]
+            outcome = react(process, before, asked)
+            if outcome is None:
+                numbers.append(DISABLED)
+                continue
+            after = (
+                local if outcome.local is before else self._number_local(self._place[process], outcome.local)
+            )
+            if self._exceeded[after] is None:
+                self._exceeded[after] = self._bounds_of(outcome.local)
+            sent = outcome.sends, outcome.passes
+            first, last = self._sent.get(sent) or self._number_sent(*sent)
+            self._outcome_before.append(local)
+            numbers.append(append((after, self._exceeded[after], first, last)))
+        return numbers
+
+    def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
+        # One renaming a question, each in its turn: all of them would take longer than the search.
+        self._asked_renamed = self._asked_renamed % (len(self.renamings) - 1) + 1
+        return check_symmetric(self.system, self.renamings[self._asked_renamed], process, local, event)
 
     def _bounds_of(self, local: Local) -> int:
         """Return the bounds that a local state is beyond, as a mask; a reaction led to it."""
@@ -260,8 +274,9 @@ class Tables:
 
     def _number_local(self, place: int, local: Local) -> int:
         number = self.numbers.get((place, local))
-        if number is not None:
-            return number
+        return self._new_local(place, local) if number is None else number
+
+    def _new_local(self, place: int, local: Local) -> int:
         number = self.numbers[place, local] = len(self.locals)
         process = self.system.processes[place]
         self.locals.append(local)

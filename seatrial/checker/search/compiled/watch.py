@@ -8,16 +8,18 @@ then what the new state does.
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from typing import Any
 
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, both, unknown_in
 from seatrial.checker.search.compiled.store.levels import Level
-from seatrial.checker.search.compiled.symmetry import Renaming
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.errors import WrongUsage
+from seatrial.core.process import Local, ProcessId
 
 SEEN, LOOKED_AT = 1, 2
 """What a mark says: the kernels leave the first."""
@@ -63,15 +65,14 @@ class Watch:
         tables, inspector = self._tables, self._inspector
         for worker in workers:
             for key in unknown_in(worker.pairs.take()[0].tolist(), self._known_pairs):
-                a, b = (tables.faces[number] for number in both(key))
-                if self._is_bad(inspector.of_pair(r.of(a), r.of(b)) for r in tables.renamings):
+                a, b = both(key)
+                if self._is_bad(inspector.of_pair, tables.faces[a], tables.faces[b]):
                     self.bad_pairs.add(key)
         for worker in workers:
             keys, rows = worker.alls.take()
             for key, (view, *numbers) in zip(keys.tolist(), rows.tolist(), strict=True):
-                if unknown_in([key], self._known_alls) and self._is_bad(
-                    self._of_all(view, numbers, r) for r in tables.renamings
-                ):
+                there = zip(tables.system.processes, [tables.locals[one] for one in numbers], strict=True)
+                if unknown_in([key], self._known_alls) and self._is_bad(partial(self._of_all, view), *there):
                     self.bad_alls.add((view, key))
         for worker in workers:
             for key in unknown_in(worker.watched.take()[0].tolist(), self._known_steps):
@@ -84,43 +85,36 @@ class Watch:
         for mark, new in zip(marks, (of_locals, of_messages, of_outcomes), strict=True):
             mark[new] = LOOKED_AT
         for number in of_locals:
-            local = tables.locals[number]
-            if self._is_bad(inspector.of_one(r.of(local)) for r in tables.renamings):
+            if self._is_bad(inspector.of_one, tables.locals[number]):
                 self.bad_locals.add(number)
         for number in of_messages:
-            message = tables.messages[number]
-            if self._is_bad(inspector.of_message(r.of(message)) for r in tables.renamings):
+            if self._is_bad(inspector.of_message, tables.messages[number]):
                 self.bad_messages.add(number)
-        for before, after in dict.fromkeys(map(tables.step_of, of_outcomes)):
-            if before != after and tables.program.steps_watched[before]:
-                self._look_at_step(before, after)
+        for key in unknown_in(dict.fromkeys(tables.watched_steps(of_outcomes)), self._known_steps):
+            self._look_at_step(*both(key))
 
     def _look_at_step(self, before: int, after: int) -> None:
         old, new = self._tables.locals[before], self._tables.locals[after]
-        if self._is_bad(self._inspector.of_local_step(r.of(old), r.of(new)) for r in self._tables.renamings):
+        if self._is_bad(self._inspector.of_local_step, old, new):
             self.bad_steps.add((before, after))
 
-    def _of_all(self, view: int, numbers: Sequence[int], renaming: Renaming) -> Observations:
-        """Return what a property over all processes says of local states that are renamed."""
-        processes = self._tables.system.processes
-        renamed = {
-            renaming.process(process): renaming.of(self._tables.locals[number])
-            for process, number in zip(processes, numbers, strict=True)
-        }
-        local_states = tuple(renamed[process] for process in processes)
+    def _of_all(self, view: int, *there: tuple[ProcessId, Local]) -> Observations:
+        """Return what a property over all processes says of these, in any order, and their local states."""
+        local_states = tuple(map(dict(there).get, self._tables.system.processes))
         return self._inspector.of_all(self._tables.views[view], local_states)
 
-    def _is_bad(self, said: Iterator[Observations]) -> bool:
-        """Note what was said of an argument, and then of its renamings, which must be the same."""
-        first = next(said)
-        for other in said:
+    def _is_bad(self, ask: Callable[..., Observations], *given: Any) -> bool:
+        """Note what is said of some values; of each renaming of them, it must be the same."""
+        first = ask(*given)
+        for renaming in self._tables.renamings[1:]:
+            other = ask(*map(renaming.of, given))
             differs = {one.stated.name for one in first} ^ {one.stated.name for one in other}
             if differs:
                 raise WrongUsage(
                     f"invalid --symmetry: {' and '.join(sorted(differs))} tells interchangeable ids or "
                     "values apart (expected a property that says the same after each renaming)"
                 )
-        return self.note(first)
+        return bool(first) and self.note(first)
 
     # The first step that shows a violation
 
