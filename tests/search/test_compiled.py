@@ -15,7 +15,7 @@ from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.arrays import Visited
 from seatrial.checker.search.compiled.kernels import interleave
 from seatrial.checker.search.compiled.kernels.settle import Steps
-from seatrial.checker.search.compiled.worker import Worker
+from seatrial.checker.search.compiled.worker import Crew, Worker
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.network import Network
@@ -316,7 +316,7 @@ def _put(visited: Visited, prints: list[int], buckets: list[int], threads: int =
     for share in (slice(half), slice(half, None)):
         found = np.array(prints[share], np.uint64), np.array(buckets[share], np.uint16)
         marks.append((*found, np.zeros(len(found[0]), np.bool_)))
-    visited.admit(marks, threads)
+    visited.admit(marks, Crew(threads, 1, 0).shares(0, 4096))
     return [bool(mark) for *_, fresh in marks for mark in fresh]
 
 

@@ -174,9 +174,13 @@ class Visited:
         self.admit([(prints, buckets, new)])
         return new
 
-    def admit(self, finders: Sequence[Found], threads: int = 1, at_once: Any = map) -> None:
-        """Put in what was found, in this order, and mark what is new; each thread has some of the buckets."""
-        shares = [(BUCKETS * one // threads, BUCKETS * (one + 1) // threads) for one in range(threads)]
+    def admit(
+        self,
+        finders: Sequence[Found],
+        shares: Sequence[tuple[int, int]] = ((0, BUCKETS),),
+        at_once: Any = map,
+    ) -> None:
+        """Put in what was found, in this order, and mark what is new; each thread has a share of buckets."""
 
         def put(share: tuple[int, int]) -> bool:
             return all(kernels.admit(self.table, *share, *found) for found in finders)

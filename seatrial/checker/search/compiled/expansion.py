@@ -55,9 +55,8 @@ class Expansion:
     def _expand(self, level: Level, after: Level, first: int, begin: int, end: int) -> None:
         """Take every action of the rows from `begin` to `end` of the block that begins with row `first`."""
         workers = self.crew.workers
-        share = -(-(end - begin) // len(workers))
-        for number, worker in enumerate(workers):
-            worker.begin(min(end, begin + share * number), min(end, begin + share * (number + 1)))
+        for worker, share in zip(workers, self.crew.shares(begin, end), strict=True):
+            worker.begin(*share)
         while not all(worker.is_done for worker in workers):
             self._take_steps(level, after, first)
         self.steps_a_row = max(self.steps_a_row, sum(worker.found for worker in workers) // (end - begin))
@@ -87,8 +86,7 @@ class Expansion:
 
     def _take_steps(self, level: Level, after: Level, first: int) -> None:
         """Let the workers expand until they are done or lack something, and fill in what they lack."""
-        program, rows = self.tables.program, level.block(first)
-        self.crew.each(lambda _, worker: worker.expand(program, rows))
+        self.crew.expand(self.tables.program, level.block(first))
         missing = [worker.missing[: worker.counters[MISSED]] for worker in self.crew.workers]
         if any(map(len, missing)):
             self._learn(np.concatenate(missing))

@@ -8,13 +8,23 @@ of the visited set, the fingerprints that belong there are *admitted*, whoever f
 
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
+from itertools import pairwise
+from time import perf_counter
 from typing import Any, TypeVar
 
 import numpy as np
 
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, Found, KeySet, Visited, resized
-from seatrial.checker.search.compiled.kernels.expand import COUNTERS, FOUND, LEFT, STUCK, TOO_MANY, Share
+from seatrial.checker.search.compiled.kernels.expand import (
+    COUNTERS,
+    FOUND,
+    LEFT,
+    MISSED,
+    STUCK,
+    TOO_WIDE,
+    Share,
+)
 from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, MOST_PARTS, Program
 from seatrial.checker.search.compiled.kernels.settle import Steps
@@ -76,6 +86,11 @@ class Worker:
         self.counters[LEFT], self.counters[STUCK] = end - begin, -1
 
     @property
+    def is_at_first(self) -> bool:
+        """Return whether no row of the share is expanded."""
+        return bool(self.counters[LEFT] == len(self.which))
+
+    @property
     def is_done(self) -> bool:
         """Return whether all rows of the share are expanded."""
         return not self.counters[LEFT]
@@ -86,17 +101,21 @@ class Worker:
             return
         self.watched.make_room(KEYS_AT_ONCE + MOST_PARTS)
         self.taken = resized(self.taken, (len(program.actions),))
-        early, is_first = self.found, self.counters[LEFT] == len(self.which)
-        share = Share(self.which, self.missing, self.forbidden, self.counters)
-        kernels.expand(program, rows, share, self.steps, self.watched.arrays)
+        early, is_first = self.found, self.is_at_first
+        left, done = int(self.counters[LEFT]), 0
+        self.counters[[LEFT, MISSED, TOO_WIDE]] = 0
+        while True:
+            share = Share(self.which, self.missing, self.forbidden, self.counters)
+            done = kernels.expand(program, rows, share, done, left, self.steps, self.watched.arrays)
+            if done == left:
+                break
+            self._make_room_for(2 * len(self.steps.keys))
         if is_first and not len(self.forbidden):
             self.counters[FOUND] = kernels.sift(self.steps, self.found, self.recent, self.taken)
         else:
             # These are not sifted: a step that was found before one of them may belong behind it.
             late = Steps(*(one[early : self.found].copy() for one in self.steps))
             kernels.interleave(self.steps, early, late, self.taken)
-        if self.counters[TOO_MANY]:
-            self._make_room_for(2 * len(self.steps.keys))
         if is_first:
             self.visits = np.zeros(len(program.dense), np.int64)
             kernels.tally(rows[self._share], self._processes, self.visits)
@@ -143,7 +162,9 @@ class Crew:
 
     def __init__(self, threads: int, processes: int, views: int) -> None:
         self.workers = [Worker(processes, views) for _ in range(threads)]
-        self._pool = ThreadPoolExecutor(threads - 1) if threads > 1 else None
+        self._helpers = [ThreadPoolExecutor(1) for _ in range(threads - 1)]
+        self._speeds: Array = np.full(threads, 1 / threads)
+        """Which part of the work each gets: processors differ, and others may use one, too."""
 
     @property
     def threads(self) -> int:
@@ -152,7 +173,7 @@ class Crew:
     def at_once(self, do: Callable[..., T], *of_each: Iterable[Any]) -> list[T]:
         """Return what a function returns for the first, second… of some things, one for each worker."""
         *others, mine = zip(*of_each, strict=True)
-        waiting = [self._pool.submit(do, *one) for one in others] if self._pool else []
+        waiting = [helper.submit(do, *one) for helper, one in zip(self._helpers, others, strict=True)]
         last = do(*mine)
         return [*(one.result() for one in waiting), last]
 
@@ -160,12 +181,32 @@ class Crew:
         """Return what `do(number, worker)` returns for each worker, in their order."""
         return self.at_once(do, range(self.threads), self.workers)
 
+    def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
+        """Cut a range into one for each worker, such that they are done at the same time."""
+        cuts = begin + (np.cumsum(self._speeds[:-1]) * (end - begin)).astype(np.int64)
+        return [*pairwise([begin, *cuts.tolist(), end])]
+
+    def expand(self, program: Program, rows: Array) -> None:
+        """Let each worker expand the rows that it has left."""
+        left, began = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
+
+        def expand(worker: Worker) -> float:
+            worker.expand(program, rows)
+            return perf_counter() - began
+
+        is_whole = all(worker.is_at_first for worker in self.workers)
+        speeds = left / self.at_once(expand, self.workers)
+        if is_whole and left.sum() >= ROWS:
+            # A little is shared out evenly: who got nothing could not show that it is fast again.
+            self._speeds = 0.6 * self._speeds + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
+
     def admit(self, visited: Visited) -> None:
         """Put what the workers found into the visited set, and let them choose what is new."""
-        visited.admit([worker.offered() for worker in self.workers], self.threads, self.at_once)
-        self.at_once(Worker.choose, self.workers)
+        visited.admit([worker.offered() for worker in self.workers], self.shares(0, BUCKETS), self.at_once)
+        for worker in self.workers:
+            worker.choose()
 
     def close(self) -> None:
         """Let the threads go."""
-        if self._pool is not None:
-            self._pool.shutdown()
+        for helper in self._helpers:
+            helper.shutdown()

@@ -43,11 +43,10 @@ from seatrial.checker.search.compiled.kernels.program import (
 )
 from seatrial.checker.search.compiled.kernels.steps import add, attempt, least_print
 
-LEFT, FOUND, BOUNDS, ORBITS, STUCK, MISSED, TOO_WIDE, TOO_MANY, FORBIDDEN, COUNTERS = range(10)
+LEFT, FOUND, BOUNDS, ORBITS, STUCK, MISSED, TOO_WIDE, FORBIDDEN, COUNTERS = range(9)
 """How many rows are LEFT, how many steps were FOUND, which BOUNDS were reached, how many states the rows
 stand for with all renamings (ORBITS), which row is STUCK (-1: none), how many steps are FORBIDDEN by a bound.
-Why rows are left: reactions are MISSED, rows need room for as many messages as TOO_WIDE says, or there are
-TOO_MANY steps for the buffers."""
+Why rows are left: reactions are MISSED, or they need room for as many messages as TOO_WIDE says."""
 
 ANY_MARK = np.uint64(1 << 63)
 """Every row has it: so it has a mark in common with an outcome that has all."""
@@ -69,40 +68,35 @@ class Share(NamedTuple):
 
 
 @kernel
-def expand(p, rows, share, steps, watched):
-    """Take every action of the rows that are left; append those within the bounds to the `steps`, in order.
+def expand(p, rows, share, begin, end, steps, watched):
+    """Take every action of the rows `share.which[begin:end]`; append those within the bounds to the `steps`.
 
-    Actions that are known to change nothing are left out, unless what is forbidden is asked for. A row that
-    lacks something gives no step, and is left again. The set `watched` gets what a process does in several
-    parts of one action.
+    Returns how far it came: not to the end if the steps need more room. Actions that are known to change
+    nothing are left out, unless what is forbidden is asked for. A row that lacks something gives no step, and
+    is LEFT. The set `watched` gets what a process does in several parts of one action.
     """
     which, counters = share.which, share.counters
     base, offered = scratch(p.local_numbers.shape[1], np.uint64), scratch(p.offers.shape[1], np.uint64)
     candidates = scratch(64 * len(offered) + rows.shape[1] * p.about.shape[1] + 1, np.int64)
     messages = scratch(rows.shape[1] * (p.about.shape[1] + 1), np.int64)
-    left = 0
-    counters[MISSED], counters[TOO_WIDE], counters[TOO_MANY] = 0, 0, 0
-    for place in range(counters[LEFT]):
+    for place in range(begin, end):
         r, found, forbidden = which[place], counters[FOUND], counters[FORBIDDEN]
-        known, stands_for = LACKS, 1
         if max(found, forbidden) + len(candidates) > len(steps.prints):
-            counters[TOO_MANY] = 1
-        else:
-            in_flight, distinct, marks = _read(p, rows[r], base, messages)
-            if len(base) > 2:
-                stands_for = _renamed(p, rows[r], in_flight, base)
-            known = _offer(p, rows[r], in_flight, share, offered)
-            count = _list(p, offered, messages, distinct, candidates)
-            known |= _take(p, rows, r, in_flight, base, marks, candidates, count, share, steps, watched)
+            return place
+        in_flight, distinct, marks = _read(p, rows[r], base, messages)
+        stands_for = _renamed(p, rows[r], in_flight, base) if len(base) > 2 else 1
+        known = _offer(p, rows[r], in_flight, share, offered)
+        count = _list(p, offered, messages, distinct, candidates)
+        known |= _take(p, rows, r, in_flight, base, marks, candidates, count, share, steps, watched)
         if known & LACKS:
             counters[FOUND], counters[FORBIDDEN] = found, forbidden
-            which[left] = r
-            left += 1
+            which[counters[LEFT]] = r
+            counters[LEFT] += 1
             continue
         counters[ORBITS] += stands_for
         if not known and (counters[STUCK] < 0 or r < counters[STUCK]):
             counters[STUCK] = r
-    counters[LEFT] = left
+    return end
 
 
 @part
