@@ -188,7 +188,7 @@ def test_what_another_process_compiles(tmp_path: Path) -> None:
     cache = os.environ | {"XDG_CACHE_HOME": str(tmp_path)}
     subprocess.run([sys.executable, "-c", others], env=cache, check=True)
     made = {path.name.partition("-")[0] for path in tmp_path.glob("seatrial/kernels-*/*.so")}
-    assert made == {"build", "learn"}
+    assert made == {"build", "interleave", "learn", "rehash", "sift", "tally"}
 
 
 @pytest.mark.deep

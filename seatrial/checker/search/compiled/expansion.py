@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
+from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, resized
 from seatrial.checker.search.compiled.kernels.expand import (
     BOUNDS,
@@ -12,6 +13,7 @@ from seatrial.checker.search.compiled.kernels.expand import (
     STUCK,
     TOO_WIDE,
 )
+from seatrial.checker.search.compiled.kernels.settle import Steps
 from seatrial.checker.search.compiled.limits import check_width
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
 from seatrial.checker.search.compiled.store.memory import Store
@@ -130,28 +132,25 @@ class Expansion:
         program, rows = self.tables.program, level.block(first)
         into = [after.reserve(len(worker.chosen)) for worker in self.crew.workers]
 
-        def build(number: int, worker: Worker) -> tuple[Array, Array]:
-            return worker.build(program, rows, first, after, into[number])
+        def build(worker: Worker, at: int) -> tuple[Array, Array]:
+            return worker.build(program, rows, first, after, at)
 
-        for parents, ordinals in self.crew.each(build):
+        for parents, ordinals in self.crew.at_once(build, self.crew.workers, into):
             self.origins.append(parents, ordinals)
         after.put_away()
 
-    def take_a_step(self) -> None:
-        """Build the state that the first action leads to, though no row was expanded."""
-        first = self.system.initial()
-        width = len(first.locals) + 1
-        level, after = self._level(width), self._level(width)
-        level.block(level.reserve(1))[0] = self.tables.row_of(first, width)
-        self.tables.fill(np.zeros((1, 2), np.int64))
-        (worker,) = self.crew.workers
-        worker.steps.keys[0], worker.steps.aids[0], worker.chosen = 0, 0, np.zeros(1, np.int64)
-        self._build(level, after, 0)
-
 
 def compile_others() -> None:
-    """Compile what nearly every search needs, but for `expand`, which takes longer than all of it."""
+    """Compile what most searches need after `expand`, which takes longer: call it, with next to nothing."""
     one = ProcessId("one")
     kind = ActionKind("go", "it goes on", (Action("go", ((one, "go"),)),))
     system = System((one,), (0,), lambda *_: Outcome(1), (kind,))
-    Expansion(system, (), Store(), 1, symmetric=False).take_a_step()
+    tables, worker, level = Tables(system, (), renamings(system, symmetric=False)), Worker(1, 0), Level(1)
+    rows = tables.row_of(system.initial(), 1)[None]
+    kernels.sift(worker.steps, 0, worker.recent, worker.taken)
+    kernels.tally(rows, 0, worker.visits)
+    tables.fill(np.zeros((1, 2), np.int64))
+    worker.chosen = np.zeros(1, np.int64)  # the first action of the first row
+    worker.build(tables.program, rows, 0, level, level.reserve(1))
+    kernels.interleave(worker.steps, 0, Steps(*(array[:0] for array in worker.steps)), worker.taken)
+    kernels.rehash(worker.recent, worker.recent, 0, 0)

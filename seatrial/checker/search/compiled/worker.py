@@ -177,10 +177,6 @@ class Crew:
         last = do(*mine)
         return [*(one.result() for one in waiting), last]
 
-    def each(self, do: Callable[[int, Worker], T]) -> list[T]:
-        """Return what `do(number, worker)` returns for each worker, in their order."""
-        return self.at_once(do, range(self.threads), self.workers)
-
     def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
         """Cut a range into one for each worker, such that they are done at the same time."""
         cuts = begin + (np.cumsum(self._speeds[:-1]) * (end - begin)).astype(np.int64)

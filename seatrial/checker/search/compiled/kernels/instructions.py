@@ -31,7 +31,7 @@ class Table(types.Type):
 
     def at(self, index: Any) -> Any:
         """Return the type of what is at an index of some type; None if it is no index."""
-        indices = index if isinstance(index, types.BaseTuple) else [index]
+        indices: Any = index if isinstance(index, types.BaseTuple) else [index]
         if len(indices) > self.ndim or not all(isinstance(one, types.Integer) for one in indices):
             return None
         return widened(self.dtype) if len(indices) == self.ndim else Table(self.dtype, 1)
@@ -89,7 +89,7 @@ def _address(context: Any, builder: Any, signature: Any, values: Any) -> Any:
     (kind, of_index), (table, index) = signature.args[:2], values[:2]
     given = [(index, of_index)]
     if isinstance(of_index, types.BaseTuple):
-        given = [*zip(cgutils.unpack_tuple(builder, index), of_index, strict=True)]
+        given = [*zip(cgutils.unpack_tuple(builder, index), signature.args[1], strict=True)]
     indices = [context.cast(builder, *one, types.int64) for one in given]
     if kind.ndim == 2:
         indices[0] = builder.mul(indices[0], builder.extract_value(table, 2), flags=["nsw"])
