@@ -1,6 +1,9 @@
 """The compiled engine by itself: limits, interrupts, how it grows, and what it refuses."""
 
 import signal
+from itertools import count
+from resource import RUSAGE_SELF, getrusage
+from threading import current_thread
 from typing import Any
 
 import numpy as np
@@ -16,6 +19,7 @@ from seatrial.checker.search.compiled.arrays import Visited
 from seatrial.checker.search.compiled.kernels import interleave
 from seatrial.checker.search.compiled.kernels.settle import Steps
 from seatrial.checker.search.compiled.worker import Crew, Worker
+from seatrial.checker.search.resources import with_large_stack
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.network import Network
@@ -151,6 +155,65 @@ def test_many_steps_to_the_same_states() -> None:
         another.expand(searching.tables.program, searching.levels[1].block(0))
     assert len(another.watched.take()[0]) == many * many == another.taken.sum()
     assert another.found < many * many
+
+
+@pytest.mark.parametrize("sizes", [(1, 62, 1), (63, 2, 64), (64, 64, 1), (3, 130, 5)])
+def test_places_among_many_actions(sizes: tuple[int, ...]) -> None:
+    """Static actions are bits of words; kinds about messages stand between them, wherever a word ends."""
+    one = ProcessId("one")
+
+    def react(_: ProcessId, local: Count, event: Any) -> Outcome | None:
+        if event == local.number:  # each static action has its turn
+            return Outcome(Count(event + 1), (Message(one, one, event % 3),))
+        return Outcome(local) if event == "take" else None
+
+    def taking(payload: int) -> ActionKind:
+        def about(message: Message) -> Action | None:
+            return (
+                Action(f"take-{payload}", ((one, "take"),), message) if message.payload == payload else None
+            )
+
+        return ActionKind(f"take-{payload}", "it takes one", about=about)
+
+    kinds = []
+    for at, size in enumerate(sizes):
+        static = (Action(f"go-{at}", ((one, sum(sizes[:at]) + event),)) for event in range(size))
+        kinds += [ActionKind(f"go-{at}", "it goes on", tuple(static)), taking(at)]
+    system = System((one,), (Count(),), react, tuple(kinds), Network(bag=True, capacity=3))
+    expected = comparable(reference.search(system, [below(sum(sizes))]))
+    assert Verdict.VIOLATED == expected["verdict"]
+    assert expected == comparable(compiled.search(system, [below(sum(sizes))]))
+
+
+def test_a_slow_worker_gets_less(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Shares follow how fast the workers are, and nothing that is found depends on them."""
+    system, stated = built("raft")
+    expected = comparable(compiled.search(system, stated))
+    monkeypatch.setattr("seatrial.checker.search.compiled.worker.ROWS", 128)
+    monkeypatch.setattr("seatrial.checker.search.compiled.worker.KEYS_AT_ONCE", 1)
+    ticks = count()  # by this clock, the last worker is done at once, and the others much later
+    monkeypatch.setattr(
+        "seatrial.checker.search.compiled.worker.perf_counter",
+        lambda: next(ticks) + 1000 * (current_thread() is not here),
+    )
+    here = current_thread()
+    searching = compiled.Exploration(system, stated, Limits(), lambda _: None, None, False, 3)  # noqa: FBT003
+    assert expected == comparable(searching.run())
+    *slow, fast = (end - begin for begin, end in searching.crew.shares(0, 1000))
+    assert 0 < min(slow) <= max(slow) < fast / 4
+
+
+def test_calls_cost_no_memory_at_any_depth() -> None:
+    """Wherever on the stack a loop runs, its calls are not given a new page each."""
+
+    def faults_at(depth: int) -> int:
+        if depth:
+            return faults_at(depth - 1)
+        before = getrusage(RUSAGE_SELF).ru_minflt
+        sum(map(lambda one: one, range(500)))  # noqa: C417  # the calls are the point
+        return getrusage(RUSAGE_SELF).ru_minflt - before
+
+    assert max(map(with_large_stack(faults_at), range(600))) < 250
 
 
 def test_wide_worlds() -> None:
