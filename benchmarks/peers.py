@@ -1,10 +1,9 @@
 """How fast seatrial is beside TLC and Stateright: the same state spaces, whole processes, in turns.
 
 ``python benchmarks/peers.py [--turns N] [--write]`` prints a table in Markdown; ``--write`` puts it into
-docs/benchmarks.md, and a short one into README.md. What takes over half a minute is run once. A measurement
-that was stopped goes on. The systems are in TLA+ and in Rust in the folder `peers`; where one tool counts
-other states or transitions than another, there is no table. One that is not installed is left out, and it is
-said how to get it.
+docs/benchmarks.md, and a short one into README.md. A measurement that was stopped goes on. The systems are in
+TLA+ and in Rust in the folder `peers`; where one tool counts other states or transitions than another, there
+is no table. One that is not installed is left out, and it is said how to get it.
 """
 
 import json
@@ -58,13 +57,17 @@ ONGARO = (
     PROPERTY LeaderAppendOnly""",
 )
 
+BY_HAND = Space("ongaro", {"servers": 3, "terms": 2, "entries": 1, "in-flight": 1}, *ONGARO)
+"""There is a program in Rust that can search this space, and no other."""
+
 SPACES = (
     Space("lease-lock", {"leases": 2, "writes": 2}, *LEASE_LOCK),  # little more than to start
     Space("lease-lock", {"leases": 4, "writes": 3}, *LEASE_LOCK),
     Space("kubernetes-two-leaders", {"revisions": 8}, *TWO_LEADERS),
-    Space("ongaro", {"servers": 3, "terms": 2, "entries": 1, "in-flight": 1}, *ONGARO),
+    BY_HAND,
     Space("raft", {"requests": 2, "entries": 2, "in-flight": 3}),
     Space("kubernetes-stateful-set", {}),
+    Space("lease-lock", {"leases": 5, "writes": 4}),
 )
 
 
@@ -133,7 +136,7 @@ def find_tlc() -> Path | None:
 
 
 def build_stateright() -> bool:
-    """Build the program that uses Stateright; return whether it is there."""
+    """Build the programs in Rust; return whether they are there."""
     build = ["cargo", "build", "--quiet", "--release", "--target-dir", str(BUILD)]
     return which("cargo") is not None and subprocess.run(build, cwd=PEERS, check=False).returncode == 0
 
@@ -145,6 +148,8 @@ def commands(space: Space, jar: Path | None, *, has_stateright: bool) -> dict[st
     peers = {} if jar is None else {"TLC": tlc(space, jar)}
     if has_stateright:
         peers["Stateright"] = stateright(space)
+        if space == BY_HAND:
+            peers["written by hand"] = [str(BUILD / "release" / "by_hand")]
     return {**peers, "seatrial": seatrial(space)}
 
 
@@ -170,7 +175,7 @@ def measure(turns: int) -> Runs:
         for space in SPACES:
             for tool, command in commands(space, jar, has_stateright=has_stateright).items():
                 done = runs[str(space)].setdefault(tool, [])
-                if len(done) <= turn and all(one.seconds < 30 for one in done):
+                if len(done) <= turn:
                     done.append(run(command))
                     print(f"{space}, {tool}: {done[-1].seconds:.2f} s", file=sys.stderr)
                     kept.write_text(json.dumps(unstructure(runs)))
@@ -198,13 +203,14 @@ def table(runs: Runs) -> Iterator[str]:
 
 def summary(runs: Runs) -> Iterator[str]:
     """Yield the lines of a short table: the large systems that all tools have."""
-    yield "| seconds, from the command to its answer | TLC | Stateright | seatrial |"
+    tools = "TLC", "Stateright", "seatrial"
+    yield f"| seconds, from the command to its answer | {' | '.join(tools)} |"
     yield "|---|---|---|---|"
     for space in SPACES:
         found = runs[str(space)]
         states = found["seatrial"][0].states
         if space.module and states > 1_000_000:
-            cells = (f"{median(one.seconds for one in runs_of):.1f}" for runs_of in found.values())
+            cells = (f"{median(one.seconds for one in found[tool]):.1f}" for tool in tools)
             yield f"| `{space.scenario}`, {states:,} states | {' | '.join(cells)} |"
 
 
