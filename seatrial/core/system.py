@@ -87,6 +87,8 @@ class ActionKind:
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)
+        if self.urgent and self.patient:
+            raise WrongUsage(f"the kind {self.name} is urgent and patient (expected at most one of them)")
         if self.static and self.about is not None:
             raise ValueError(
                 f"the kind {self.name!r} has static actions and some about messages: make it two"

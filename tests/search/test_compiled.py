@@ -24,7 +24,7 @@ from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Message, Outcome, ProcessId
-from seatrial.core.property import Shape, always, each_step
+from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.system import Action, ActionKind, System
 
 
@@ -201,6 +201,47 @@ def test_a_slow_worker_gets_less(monkeypatch: pytest.MonkeyPatch) -> None:
     assert expected == comparable(searching.run())
     *slow, fast = (end - begin for begin, end in searching.crew.shares(0, 1000))
     assert 0 < min(slow) <= max(slow) < fast / 4
+
+
+def test_a_limit_on_states_does_not_depend_on_the_shares() -> None:
+    """Batches get small before a limit, by the steps of a row: each worker sifts out others of these."""
+    one = ProcessId("one")
+    kind = ActionKind("go", "it goes anywhere", tuple(Action("go", ((one, to),)) for to in range(50)))
+
+    def react(_: ProcessId, local: Count, to: int) -> Outcome | None:
+        if local.number == 0:
+            return Outcome(Count(1 + to)) if to < 2 else None
+        return Outcome(Count(50 + to if local.number < 50 else 50 * local.number + to))
+
+    system = System((one,), (Count(),), react, (kind,))
+    assert {553} == {compiled.search(system, (), Limits(states=553), workers=n).states for n in (1, 2, 3)}
+
+
+def test_a_witness_of_a_joint_action() -> None:
+    """It is told by the first pair in the order of the processes, whatever the order of the parts."""
+
+    @sometimes(Shape.PAIR, Count)
+    def differ(a: Count, b: Count) -> str | None:
+        return None if a == b else f"{a.number} and {b.number}"
+
+    ids = ProcessId("a"), ProcessId("b")
+    kind = ActionKind("go", "both go on", (Action("go", ((ids[1], 2), (ids[0], 1))),))
+    system = System(ids, (Count(), Count()), lambda _, __, to: Outcome(Count(to)), (kind,))
+    for search in (reference.search, compiled.search):
+        assert {"differ": "1 and 2"} == search(system, [differ]).witnesses
+
+
+def test_many_processes_and_kinds_have_room_on_the_stack() -> None:
+    """The list of a row's candidates grows with its messages, not with its processes."""
+    ids = tuple(ProcessId(f"p{number}") for number in range(600))
+    kinds = tuple(ActionKind(f"k{number}", "nothing", about=lambda _: None) for number in range(1000))
+    assert 1 == compiled.search(System(ids, (0,) * 600, lambda *_: None, kinds), ()).states
+
+
+def test_no_kind_waits_for_itself() -> None:
+    """The engines would not agree on which of its actions wait."""
+    with pytest.raises(WrongUsage, match="the kind go is urgent and patient"):
+        ActionKind("go", "it goes on", urgent=True, patient=True)
 
 
 def test_calls_cost_no_memory_at_any_depth() -> None:

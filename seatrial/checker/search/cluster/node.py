@@ -9,7 +9,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.search.compiled.arrays import Array, unknown_in
 from seatrial.checker.search.compiled.expansion import Expansion
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF, SIXTEEN
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.disk import ALL, Disk
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
@@ -257,6 +257,6 @@ def joined(offers: Iterable[Offer]) -> Offer:
 def deal(prints: Array, buckets: Array, keys: Array, nodes: int) -> list[Offer]:
     """Return for each node the steps that are to be offered to it."""
     # By bits that do not say where in a bucket a state is; of least sums, the highest are mostly 0.
-    owners = (prints[: len(keys)] >> HALF & np.uint64(0xFFFF)) * np.uint64(nodes) >> SIXTEEN
+    owners = (prints[: len(keys)] >> HALF & np.uint64(0xFFFF)) * np.uint64(nodes) >> np.uint64(16)
     chosen = (np.flatnonzero(owners == node) for node in range(nodes))
     return [(prints[those], buckets[those], keys[those]) for those in chosen]

@@ -8,6 +8,7 @@ import numpy.typing as npt
 
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.kernels.hashing import Keys
+from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 Array = npt.NDArray[Any]
@@ -148,10 +149,11 @@ class KeySet:
 
 
 def empty_buckets(places: int) -> Array:
-    """Return a table of fingerprints with so many places in each bucket, a multiple of `LINE`.
+    """Return a table of fingerprints with so many places in each bucket.
 
     It begins where a large page of the memory does, and so each line is one of the processor's.
     """
+    assert places % LINE == 0, "a whole line is read at once"
     memory = np.zeros(BUCKETS * places + LARGE_PAGE // 8, np.uint64)
     begin = -memory.ctypes.data % LARGE_PAGE // 8
     return memory[begin : begin + BUCKETS * places].reshape(BUCKETS, places)

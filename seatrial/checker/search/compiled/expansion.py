@@ -61,7 +61,9 @@ class Expansion:
             worker.begin(*share)
         while not all(worker.is_done for worker in workers):
             self._take_steps(level, after, first)
-        self.steps_a_row = max(self.steps_a_row, sum(worker.found for worker in workers) // (end - begin))
+        # Not what is left of them after sifting: that depends on the shares, and so on the clock.
+        steps = sum(int(worker.taken.sum()) for worker in workers)
+        self.steps_a_row = max(self.steps_a_row, steps // (end - begin))
 
     def _count(self, first: int) -> None:
         """Add up what the workers met in a batch of the block that begins with row `first`."""
@@ -101,7 +103,7 @@ class Expansion:
     def _room_for(self, messages: int) -> int:
         """Return for how many messages a row gets room: for so many, if the network has it."""
         capacity = self.system.network.capacity
-        room = messages if capacity is None else min(messages, capacity)
+        room = messages if capacity is None else min(messages, max(1, capacity))
         check_width(self.system, room)
         return room
 

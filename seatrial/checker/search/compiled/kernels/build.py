@@ -13,6 +13,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     MOST_PARTS,
     MOST_SENDS,
     ONE,
+    PROCESS,
 )
 from seatrial.checker.search.compiled.kernels.steps import add, attempt, merge
 
@@ -46,8 +47,13 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
             # To write what is there already would take the line from the other workers.
             if not p.message_seen[sends[j]]:
                 p.message_seen[sends[j]] = 1
-        for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
-            _note(p, old, new, p.parts[i, 0], pairs, alls)
+        # In the order of the processes, as the reference search: a witness is told by its first pair.
+        first, last = 0, p.processes
+        if p.actions[aid, LAST] == p.actions[aid, FIRST] + 1:
+            first, last = p.actions[aid, PROCESS], p.actions[aid, PROCESS] + 1
+        for j in range(first, last):
+            if new[j] != old[j]:
+                _note(p, old, new, j, pairs, alls)
     return len(chosen)
 
 
@@ -55,7 +61,7 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
 def _note(p, old, new, process, pairs, alls):
     """Note what a new row shows of a process. What looks as it did before was noted with the old row."""
     faces, views, before, local = p.faces, p.views, old[process], new[process]
-    if not p.local_seen[local] and local != before:
+    if not p.local_seen[local]:
         p.local_seen[local] = 1
     face = faces[local]
     if face != faces[before] and face >= 0:

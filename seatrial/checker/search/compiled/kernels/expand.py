@@ -77,8 +77,9 @@ def expand(p, rows, share, begin, end, steps, watched):
     """
     which, counters = share.which, share.counters
     base, offered = scratch(p.local_numbers.shape[1], np.uint64), scratch(p.offers.shape[1], np.uint64)
-    candidates = scratch(64 * len(offered) + rows.shape[1] * p.about.shape[1] + 1, np.int64)
-    messages = scratch(rows.shape[1] * (p.about.shape[1] + 1), np.int64)
+    room = rows.shape[1] - p.processes
+    candidates = scratch(64 * len(offered) + room * p.about.shape[1] + 1, np.int64)
+    messages = scratch(room * (p.about.shape[1] + 1), np.int64)
     for place in range(begin, end):
         r, found, forbidden = which[place], counters[FOUND], counters[FORBIDDEN]
         if max(found, forbidden) + len(candidates) > len(steps.prints):
@@ -287,7 +288,7 @@ def _closely(p, rows, r, aid, in_flight, base, share, watched):
             if old != new and p.steps_watched[old]:
                 remember(watched, key_of(old, new))
         elif not p.taken[used[i]]:
-            p.taken[used[i]] = 1
+            p.taken[used[i]] = 1  # another worker may write at the same time, but it writes the same
             p.weights[used[i], 2] &= ~UNTAKEN
     total, second = least_print(p, rows[r], current, removed, sends, count, base)
     return 0, total, second

@@ -145,7 +145,7 @@ def rehash(old, new, first, last):
         # Across the lines: to compare one just after it was written to, the processor would have to wait.
         for within in range(LINE):
             for i in range(within, len(source), LINE):
-                bucket[look_up(bucket, source[i])] = source[i]
+                bucket[look_up(bucket, source[i])] = source[i]  # a 0 finds a free place, and leaves it so
 
 
 @kernel

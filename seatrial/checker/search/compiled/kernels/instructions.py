@@ -1,6 +1,7 @@
 """What numba is taught for kernels: plain arrays, and the functions of `processor`, by the same names."""
 
 import operator
+import sys
 from collections.abc import Sequence
 from typing import Any
 
@@ -149,7 +150,8 @@ def equal_in_line(typing: Any, array: Any, place: Any, key: Any) -> Any:
         first = builder.insert_element(line(None), values[2], INT(0))
         keys = builder.shuffle_vector(first, first, ir.VectorType(INT, LINE)(None))
         equal = builder.icmp_unsigned("==", builder.load(there, align=8), keys)
-        return builder.zext(builder.bitcast(equal, ir.IntType(LINE)), WORD)
+        bits = builder.bitcast(equal, ir.IntType(LINE))
+        return builder.zext(bits if sys.byteorder == "little" else builder.bitreverse(bits), WORD)
 
     return types.uint64(array, types.int64, types.uint64), generate
 

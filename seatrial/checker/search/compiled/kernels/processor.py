@@ -10,7 +10,10 @@ LINE = 8
 
 
 def equal_in_line(array, place, key) -> Any:
-    """Return a bit for each of the `LINE` numbers of 64 bits from a place on: whether it is the key."""
+    """Return a bit for each of the `LINE` numbers of 64 bits from a place on: whether it is the key.
+
+    The first has the lowest bit.
+    """
 
 
 def flat(table) -> Any:
@@ -26,4 +29,4 @@ def prefetch(array, place) -> Any:
 
 
 def scratch(length, dtype) -> Any:
-    """Return an array on the stack, of some KB at most, with anything in it. It ends with the kernel."""
+    """Return an array on the stack, with anything in it; `limits` keeps it below 2 MB."""

@@ -50,7 +50,6 @@ MARKS = 31
 ALL_MARKS = np.uint64(0xFFFFFFFF00000000)
 
 ZERO, ONE = np.uint64(0), np.uint64(1)
-SIXTEEN = np.uint64(16)
 HALF = np.uint64(32)
 LOWER_HALF = np.uint64(0xFFFFFFFF)
 
