@@ -45,19 +45,22 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
     where a message is sent to an unknown process, with the rule of the `mutant` that is at fault.
     """
     asked, answer = 0, _answering(system, mutant)
+    last: tuple[Local, str] = None, repr(None)
     kinds = (
         kind if kind.about is None else evolve(kind, about=_about(system, kind)) for kind in system.kinds
     )
     bounds = (evolve(bound, measure=_measure(bound)) for bound in system.bounds)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        nonlocal asked
+        nonlocal asked, last
         if isinstance(local, Failure):
             return None
         asked += 1
         if asked > AGAIN_AT_FIRST and asked % AGAIN_EVERY:
             return answer(process, local, event)
-        before = repr(local)
+        if last[0] is not local:  # engines put several questions to one local state in a row
+            last = local, repr(local)
+        before = last[1]
         outcome, again = answer(process, local, event), answer(process, local, event)
         if repr(local) != before:
             raise WrongUsage(

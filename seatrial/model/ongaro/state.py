@@ -5,6 +5,7 @@ exchanged throughout a world, and so can any two values.
 """
 
 from collections.abc import Iterable
+from functools import cache
 
 from attrs import frozen
 
@@ -60,14 +61,15 @@ def all_from(servers: Iterable[ServerId], next_index: int) -> frozenset[Progress
     return frozenset(Progress(server, next_index) for server in servers)
 
 
-def started(servers: Iterable[ServerId]) -> Volatile:
+@cache
+def started(servers: frozenset[ServerId]) -> Volatile:
     """Return the volatile state of a server that has just started."""
     return Volatile(progress=all_from(servers, 1))
 
 
 def new_server(server: ServerId, servers: Iterable[ServerId]) -> Server:
     """Return a server as it is in the beginning."""
-    return Server(server, Durable(current_term=FIRST_TERM), started(servers))
+    return Server(server, Durable(current_term=FIRST_TERM), started(frozenset(servers)))
 
 
 def last_term(log: Log) -> int:

@@ -4,25 +4,29 @@ The dissertation proves them with history variables, which the model leaves out.
 `seatrial.model.raft`, a commit index can decrease without a restart: that is a witness below.
 """
 
+from functools import cache
+
 from attrs import evolve
 
 from seatrial.core.property import Finding, Shape, always, sometimes
 from seatrial.core.text import say
 from seatrial.model.ongaro.state import Server, Volatile
-from seatrial.model.raft.state import Role
+from seatrial.model.raft.state import Durable, Log, Role, ServerId
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 
 
 def _leading_and_committed(server: Server) -> Server:
     """See the term, the log, the commit index, and whether the server leads."""
-    volatile = server.volatile
     role = Role.LEADER if server.leads() else Role.FOLLOWER
-    return Server(
-        server.id,
-        evolve(server.durable, voted_for=None),
-        Volatile(progress=frozenset(), role=role, commit_index=volatile.commit_index),
+    return _server(
+        server.id, server.durable.current_term, server.durable.log, role, server.volatile.commit_index
     )
+
+
+@cache
+def _server(name: ServerId, term: int, log: Log, role: Role, commit_index: int) -> Server:
+    return Server(name, Durable(current_term=term, log=log), Volatile(frozenset(), role, commit_index))
 
 
 @always(Shape.PAIR, Server, cites="Figure 3, §5.2", sees=_leading_and_committed)

@@ -26,7 +26,7 @@ FIRST_PLACES = 256
 LARGE_PAGE = 1 << 21
 
 FULLEST = 0.7
-"""Beyond this share of places in use, the visited set doubles: probing gets slow, and slower."""
+"""Beyond this share of places in use, the visited set grows: probing gets slow, and slower."""
 
 
 class Growing:
@@ -170,6 +170,11 @@ class Visited:
         self.table: Array = empty_buckets(FIRST_PLACES)
         self.states = 0
 
+    @property
+    def growth(self) -> int:
+        """How many times as large the table gets next: while it is small, time is dearer than memory."""
+        return 4 if self.table.shape[1] == FIRST_PLACES else 2
+
     def put(self, prints: Array, buckets: Array) -> Array:
         """Put in fingerprints, and return which are new: the first of a state that was not there."""
         new: Array = np.zeros(len(prints), np.bool_)
@@ -192,7 +197,7 @@ class Visited:
 
         most = self.states + sum(len(fresh) for *_, fresh in finders)
         while most > FULLEST * self.table.size or not all(at_once(put, shares)):
-            larger = empty_buckets(2 * self.table.shape[1])
+            larger = empty_buckets(self.growth * self.table.shape[1])
             list(at_once(move, shares))
             self.table = larger
         self.states += sum(int(np.count_nonzero(fresh)) for *_, fresh in finders)

@@ -303,10 +303,10 @@ class Tables:
         face = tuple([_seen(alike[0], local) for alike in self._pairs])
         if not any(face):
             return -1
-        if face not in self._face_numbers:
-            self._face_numbers[face] = len(self.faces)
+        number = self._face_numbers.setdefault(face, len(self.faces))
+        if number == len(self.faces):
             self.faces.append(local)
-        return self._face_numbers[face]
+        return number
 
     def _offers_of(self, place: int) -> list[int]:
         """Return the bits of all static actions that begin with a process: none is known to be refused."""

@@ -173,6 +173,8 @@ def _object_code(library: Any, function: str, name: str, given: list[Any]) -> by
             # Only behind the entry, which writes them, do the words never change.
             is_apart = other.name == function or SELDOM in other.name
             other.add_function_attribute("noinline" if is_apart else "alwaysinline")
+            if SELDOM in other.name:
+                other.add_function_attribute("cold")
     here = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
         *here, opt=3, reloc="pic", codemodel="small", jit=True

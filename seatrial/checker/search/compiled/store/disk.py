@@ -155,7 +155,7 @@ class Disk(Store):
         """Return whether the visited set may take more; from when it may not on, there are candidates."""
         table = self.visited.table
         if self._candidates is None and self.visited.states + more > FULLEST * table.size:
-            self._see_to_room(2 * table.nbytes)
+            self._see_to_room(self.visited.growth * table.nbytes)
         return self._candidates is None
 
     def _see_to_room(self, more: int) -> None:
