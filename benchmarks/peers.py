@@ -19,7 +19,7 @@ from shutil import which
 from statistics import median
 from time import perf_counter
 
-from attrs import frozen
+from attrs import evolve, frozen
 from cattrs import structure, unstructure
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -80,6 +80,7 @@ class Run:
     seconds: float
     processor: float
     memory: float
+    turn: int = 0
 
 
 Runs = dict[str, dict[str, list[Run]]]
@@ -103,6 +104,14 @@ def run(command: list[str]) -> Run:
         counts = report["states"], report["transitions"]
     memory = used.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
     return Run(*counts, seconds, used.ru_utime + used.ru_stime, memory)
+
+
+def repeated(command: list[str]) -> list[Run]:
+    """Run a search for ten seconds, or ten times: a short run meets the machine at one moment only."""
+    runs = [run(command)]
+    while len(runs) < 10 and sum(one.seconds for one in runs) < 10:
+        runs.append(run(command))
+    return runs
 
 
 def seatrial(space: Space, workers: int = 1) -> list[str]:
@@ -175,9 +184,10 @@ def measure(turns: int) -> Runs:
         for space in SPACES:
             for tool, command in commands(space, jar, has_stateright=has_stateright).items():
                 done = runs[str(space)].setdefault(tool, [])
-                if len(done) <= turn:
-                    done.append(run(command))
-                    print(f"{space}, {tool}: {done[-1].seconds:.2f} s", file=sys.stderr)
+                if all(one.turn < turn for one in done):
+                    new = [evolve(one, turn=turn) for one in repeated(command)]
+                    done += new
+                    print(f"{space}, {tool}:", *(f"{one.seconds:.2f}" for one in new), "s", file=sys.stderr)
                     kept.write_text(json.dumps(unstructure(runs)))
     kept.unlink(missing_ok=True)
     return runs
@@ -185,8 +195,8 @@ def measure(turns: int) -> Runs:
 
 def table(runs: Runs) -> Iterator[str]:
     """Yield the lines of the table; raise SystemExit where the tools did not search the same space."""
-    yield "| | | seconds | of the processor | MiB | beside seatrial |"
-    yield "|---|---|---|---|---|---|"
+    yield "| | | seconds | least to most | of the processor | MiB | beside seatrial |"
+    yield "|---|---|---|---|---|---|---|"
     for space, tools in runs.items():
         counts = {tool: {(one.states, one.transitions) for one in found} for tool, found in tools.items()}
         if len(set().union(*counts.values())) > 1:
@@ -196,7 +206,8 @@ def table(runs: Runs) -> Iterator[str]:
         for tool, found in tools.items():
             seconds = median(one.seconds for one in found)
             others = median(one.processor for one in found), median(one.memory for one in found)
-            cells = f"{seconds:.2f}", f"{others[0]:.2f}", f"{others[1]:,.0f}", f"{seconds / ours:.3g}"
+            span = f"{min(one.seconds for one in found):.2f} to {max(one.seconds for one in found):.2f}"
+            cells = f"{seconds:.2f}", span, f"{others[0]:.2f}", f"{others[1]:,.0f}", f"{seconds / ours:.3g}"
             yield f"| {title} | {tool} | {' | '.join(cells)} |"
             title = ""
 
@@ -224,7 +235,7 @@ def write(page: Path, lines: Iterable[str]) -> None:
 def main() -> None:
     """Measure; print the table, and write it into the pages."""
     parser = ArgumentParser(description=(__doc__ or "").partition("\n")[0])
-    parser.add_argument("--turns", type=int, default=3, help="how often each is run, for medians")
+    parser.add_argument("--turns", type=int, default=3, help="how many turns each tool has")
     parser.add_argument("--write", action="store_true", help="put the tables into the pages")
     given = parser.parse_args()
     if given.turns < 1:
