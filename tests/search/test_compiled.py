@@ -133,7 +133,7 @@ def test_more_is_missing_than_there_is_room_for(room: int, monkeypatch: pytest.M
     assert comparable(compiled.search(system, stated)) == comparable(reference.search(system, stated))
 
 
-def test_many_steps_to_the_same_states() -> None:
+def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each step is noted for the properties, also where there are far more of them than of states."""
     one, many = ProcessId("one"), 60
 
@@ -149,6 +149,7 @@ def test_many_steps_to_the_same_states() -> None:
     searching.keeps_rows = True
     assert searching.run().states == 1 + 2 * many
 
+    monkeypatch.setattr("seatrial.checker.search.compiled.worker.ROWS", 50)
     another = Worker(1, 0)
     another.begin(0, many)
     while not another.is_done:
@@ -434,6 +435,15 @@ def test_a_state_is_told_by_its_bucket_too(threads: int) -> None:
 
 
 def test_what_comes_later_may_be_first() -> None:
+    """Of equal states the one with the least key is new, though it comes behind the early ones."""
+    prints, keys = np.array([5, 6, 7, 6, 5, 8], np.uint64), np.array([1, 3, 5, 2, 4, 6])
+    steps = Steps(prints, np.zeros(6, np.uint16), keys.copy(), np.zeros(6, np.int32))
+    interleave(steps, 3, Steps(*(one[3:].copy() for one in steps)), np.zeros(1, np.int64))
+    fresh = np.isin(keys, steps.keys[Visited().put(steps.prints, steps.buckets)])
+    assert fresh.tolist() == [1, 0, 1, 1, 0, 1]
+
+
+def test_late_steps_are_put_in_order() -> None:
     """Steps that were found late are put among the early ones, each with all that is known of it."""
 
     def steps(*keys: int) -> Steps:
