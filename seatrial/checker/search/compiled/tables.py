@@ -397,7 +397,7 @@ class Tables:
             for action in static:
                 self._number_action(action, pace)
             kinds.append((-1, first, len(self.actions), pace))
-        return np.array(kinds, np.int32).reshape(-1, 4)
+        return np.array(kinds, np.int32).reshape(-1, Program.WIDTHS["kinds"])
 
     def _compile_static(self) -> tuple[Array, Array]:
         """Return the static actions by the events that they begin with, as `kernels.learn` takes them."""
@@ -424,7 +424,7 @@ class Tables:
                     joined[-1][2] += 1
                 else:
                     joined.append([word, one, one + 1])
-        return np.array(joined, np.int32).reshape(-1, 3)
+        return np.array(joined, np.int32).reshape(-1, Program.WIDTHS["segments"])
 
     def _make_program(self) -> Program:
         network = self.system.network

@@ -71,8 +71,10 @@ class Watch:
         for worker in workers:
             keys, rows = worker.alls.take()
             for key, (view, *numbers) in zip(keys.tolist(), rows.tolist(), strict=True):
-                there = zip(tables.system.processes, [tables.locals[one] for one in numbers], strict=True)
-                if unknown_in([key], self._known_alls) and self._is_bad(partial(self._of_all, view), *there):
+                if not unknown_in([key], self._known_alls):
+                    continue
+                local_states = [tables.locals[one] for one in numbers]
+                if self._is_bad(partial(self._of_all, view), tables.system.processes, *local_states):
                     self.bad_alls.add((view, key))
         for worker in workers:
             for key in unknown_in(worker.watched.take()[0].tolist(), self._known_steps):
@@ -98,9 +100,10 @@ class Watch:
         if self._is_bad(self._inspector.of_local_step, old, new):
             self.bad_steps.add((before, after))
 
-    def _of_all(self, view: int, *there: tuple[ProcessId, Local]) -> Observations:
+    def _of_all(self, view: int, processes: Sequence[ProcessId], *theirs: Local) -> Observations:
         """Return what a property over all processes says of these, in any order, and their local states."""
-        local_states = tuple(map(dict(there).get, self._tables.system.processes))
+        there = dict(zip(processes, theirs, strict=True))
+        local_states = tuple(there[process] for process in self._tables.system.processes)
         return self._inspector.of_all(self._tables.views[view], local_states)
 
     def _is_bad(self, ask: Callable[..., Observations], *given: Any) -> bool:

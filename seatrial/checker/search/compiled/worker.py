@@ -110,13 +110,12 @@ class Worker:
             if done == left:
                 break
             self._make_room_for(2 * len(self.steps.keys))
-        if is_first and not len(self.forbidden):
-            self.counters[FOUND] = kernels.sift(self.steps, self.found, self.recent, self.taken)
-        else:
+        if not is_first:
             # These are not sifted: a step that was found before one of them may belong behind it.
             late = Steps(*(one[early : self.found].copy() for one in self.steps))
             kernels.interleave(self.steps, early, late, self.taken)
-        if is_first:
+        elif not len(self.forbidden):  # a graph needs every step, and no counts
+            self.counters[FOUND] = kernels.sift(self.steps, self.found, self.recent, self.taken)
             self.visits = np.zeros(len(program.dense), np.int64)
             kernels.tally(rows[self._share], self._processes, self.visits)
 

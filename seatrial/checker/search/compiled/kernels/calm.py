@@ -20,11 +20,11 @@ from seatrial.checker.search.compiled.kernels.hashing import place_of, remember
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     DISABLED,
-    FIRST,
     GOLDEN,
     NO_MESSAGE,
     ONE,
     PATIENT,
+    PROCESS,
     UNKNOWN,
     URGENT,
     ZERO,
@@ -163,10 +163,10 @@ def _go_on(p, x, looks, level, task, most_late, prompt, depth, room, again, left
 @part
 def _has_twin(p, looks, level, at, aid):
     """Return whether an action before this one is the same, at a process that looks alike."""
-    mine = looks.of_locals[level[at, p.parts[p.actions[aid, FIRST], 0]], 0]
+    mine = looks.of_locals[level[at, p.actions[aid, PROCESS]], 0]
     twin = looks.twins[aid]
     while twin >= 0:
-        if looks.of_locals[level[at, p.parts[p.actions[twin, FIRST], 0]], 0] == mine:
+        if looks.of_locals[level[at, p.actions[twin, PROCESS]], 0] == mine:
             return True
         twin = looks.twins[twin]
     return False

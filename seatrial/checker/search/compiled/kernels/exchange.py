@@ -10,14 +10,13 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.hashing import remember
+from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
 from seatrial.checker.search.compiled.kernels.kept import part
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     DISABLED,
     FIRST,
     GOLDEN,
-    HALF,
     LAST,
     NO_MESSAGE,
     ONE,
@@ -77,7 +76,7 @@ def _tell_step(p, x, news, aid, sent):
     for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
         old, new = x.here[0, p.parts[i, 0]], x.current[p.parts[i, 0]]
         if old != new:
-            _tell(x, news, A_STEP, old, new, (np.uint64(old) << HALF) | np.uint64(new))
+            _tell(x, news, A_STEP, old, new, key_of(old, new))
     for i in range(sent):
         _tell(x, news, A_MESSAGE, x.sends[i], 0, np.uint64(x.sends[i]))
 
@@ -92,8 +91,8 @@ def tell_state(p, x, news, before):
         for k in range(p.processes):
             b = p.faces[x.current[k]]
             if k != j and b >= 0:
-                _tell(x, news, A_PAIR, a, b, (np.uint64(a) << HALF) | np.uint64(b))
-                _tell(x, news, A_PAIR, b, a, (np.uint64(b) << HALF) | np.uint64(a))
+                _tell(x, news, A_PAIR, a, b, key_of(a, b))
+                _tell(x, news, A_PAIR, b, a, key_of(b, a))
     for view in range(p.views.shape[1]):
         key = np.uint64(view) * GOLDEN
         for j in range(p.processes):

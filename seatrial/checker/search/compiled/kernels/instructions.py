@@ -23,7 +23,7 @@ class Table(types.Type):
     """An array of one or two dimensions as in C: it has items, rows, `len` and `shape`, and nothing else.
 
     With numba's own arrays an index may be negative, which costs more than to read the item, and each use
-    of one takes several times as long to compile. Items with a sign are read as int64.
+    of one takes longer to compile. Items with a sign are read as int64.
     """
 
     def __init__(self, dtype: Any, ndim: int) -> None:

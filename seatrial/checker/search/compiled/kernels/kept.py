@@ -3,7 +3,7 @@
 Kept code is a shared library, which the system loads; where there is no linker, an object file, which LLVM
 loads. Numba takes longer to load than most searches take, and a second to compile a kernel: both are needed
 only where there is no code yet for arguments of these kinds. So that the code runs without numba, a kernel
-and its parts make no array but by `scratch`, raise nothing, and return an integer or nothing. They are given
+and its parts make no array but by `scratch`, and raise nothing. It returns an integer or nothing, and takes
 arrays without gaps, numbers, and named tuples of these. No index is negative, and none is checked.
 """
 
