@@ -69,7 +69,7 @@ class Expansion:
         """Add up what the workers met in a batch of the block that begins with row `first`."""
         self.taken = resized(self.taken, (len(self.tables.actions),))
         self.visits = resized(self.visits, (len(self.tables.locals),))
-        rests = self.tables.rests()
+        rests = np.bitwise_count(self.tables.rests()).sum(axis=1, dtype=np.int64)
         for worker in self.crew.workers:
             taken, visits = worker.taken[: len(self.taken)], worker.visits[: len(self.visits)]
             self.taken[: len(taken)] += taken
@@ -82,7 +82,7 @@ class Expansion:
 
     def counted(self) -> Array:
         """Return how often each action was taken, those included that change nothing."""
-        rests = self.tables.program.rests[: len(self.visits)].view(np.uint8)
+        rests = self.tables.rests()[: len(self.visits)].view(np.uint8)
         counted = resized(self.taken, (len(self.tables.actions),))
         some = self.visits @ np.unpackbits(rests, axis=1, bitorder="little")
         counted[: len(some)] += some[: len(counted)]

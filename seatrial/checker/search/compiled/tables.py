@@ -24,13 +24,18 @@ from seatrial.checker.search.compiled.kernels.program import (
     LAST,
     LOWER_HALF,
     MARKS,
+    MOVES,
     NO_MESSAGE,
+    OFFER,
     OTHER,
     PASSED,
     PATIENT,
     PLAIN,
     PROCESS,
     REPEATS,
+    RESTS,
+    SINGLE,
+    TAKES,
     UNKNOWN,
     UNSURE,
     URGENT,
@@ -97,8 +102,7 @@ class Tables:
             "about": Growing(np.int32, max(1, abouts)),
             "actions": Growing(np.int64, Program.WIDTHS["actions"]),
             "parts": Growing(np.int32, Program.WIDTHS["parts"]),
-            **{name: Growing(np.uint64, words) for name in ("offers", "moves", "rests", "sends")},
-            "exceeds": Growing(np.int32),
+            "offers": Growing(np.uint64, words * OFFER),
             "slots": Growing(np.int32),
             "dense": Growing(np.int32, 16, fill=UNKNOWN),
             "outcomes": Growing(np.int32, Program.WIDTHS["outcomes"]),
@@ -156,9 +160,8 @@ class Tables:
         return keys
 
     def rests(self) -> Array:
-        """Return for each local state how many actions are known to change nothing in it."""
-        counts: Array = np.bitwise_count(self.program.rests[: len(self.locals)]).sum(axis=1, dtype=np.int64)
-        return counts
+        """Return for each local state words with a bit for each action that is known to change nothing."""
+        return np.ascontiguousarray(self.program.offers[: len(self.locals), RESTS::OFFER])
 
     def view_keys(self, view: int, rows: Array) -> Array:
         """Return for the local states of each row what a property sees of them, as the kernels reckon it."""
@@ -293,7 +296,6 @@ class Tables:
             "faces": self._number_face(local),
             "views": [self._number_of(process, *_seen(alike[0], local)) for alike in self.views],
             "offers": self._offers[place],
-            "moves": self._offers[place],
         }.items():
             self._grown[name].append(value)
         return number
@@ -313,7 +315,8 @@ class Tables:
         words = [0] * self._grown["offers"].array.shape[1]
         for aid in self._static[:, 0].tolist():
             if self._grown["actions"].array[aid, PROCESS] == place:
-                words[aid // 64] |= 1 << aid % 64
+                words[aid // 64 * OFFER + TAKES] |= 1 << aid % 64
+        words[MOVES::OFFER] = words[TAKES::OFFER]
         return words
 
     def _number_message(self, message: Message) -> int:
@@ -354,6 +357,8 @@ class Tables:
             sums = (-self._grown["message_numbers"].array[consumed, :2].view(np.int64)).tolist()
         more = UNSURE * (len(self.renamings) > 1) - (consumed >= 0)  # weights know no renaming
         kind = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
+        if kind == PLAIN and len(columns) == 1 and not pace:
+            kind = SINGLE
         begins = self._place[action.parts[0][0]], columns[0]
         return self._grown["actions"].append(
             (first, first + len(columns), consumed, kind, *begins, pace, *sums, more)
@@ -418,7 +423,7 @@ class Tables:
         joined: list[list[int]] = []
         for about, first, last, _ in kinds.tolist():
             for word, one in (
-                [(-1, about)] if about >= 0 else [(aid // 64, aid) for aid in range(first, last)]
+                [(-1, about)] if about >= 0 else [(aid // 64 * OFFER, aid) for aid in range(first, last)]
             ):
                 if joined and joined[-1][0] == word:
                     joined[-1][2] += 1
@@ -430,7 +435,7 @@ class Tables:
         network = self.system.network
         if len(self._ranks) != len(self.messages):
             self._ranks = np.argsort(self.in_order).astype(np.int32)
-        for name in ("dense", "local_seen", "rests", "sends", "exceeds"):
+        for name in ("dense", "local_seen"):
             self._grown[name].reach(len(self.locals))
         self._grown["message_seen"].reach(len(self.messages))
         for name in ("taken", "weights"):

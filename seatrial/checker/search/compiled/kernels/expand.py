@@ -1,6 +1,7 @@
 """Expanding rows: every action of each, and the fingerprint of the state it leads to.
 
-Most of a search's time is spent here. Each loop is short, so that what it needs stays in registers.
+Most of a search's time is spent here. It is as long as its instructions are many: rows that follow each other
+are so alike that the processor foresees the branches. More than 300 lines, as it is one loop.
 """
 
 from typing import Any, NamedTuple
@@ -17,6 +18,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     COPIES_BIT,
     DISABLED,
+    EXCEEDS,
     FIRST,
     FORM,
     HALF,
@@ -26,6 +28,8 @@ from seatrial.checker.search.compiled.kernels.program import (
     MORE,
     MOST_PARTS,
     MOST_SENDS,
+    MOVES,
+    OFFER,
     ONE,
     PACE,
     PATIENT,
@@ -33,7 +37,10 @@ from seatrial.checker.search.compiled.kernels.program import (
     PROCESS,
     REPEATS,
     SECOND,
+    SENDS,
+    SINGLE,
     SOME,
+    TAKES,
     TOTAL,
     UNKNOWN,
     UNSURE,
@@ -52,7 +59,8 @@ ANY_MARK = np.uint64(1 << 63)
 """Every row has it: so it has a mark in common with an outcome that has all."""
 
 ENABLED, LACKS = 4, 8
-"""What is known of a row, beside the paces of its enabled actions: it has one; it must be expanded again."""
+"""What is known of a row, beside the paces of its enabled actions: one of these is no step that is written;
+it must be expanded again."""
 
 
 class Share(NamedTuple):
@@ -76,26 +84,25 @@ def expand(p, rows, share, begin, end, steps, watched):
     is LEFT. The set `watched` gets what a process does in several parts of one action.
     """
     which, counters = share.which, share.counters
-    base, offered = scratch(p.local_numbers.shape[1], np.uint64), scratch(p.offers.shape[1], np.uint64)
-    room = rows.shape[1] - p.processes
-    candidates = scratch(64 * len(offered) + room * p.about.shape[1] + 1, np.int64)
-    messages = scratch(room * (p.about.shape[1] + 1), np.int64)
+    room, base = rows.shape[1] - p.processes, scratch(p.local_numbers.shape[1], np.uint64)
+    messages, most = scratch(room, np.int64), 64 * p.offers.shape[1] // OFFER + room * p.about.shape[1]
+    room = p.capacity if room > p.capacity >= 0 else room
     for place in range(begin, end):
         r, found, forbidden = which[place], counters[FOUND], counters[FORBIDDEN]
-        if max(found, forbidden) + len(candidates) > len(steps.prints):
+        if max(found, forbidden) + most > len(steps.prints):
             return place
         in_flight, distinct, marks = _read(p, rows[r], base, messages)
         stands_for = _renamed(p, rows[r], in_flight, base) if len(base) > 2 else 1
-        known = _offer(p, rows[r], in_flight, share, offered)
-        count = _list(p, offered, messages, distinct, candidates)
-        known |= _take(p, rows, r, in_flight, base, marks, candidates, count, share, steps, watched)
+        here = rows, r, in_flight, room - in_flight, marks, base, base[0], base[1]
+        behind, known = _take_all(p, here, messages, distinct, found, share, steps, watched)
         if known & LACKS:
-            counters[FOUND], counters[FORBIDDEN] = found, forbidden
+            counters[FORBIDDEN] = forbidden
             which[counters[LEFT]] = r
             counters[LEFT] += 1
             continue
+        counters[FOUND] = behind
         counters[ORBITS] += stands_for
-        if not known and (counters[STUCK] < 0 or r < counters[STUCK]):
+        if behind == found and not known and (counters[STUCK] < 0 or r < counters[STUCK]):
             counters[STUCK] = r
     return end
 
@@ -123,7 +130,7 @@ def _read(p, row, base, messages):
         before = message
         end += 1
     base[0], base[1] = first, second
-    return end - p.processes, distinct, marks
+    return end - p.processes, distinct, marks >> HALF << HALF
 
 
 @seldom
@@ -141,96 +148,117 @@ def _renamed(p, row, in_flight, base):
 
 
 @part
-def _offer(p, row, in_flight, share, offered):
-    """Write a bit for each static action that must be looked at; return ENABLED if another one is."""
-    wants_all, exceeded = len(share.forbidden) > 0, 0
-    offers = p.offers if wants_all else p.moves
-    for word in range(len(offered)):
-        bits, sending = ZERO, ZERO
-        for j in range(p.processes):
-            local = row[j]
-            bits |= offers[local, word]
-            sending |= p.sends[local, word]
-            exceeded |= p.exceeds[local]
-        if p.network_bounds & ~share.counters[BOUNDS]:
-            bits |= sending  # what exceeds another bound may show that one of the network is reached
-        elif p.bag and in_flight == p.capacity and not wants_all:
-            exceeded |= SOME if sending else 0
-            bits &= ~sending  # it exceeds a bound, and could show no new one
-        offered[word] = bits
-    share.counters[BOUNDS] |= exceeded & ~SOME
-    return ENABLED if exceeded else 0
+def _offer(p, row, in_flight, word, share):
+    """Return a bit for each static action of a word that must be looked at; and ENABLED if another one is."""
+    wants_all, bounds = len(share.forbidden) > 0, share.counters[BOUNDS]
+    wanted, bits, sending, exceeded = TAKES if wants_all else MOVES, ZERO, ZERO, 0
+    for j in range(p.processes):
+        offers = p.offers[row[j]]
+        bits |= offers[word + wanted]
+        sending |= offers[word + SENDS]
+        exceeded |= np.int64(offers[word + EXCEEDS])
+    share.counters[BOUNDS] = bounds | exceeded & ~SOME
+    if p.network_bounds & ~bounds:
+        bits |= sending  # what exceeds another bound may show that one of the network is reached
+    elif in_flight == p.capacity and p.bag and not wants_all:
+        exceeded |= np.int64(sending)
+        bits &= ~sending  # it exceeds a bound, and could show no new one
+    return bits, ENABLED if exceeded else 0
 
 
 @part
-def _list(p, offered, messages, distinct, candidates):
-    """Write aid << 16 | place among all candidates for the actions to look at; return how many they are."""
-    segments, abouts = p.segments, flat(p.about)
-    count, skipped = 0, 0  # together, they are the next place
+def _take_all(p, here, messages, distinct, found, share, steps, watched):
+    """Write a row's steps from the place `found` on; return the next place, and what is known of the row.
+
+    `here` has the rows, which one it is, its messages' number, for how many more there is room, their marks,
+    its sums for all renamings, and both for the first.
+    """
+    rows, r, in_flight = here[0], here[1], here[2]
+    segments, abouts, known, key = p.segments, flat(p.about), 0, r << 16
     for number in range(len(segments)):
         segment = segments[number]
         first, last = segment[1], segment[2]
         if segment[0] >= 0:
-            bits = offered[segment[0]] << np.uint64(-last & 63) >> np.uint64((first - last) & 63)
-            place = count + skipped
+            bits, others = _offer(p, rows[r], in_flight, segment[0], share)
+            bits = bits << np.uint64(-last & 63) >> np.uint64((first - last) & 63)
+            known |= others
             while bits:
-                candidates[count] = (first << 16) + place + lowest_bit(bits) * 0x10001
-                count += 1
+                i = lowest_bit(bits)
+                found, known = _take(p, here, first + i, key + i, found, known, share, steps, watched)
                 bits &= bits - ONE
-            skipped = place + last - first - count
+            key += last - first
             continue
-        # One loop for kinds and messages, and no branch in it: the processor could foresee neither.
-        for i in range(first * distinct, last * distinct):
-            at = messages[i]
-            messages[i + distinct], aid = at + 1, abouts[at]
-            candidates[count] = (aid << 16) + count + skipped
-            count += aid >= 0
-    return count
+        i = 0
+        while distinct and first < last:  # one loop for kinds and messages: most rows have few
+            aid = abouts[messages[i] + first]
+            if aid >= 0:
+                found, known = _take(p, here, aid, key, found, known, share, steps, watched)
+                key += 1
+            i += 1
+            if i == distinct:
+                first, i = first + 1, 0
+    return found, known
 
 
 @part
-def _take(p, rows, r, in_flight, base, marks, candidates, count, share, steps, watched):
-    """Append the steps that the candidates of a row are; return what is known of the row."""
-    row, counters, known = rows[r], share.counters, 0
-    found, room = counters[FOUND], len(row) - p.processes
-    room = p.capacity if room > p.capacity >= 0 else room
-    for i in range(count):
-        aid = candidates[i] >> 16
-        action = p.actions[aid]
-        if known & URGENT and action[PACE] == PATIENT:
-            continue
-        outcome, total, second, after, mask = _quickly(p, row, action, marks)
-        if outcome == DISABLED:
-            continue
-        total, second, after = total + base[0], second + base[1], after + in_flight
-        if mask or after > room:
-            is_sure = after < UNSURE
-            mask |= IN_FLIGHT_BIT * (is_sure and after % UNTAKEN > p.capacity >= 0)
-            # What is beyond a bound needs no closer look, unless it may show a new one.
-            may_show = mask if is_sure else mask | p.network_bounds
-            if mask and not may_show & ~counters[BOUNDS] and not len(share.forbidden):
-                known |= ENABLED | action[PACE]
-                continue
-            outcome, total, second = _closely(p, rows, r, aid, in_flight, base, share, watched)
-            if outcome:
-                # What is unknown may hurry, too: then no property may see what waits.
-                known |= 0 if outcome == DISABLED else outcome | action[PACE]
-                continue
-        known |= ENABLED | action[PACE]
-        steps.keys[found] = r << 16 | candidates[i] & 0xFFFF
-        steps.prints[found] = total or ONE
-        steps.buckets[found] = (second & LOWER_HALF) >> BUCKET_SHIFT
-        steps.aids[found] = aid
-        found += 1
-    counters[FOUND] = found
-    return known
+def _take(p, here, aid, key, found, known, share, steps, watched):
+    """Write the step that an action is at the place `found`, if it is one; return what `_take_all` does.
+
+    Most are of one part, and stay within the bounds: nothing else is looked at for these.
+    """
+    rows, r, in_flight, spare, marks, base, first, other = here
+    action, row = p.actions[aid], rows[r]
+    if action[FORM] == SINGLE:
+        outcome = p.dense[row[action[PROCESS]], action[COLUMN]]
+        if outcome >= 0:
+            weights = p.weights[outcome]
+            if np.int64(weights[2]) + action[MORE] <= spare and not weights[1] & marks | weights[3]:
+                total, second = np.uint64(action[TOTAL]) + weights[0], np.uint64(action[SECOND]) + weights[1]
+                _write(steps, found, aid, key, first + total, other + second)
+                return found + 1, known
+        elif outcome == DISABLED:
+            return found, known
+    return _take_any(p, here, aid, key, found, known, share, steps, watched)
+
+
+@part
+def _take_any(p, here, aid, key, found, known, share, steps, watched):
+    """Do what `_take` does, for an action of any form."""
+    rows, r, in_flight, spare, marks, base, first, other = here
+    action, row = p.actions[aid], rows[r]
+    if known & URGENT and action[PACE] == PATIENT:
+        return found, known
+    outcome, total, second, more, mask = _quickly(p, row, action, marks)
+    if outcome == DISABLED:
+        return found, known
+    total, second = total + first, second + other
+    if mask or more > spare:
+        after = more + in_flight
+        is_sure = after < UNSURE
+        mask |= IN_FLIGHT_BIT * (is_sure and after % UNTAKEN > p.capacity >= 0)
+        # What is beyond a bound needs no closer look, unless it may show a new one.
+        may_show = mask if is_sure else mask | p.network_bounds
+        if mask and not may_show & ~share.counters[BOUNDS] and not len(share.forbidden):
+            return found, known | ENABLED | action[PACE]
+        outcome, total, second = _closely(p, rows, r, aid, in_flight, base, share, watched)
+        if outcome:
+            # What is unknown may hurry, too: then no property may see what waits.
+            return found, known | (0 if outcome == DISABLED else outcome | action[PACE])
+    _write(steps, found, aid, key, total, second)
+    return found + 1, known | action[PACE]
+
+
+@part
+def _write(steps, at, aid, key, total, second):
+    steps.keys[at], steps.aids[at] = key, aid
+    steps.prints[at], steps.buckets[at] = total or ONE, (second & LOWER_HALF) >> BUCKET_SHIFT
 
 
 @part
 def _quickly(p, row, action, marks):
     """Add up the weights of an action and of its parts' outcomes; return the last outcome, and these sums."""
     total, second, more, mask = np.uint64(action[TOTAL]), np.uint64(action[SECOND]), action[MORE], 0
-    outcome = p.dense[row[action[PROCESS]], action[COLUMN]] if action[FORM] == PLAIN else UNKNOWN
+    outcome = p.dense[row[action[PROCESS]], action[COLUMN]] if action[FORM] <= PLAIN else UNKNOWN
     at = action[FIRST]
     while outcome >= 0:
         weights = p.weights[outcome]

@@ -17,7 +17,7 @@ NO_MESSAGE = -1
 PASSED = -1
 
 IN_FLIGHT_BIT, COPIES_BIT = 1, 2
-SOME = -1 << 31
+SOME = 1 << 32
 """In a mask of bounds: some action is enabled."""
 
 URGENT, PATIENT = 1, 2
@@ -34,7 +34,7 @@ BUCKET_SHIFT = np.uint64(20)
 """The highest of the lower 32 bits of the second sum say in which bucket a state is."""
 
 FIRST, LAST, CONSUMED, FORM, PROCESS, COLUMN, PACE, TOTAL, SECOND, MORE = range(10)
-"""Of an action: its first part, and the last + 1; the message it consumes or -1; PLAIN, REPEATS or OTHER;
+"""Of an action: its first part, and the last + 1; the message it consumes or -1; one of the forms below;
 the process and the column of its first part; URGENT, PATIENT or 0; what it adds, apart from its outcomes, to
 both sums and to the number of messages."""
 
@@ -42,8 +42,15 @@ UNTAKEN, UNSURE = 1 << 32, 1 << 48
 """Added to a number of messages, so that one comparison finds all steps that need a closer look: no step has
 taken the outcome yet; the sums may be wrong."""
 
-PLAIN, REPEATS, OTHER = range(3)
-"""PLAIN: each part has a column in `dense`, and none has the process of another; else it REPEATS."""
+SINGLE, PLAIN, REPEATS, OTHER = range(4)
+"""PLAIN: each part has a column in `dense`, and none has the process of another; else it REPEATS. SINGLE: it
+is plain, has one part, and is neither urgent nor patient."""
+
+TAKES, MOVES, RESTS, SENDS, EXCEEDS, OFFER = range(6)
+"""Of a local state and 64 static actions (a *word*), a bit for each. It TAKES those that begin with its
+process and that it is not known to refuse. Of the SINGLE ones more may be known: which change nothing
+(RESTS), and which send (SENDS). MOVES is TAKES without those that change nothing or exceed a bound; EXCEEDS
+is the mask of these bounds, and has SOME if any action is left out."""
 
 MARKS = 31
 
@@ -63,8 +70,8 @@ class Program(NamedTuple):
     """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
     URGENT, PATIENT or 0."""
     segments: Any
-    """int32 [segments, 3]: all actions in their order. Static ones: their word in `offers`, first and last
-    + 1 aid. Those about messages: -1, first and last + 1 column of `about`."""
+    """int32 [segments, 3]: all actions in their order. Static ones: where their word is in `offers`, first
+    and last + 1 aid. Those about messages: -1, first and last + 1 column of `about`."""
     about: Any
     """int32 [messages, kinds about messages]: the aid, -1 if there is none."""
     actions: Any
@@ -72,17 +79,7 @@ class Program(NamedTuple):
     parts: Any
     """int32 [parts, 3]: process, eid (PASSED: that which the part before it passes on), column or -1."""
     offers: Any
-    """uint64 [locals, words]: a bit for each static aid whose first part the local may take: not those that
-    it is known to refuse, nor those that begin with another process."""
-    moves: Any
-    """uint64 [locals, words]: as `offers`, without the actions of one part that are known to change nothing,
-    or to exceed a bound. Nobody waits for these, nor do they wait."""
-    rests: Any
-    """uint64 [locals, words]: those that change nothing."""
-    sends: Any
-    """uint64 [locals, words]: those of one part that are known to send something, beyond a bound or not."""
-    exceeds: Any
-    """int32 [locals]: the bounds that those exceed which are not in `moves`, and SOME if there are any."""
+    """uint64 [locals, words * OFFER]: see TAKES."""
     slots: Any
     """int32 [eids]: the column in `dense`, or -1: look in the map."""
     dense: Any

@@ -7,13 +7,19 @@ from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     ALL_MARKS,
     DISABLED,
+    EXCEEDS,
     FIRST,
     LAST,
     LOWER_HALF,
+    MOVES,
     NO_MESSAGE,
+    OFFER,
     ONE,
     PASSED,
+    RESTS,
+    SENDS,
     SOME,
+    TAKES,
     UNKNOWN,
     UNTAKEN,
     URGENT,
@@ -133,18 +139,19 @@ def learn(p, local_states, events, outcomes, begins, static):
         if events[i] + 1 >= begins.shape[0]:
             continue  # it is about a message
         for k in range(begins[events[i]], begins[events[i] + 1]):
-            word, bit = static[k, 0] >> 6, ONE << np.uint64(static[k, 0] & 63)
+            offers, at = p.offers[local], (static[k, 0] >> 6) * OFFER
+            bit = ONE << np.uint64(static[k, 0] & 63)
             if outcome == DISABLED:
-                p.offers[local, word] &= ~bit
-                p.moves[local, word] &= ~bit
+                offers[at + TAKES] &= ~bit
+                offers[at + MOVES] &= ~bit
             elif static[k, 1]:
                 if count:
-                    p.sends[local, word] |= bit
+                    offers[at + SENDS] |= bit
                 if mask or not is_change:
-                    p.exceeds[local] |= mask | SOME
-                    p.moves[local, word] &= ~bit
+                    offers[at + EXCEEDS] |= np.uint64(mask | SOME)
+                    offers[at + MOVES] &= ~bit
                 if mask == 0 and not is_change:
-                    p.rests[local, word] |= bit
+                    offers[at + RESTS] |= bit
 
 
 @part
