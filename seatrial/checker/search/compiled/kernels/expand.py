@@ -206,7 +206,7 @@ def _take(p, here, aid, key, found, known, share, steps, watched):
 
     Most are of one part, and stay within the bounds: nothing else is looked at for these.
     """
-    rows, r, in_flight, spare, marks, base, first, other = here
+    rows, r, _, spare, marks, _base, first, other = here
     action, row = p.actions[aid], rows[r]
     if action[FORM] == SINGLE:
         outcome = p.dense[row[action[PROCESS]], action[COLUMN]]
