@@ -60,7 +60,7 @@ def keep_methods(path: Path) -> None:
                 new.replace(path)
 
     with suppress(AttributeError):
-        attr._make.compile = compiled  # type: ignore[attr-defined]  # noqa: SLF001  # it has no hook for this
+        attr._make.compile = compiled  # type: ignore[attr-defined]  # it has no hook for this
 
 
 if __name__ == "__main__":

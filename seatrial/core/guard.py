@@ -86,8 +86,9 @@ def _answering(system: System, mutant: Mutant | None) -> React:
             outcome: object = system.react(process, local, event)  # whatever a user's function returns
             if outcome is None:
                 return None
-            is_sound = isinstance(outcome, Outcome) and _is_sound(outcome)
-            wrong = None if is_sound else _what_is_wrong(system, outcome)
+            if isinstance(outcome, Outcome) and _is_sound(outcome, local, known):
+                return outcome
+            wrong = _what_is_wrong(system, outcome)
             if wrong is None:
                 assert isinstance(outcome, Outcome)
                 for message in outcome.sends:
@@ -103,16 +104,16 @@ def _answering(system: System, mutant: Mutant | None) -> React:
     return answer
 
 
-def _is_sound(outcome: Outcome) -> bool:
-    """Return whether all that an outcome has can be part of a state, as nearly always."""
+def _is_sound(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> bool:
+    """Return whether all that an outcome has can be part of a state, and goes to a process: as nearly always."""
     sends: object = outcome.sends
     if type(sends) is not tuple:
         return False
     for message in sends:
-        if not isinstance(message, Message):
+        if not isinstance(message, Message) or message.destination not in known:
             return False
     try:
-        hash((outcome.local, sends))
+        hash(sends if outcome.local is before else (outcome.local, sends))
     except TypeError:
         return False
     return True

@@ -110,7 +110,7 @@ def _stating(
 
     def state(check: Callable[..., Finding]) -> Property:
         name = check.__name__.replace("_", "-")
-        asked = check if sees is None else lambda *given: check(*_seen(sees, given))
+        asked = check if sees is None else _seeing(check, shape, sees)
         return Property(name, sentence_of(check), cites, kind, shape, of, asked, sees, itself)
 
     return state
@@ -122,9 +122,13 @@ def _remembered(sees: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
     return lru_cache(SEEN_AT_ONCE)(sees)
 
 
-def _seen(sees: Callable[[Any], Any], given: tuple[Any, ...]) -> list[Any]:
-    """Return what a property sees of its arguments: two local states, or the tuple of all of them."""
-    return [tuple(map(sees, one)) if isinstance(one, tuple) else sees(one) for one in given]
+def _seeing(
+    check: Callable[..., Finding], shape: Shape, sees: Callable[[Any], Any]
+) -> Callable[..., Finding]:
+    """Return a function that asks a property about what it sees of its arguments."""
+    if shape is Shape.ALL:
+        return lambda local_states: check(tuple(map(sees, local_states)))
+    return lambda *given: check(*map(sees, given))
 
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:

@@ -71,7 +71,8 @@ def on_append_entries_response(
     else:
         next_index = rules.next_index_after_refusal(before.next_index, before.match_index)
         after = Progress(follower, next_index, before.match_index)
-    volatile = evolve(volatile, progress=volatile.progress - {before} | {after})
+    if after != before:
+        volatile = evolve(volatile, progress=volatile.progress - {before} | {after})
     return Outcome(advance_commit(rules, evolve(server, volatile=volatile)))
 
 
@@ -106,8 +107,10 @@ def advance_commit(rules: Raft, server: Server) -> Server:
 def _record_committed(server: Server) -> Server:
     """Let the observer note each newly committed entry."""
     durable, history = server.durable, server.history
-    seen = {(committed.index, committed.entry) for committed in history.committed}
     commit_index = server.running().commit_index
+    if not commit_index:
+        return server
+    seen = {(committed.index, committed.entry) for committed in history.committed}
     new = tuple(
         Committed(index, entry, durable.current_term)
         for index, entry in _entries_up_to(durable.log, commit_index)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from enum import Enum
 
-from attrs import Factory, frozen
+from attrs import frozen
 
 from seatrial.core.process import ProcessId
 from seatrial.core.text import Text, joined, say
@@ -156,9 +156,9 @@ class Server:
     """One server of the group; `volatile` is None while it is crashed."""
 
     id: ServerId
-    durable: Durable = Factory(Durable)
-    volatile: Volatile | None = Factory(Volatile)
-    history: History = Factory(History)
+    durable: Durable = Durable()
+    volatile: Volatile | None = Volatile()
+    history: History = History()
 
     def leads(self) -> bool:
         return self.volatile is not None and self.volatile.role is Role.LEADER
@@ -166,7 +166,10 @@ class Server:
     def progress_of(self, peer: ServerId) -> Progress | None:
         """Return what a leader knows of a peer; None if it does not lead, or the peer is none of its own."""
         known = self.volatile.progress if self.volatile is not None and self.leads() else ()
-        return next((progress for progress in known if progress.peer == peer), None)
+        for progress in known:
+            if progress.peer == peer:
+                return progress
+        return None
 
     def running(self) -> Volatile:
         """Return the volatile state of a server that is known to be up."""

@@ -5,6 +5,8 @@ An engine evaluates a property once for all servers that look the same.
 
 from seatrial.model.raft.state import Durable, History, Role, Server, Volatile
 
+NO_LEADERSHIP, LEADING = (Durable(), Volatile()), Volatile(role=Role.LEADER)
+
 
 def elections(server: Server) -> Server:
     """See the terms in which a server was elected, and the one that it leads."""
@@ -19,12 +21,12 @@ def log(server: Server) -> Server:
 
 def commits(server: Server) -> Server:
     """See the committed entries."""
-    return Server(server.id, history=History(committed=server.history.committed))
+    return Server(server.id, history=_committed(server))
 
 
 def log_and_commits(server: Server) -> Server:
     """See the log and the committed entries."""
-    return Server(server.id, Durable(log=server.durable.log), history=commits(server).history)
+    return Server(server.id, Durable(log=server.durable.log), history=_committed(server))
 
 
 def led_log_and_commits(server: Server) -> Server:
@@ -32,7 +34,7 @@ def led_log_and_commits(server: Server) -> Server:
     durable, volatile = _leadership(server)
     if server.leads():
         durable = Durable(current_term=durable.current_term, log=server.durable.log)
-    return Server(server.id, durable, volatile, commits(server).history)
+    return Server(server.id, durable, volatile, _committed(server))
 
 
 def vote(server: Server) -> Server:
@@ -41,10 +43,14 @@ def vote(server: Server) -> Server:
     return Server(server.id, Durable(durable.current_term, durable.voted_for))
 
 
+def _committed(server: Server) -> History:
+    return History(committed=server.history.committed)
+
+
 def _leadership(server: Server) -> tuple[Durable, Volatile]:
     if not server.leads():
-        return Durable(), Volatile()
-    return Durable(current_term=server.durable.current_term), Volatile(role=Role.LEADER)
+        return NO_LEADERSHIP
+    return Durable(current_term=server.durable.current_term), LEADING
 
 
 def office(server: Server) -> Server:
