@@ -6,14 +6,15 @@ from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
 from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
+    COLUMN,
     CONSUMED,
-    FIRST,
+    FORM,
     GOLDEN,
-    LAST,
     MOST_PARTS,
     MOST_SENDS,
     ONE,
     PROCESS,
+    SINGLE,
 )
 from seatrial.checker.search.compiled.kernels.steps import add, attempt, merge
 
@@ -36,11 +37,19 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
         key, aid = steps.keys[chosen[at]], steps.aids[chosen[at]]
         r, removed = key >> 16, p.actions[aid, CONSUMED]
         parents[at], ordinals[at] = level_start + r, key & 0xFFFF
-        old, new = rows[r], into[at]
+        old, new, action = rows[r], into[at], p.actions[aid]
         for j in range(p.processes):
             new[j] = old[j]
-        count = attempt(p, rows, r, aid, new, sends, used, result)
-        if not p.bag:
+        if action[FORM] == SINGLE:
+            first, last, count = action[PROCESS], action[PROCESS] + 1, 0
+            outcome = p.outcomes[p.dense[old[first], action[COLUMN]]]
+            new[first] = outcome[0]
+            while outcome[2] + count < outcome[3]:
+                sends[count] = p.sent[outcome[2] + count]
+                count += 1
+        else:
+            first, last, count = 0, p.processes, attempt(p, rows, r, aid, new, sends, used, result)
+        if count and not p.bag:
             count, _ = add(rows, r, p.processes, len(old), removed, 0, sends, count)
         merge(rows, r, p.processes, p.rank, removed, sends, count, into, at)
         for j in range(count):
@@ -48,9 +57,6 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, a
             if not p.message_seen[sends[j]]:
                 p.message_seen[sends[j]] = 1
         # In the order of the processes, as the reference search: a witness is told by its first pair.
-        first, last = 0, p.processes
-        if p.actions[aid, LAST] == p.actions[aid, FIRST] + 1:
-            first, last = p.actions[aid, PROCESS], p.actions[aid, PROCESS] + 1
         for j in range(first, last):
             if new[j] != old[j]:
                 _note(p, old, new, j, pairs, alls)

@@ -39,9 +39,11 @@ def sift(steps, found, recent, taken):
     """
     kept, mask = 0, np.uint64(recent.shape[1] - 1)
     for i in range(found):
-        key, lately = steps.prints[i], recent[steps.buckets[i]]
-        taken[steps.aids[i]] += 1
-        _copy(steps, i, steps, kept)
+        key, bucket, aid = steps.prints[i], steps.buckets[i], steps.aids[i]
+        lately = recent[bucket]
+        taken[aid] += 1
+        steps.prints[kept], steps.buckets[kept], steps.aids[kept] = key, bucket, aid
+        steps.keys[kept] = steps.keys[i]
         kept += lately[key & mask] != key
         lately[key & mask] = key
     return kept
