@@ -13,7 +13,7 @@ from test_symmetry import distances, orbits
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.search.compiled import walks
-from seatrial.checker.search.compiled.worker import Worker
+from seatrial.checker.search.compiled.worker import Crew
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.liveness import settle as settling
 from seatrial.checker.search.liveness.graph import Graph
@@ -177,16 +177,17 @@ def forgets_a_step(system: System, world: World) -> list[Any]:
     return list(ACTIONS(system, world))[:6]
 
 
-def forgets_a_state(worker: Worker) -> None:
-    """Pick what is new, but not the last of many."""
-    CHOOSE(worker)
-    worker.chosen = worker.chosen[:6]
+def forgets_a_state(crew: Crew, visited: Any) -> None:
+    """Mark what is new, but not the last of many."""
+    ADMIT(crew, visited)
+    for worker in crew.workers:
+        worker.fresh[worker.fresh.cumsum() > 6] = False
 
 
-ACTIONS, CHOOSE, FAIR_PARTS, TABLES = System.actions, Worker.choose, settling.fair_parts, walks.Tables
+ACTIONS, ADMIT, FAIR_PARTS, TABLES = System.actions, Crew.admit, settling.fair_parts, walks.Tables
 PLANTED: dict[str, Any] = {
     "seatrial.core.system.System.actions": forgets_a_step,
-    "seatrial.checker.search.compiled.worker.Worker.choose": forgets_a_state,
+    "seatrial.checker.search.compiled.worker.Crew.admit": forgets_a_state,
     # Only some renamings: two of them, one after the other, are none of them.
     "seatrial.checker.search.compiled.symmetry.permutations": lambda group: [*permutations(group)][:3],
     # What only a bound forbids is no longer owed.

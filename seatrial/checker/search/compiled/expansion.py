@@ -98,7 +98,7 @@ class Expansion:
         if widest:
             room = self._room_for(widest + 2)
             for one in (level, after):
-                one.widen(len(self.system.processes) + room)
+                one.widen(len(self.system.processes) + room, self.crew.map)
 
     def _room_for(self, messages: int) -> int:
         """Return for how many messages a row gets room: for so many, if the network has it."""
@@ -132,7 +132,7 @@ class Expansion:
     def _build(self, level: Level, after: Level, first: int) -> None:
         """Build the rows of what the workers chose: each worker's behind those of the one before it."""
         program, rows = self.tables.program, level.block(first)
-        into = [after.reserve(len(worker.chosen)) for worker in self.crew.workers]
+        into = [after.reserve(int(np.count_nonzero(worker.fresh))) for worker in self.crew.workers]
 
         def build(worker: Worker, at: int) -> tuple[Array, Array]:
             return worker.build(program, rows, first, after, at)
@@ -152,7 +152,7 @@ def compile_others() -> None:
     kernels.sift(worker.steps, 0, worker.recent, worker.taken)
     kernels.tally(rows, 0, worker.visits)
     tables.fill(np.zeros((1, 2), np.int64))
-    worker.chosen = np.zeros(1, np.int64)  # the first action of the first row
+    worker.fresh = np.ones(1, np.bool_)  # the first action of the first row
     worker.build(tables.program, rows, 0, level, level.reserve(1))
     kernels.interleave(worker.steps, 0, Steps(*(array[:0] for array in worker.steps)), worker.taken)
     kernels.rehash(worker.recent, worker.recent, 0, 0)

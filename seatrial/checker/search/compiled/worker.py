@@ -6,7 +6,7 @@ of the visited set, the fingerprints that belong there are *admitted*, whoever f
 *builds* the rows of the new states that it found.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from itertools import pairwise
 from time import perf_counter
@@ -32,7 +32,7 @@ from seatrial.checker.search.compiled.store.levels import Level
 
 T = TypeVar("T")
 
-ROWS = 1 << 15
+ROWS = 1 << 16
 """Rows that a worker takes at a time, if there are so many: between them, Python is at work."""
 
 MISSING_ROOM = 1 << 14
@@ -60,10 +60,10 @@ class Worker:
         self.which: Array = np.empty(0, np.int64)
         self.steps = Steps(*(np.empty(0, kind) for kind in (np.uint64, np.uint16, np.int64, np.int32)))
         self.fresh: Array = np.empty(0, np.bool_)
-        self.chosen: Array = np.empty(0, np.int64)
+        """Which of the steps lead to new states."""
         self.forbidden: Array = np.empty((0, 2), np.int64)
         self._share = slice(0)
-        self._make_room_for(ROWS * 2)
+        self._make_room_for(ROWS)
 
     def _make_room_for(self, steps: int) -> None:
         """Let the buffers hold so many steps; what is in them is kept."""
@@ -124,16 +124,12 @@ class Worker:
         self.fresh = np.zeros(self.found, np.bool_)
         return self.steps.prints[: self.found], self.steps.buckets[: self.found], self.fresh
 
-    def choose(self) -> None:
-        """Pick what is new of what this worker found."""
-        self.chosen = np.flatnonzero(self.fresh)
-
     def take(self, program: Program, rows: Array, keys: Array) -> None:
         """Choose steps that were found earlier, by their keys among the rows of a block."""
         while len(keys) > len(self.steps.keys):
             self._make_room_for(2 * len(self.steps.keys))
         self.steps.keys[: len(keys)] = keys
-        self.chosen = np.arange(len(keys))
+        self.fresh = np.ones(len(keys), np.bool_)
         kernels.actions_of(program, rows, self.steps.keys, len(keys), self.steps.aids)
 
     def build(
@@ -143,14 +139,15 @@ class Worker:
 
         `first` is the number of the state of the first of the rows that were expanded.
         """
-        done, new = 0, len(self.chosen)
+        chosen = np.flatnonzero(self.fresh)
+        done, new = 0, len(chosen)
         parents, ordinals = np.empty(new, np.uint32), np.empty(new, np.uint16)
         while done < new:
             block, at, count = level.stretch(into + done, new - done)
             self.pairs.make_room(KEYS_AT_ONCE + 2 * MOST_PARTS * self._processes)
             self.alls.make_room(KEYS_AT_ONCE + self._views)
             done += kernels.build(
-                program, rows, self.steps, self.chosen[done : done + count], block[at:],
+                program, rows, self.steps, chosen[done : done + count], block[at:],
                 parents[done:], ordinals[done:], first, self.pairs.arrays, self.alls.arrays,
             )  # fmt: skip
         return parents, ordinals
@@ -176,6 +173,11 @@ class Crew:
         last = do(*mine)
         return [*(one.result() for one in waiting), last]
 
+    def map(self, do: Callable[[Any], T], things: Sequence[Any]) -> list[T]:
+        """Return what a function returns for each of any number of things."""
+        done = self.at_once(lambda share: [*map(do, things[slice(*share)])], self.shares(0, len(things)))
+        return [one for some in done for one in some]
+
     def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
         """Cut a range into one for each worker, such that they are done at the same time."""
         cuts = begin + (np.cumsum(self._speeds[:-1]) * (end - begin)).astype(np.int64)
@@ -191,15 +193,13 @@ class Crew:
 
         is_whole = all(worker.is_at_first for worker in self.workers)
         speeds = left / self.at_once(expand, self.workers)
-        if is_whole and left.sum() >= ROWS:
+        if is_whole and left.sum() >= ROWS // 2:
             # A little is shared out evenly: who got nothing could not show that it is fast again.
             self._speeds = 0.6 * self._speeds + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
 
     def admit(self, visited: Visited) -> None:
-        """Put what the workers found into the visited set, and let them choose what is new."""
+        """Put what the workers found into the visited set, and mark what is new as `fresh`."""
         visited.admit([worker.offered() for worker in self.workers], self.shares(0, BUCKETS), self.at_once)
-        for worker in self.workers:
-            worker.choose()
 
     def close(self) -> None:
         """Let the threads go."""

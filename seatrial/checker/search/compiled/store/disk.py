@@ -187,7 +187,8 @@ class Disk(Store):
         if self._has_room(sum(worker.found for worker in crew.workers)):
             super().offer(crew, first)
             for worker in crew.workers:
-                self._admit(worker.steps.prints[worker.chosen], worker.steps.buckets[worker.chosen])
+                new = np.flatnonzero(worker.fresh)
+                self._admit(worker.steps.prints[new], worker.steps.buckets[new])
             self._in_memory = self._prints.size
             return True
         assert self._candidates is not None

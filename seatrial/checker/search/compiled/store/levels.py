@@ -8,7 +8,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, resized
 
-CHUNK = 1 << 16
+CHUNK = 1 << 17
 """Rows in one block of memory."""
 
 
@@ -103,9 +103,17 @@ class Level:
         """Give back the memory of a block that is not needed any more."""
         self._blocks[first // CHUNK] = np.empty((0, self.width), np.int32)
 
-    def widen(self, width: int) -> None:
-        """Make every row so wide."""
-        self._blocks = [resized(block, (len(block), width), -1) for block in self._blocks]
+    def widen(self, width: int, at_once: Any = map) -> None:
+        """Make every row so wide; `at_once` may do that to several blocks at once."""
+
+        def wider(number: int) -> Array:
+            old, used = self._blocks[number], self.size - number * CHUNK
+            new = np.empty((len(old), width), np.int32)  # what is not written to takes no memory
+            new[:used] = -1
+            new[:used, : old.shape[1]] = old[:used]
+            return new
+
+        self._blocks = [*at_once(wider, range(len(self._blocks)))]
         self.width, self._read = width, None
 
     # Levels that are not only in memory
