@@ -80,6 +80,8 @@ class Run:
     seconds: float
     processor: float
     memory: float
+    search: float = 0.0
+    """The seconds that seatrial reports: without its start, with all that the model is asked."""
     turn: int = 0
 
 
@@ -97,13 +99,14 @@ def run(command: list[str]) -> Run:
     seconds = perf_counter() - began
     if status:
         raise SystemExit(f"{' '.join(command)}\n{said}\nended with code {os.waitstatus_to_exitcode(status)}")
+    search = 0.0
     if found := re.search(r"^(\d+) states generated, (\d+) distinct", said, re.MULTILINE):
         counts = int(found[2]), int(found[1]) - 1  # no transition leads to the initial state
     else:
         report = json.loads(said)
-        counts = report["states"], report["transitions"]
+        counts, search = (report["states"], report["transitions"]), report.get("seconds", 0.0)
     memory = used.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
-    return Run(*counts, seconds, used.ru_utime + used.ru_stime, memory)
+    return Run(*counts, seconds, used.ru_utime + used.ru_stime, memory, search)
 
 
 def repeated(command: list[str]) -> list[Run]:
@@ -153,7 +156,9 @@ def build_stateright() -> bool:
 def commands(space: Space, jar: Path | None, *, has_stateright: bool) -> dict[str, list[str]]:
     """Return the command of each tool that searches a space."""
     if not space.module:
-        return {"seatrial": seatrial(space), "seatrial, two workers": seatrial(space, workers=2)}
+        # Two searches that share nothing show how free the second processor is.
+        twice = ["sh", "-c", '"$@" > /dev/null & "$@" && wait $!', "sh", *seatrial(space)]
+        return {"seatrial": seatrial(space), "two workers": seatrial(space, 2), "two searches at once": twice}
     peers = {} if jar is None else {"TLC": tlc(space, jar)}
     if has_stateright:
         peers["Stateright"] = stateright(space)
@@ -195,8 +200,8 @@ def measure(turns: int) -> Runs:
 
 def table(runs: Runs) -> Iterator[str]:
     """Yield the lines of the table; raise SystemExit where the tools did not search the same space."""
-    yield "| | | seconds | least to most | of the processor | MiB | beside seatrial |"
-    yield "|---|---|---|---|---|---|---|"
+    yield "| | | seconds | least to most | search alone | of the processor | MiB | beside seatrial |"
+    yield "|---|---|---|---|---|---|---|---|"
     for space, tools in runs.items():
         counts = {tool: {(one.states, one.transitions) for one in found} for tool, found in tools.items()}
         if len(set().union(*counts.values())) > 1:
@@ -207,7 +212,9 @@ def table(runs: Runs) -> Iterator[str]:
             seconds = median(one.seconds for one in found)
             others = median(one.processor for one in found), median(one.memory for one in found)
             span = f"{min(one.seconds for one in found):.2f} to {max(one.seconds for one in found):.2f}"
-            cells = f"{seconds:.2f}", span, f"{others[0]:.2f}", f"{others[1]:,.0f}", f"{seconds / ours:.3g}"
+            search = median(one.search for one in found)
+            cells = [f"{seconds:.2f}", span, f"{search:.2f}" if search else ""]
+            cells += f"{others[0]:.2f}", f"{others[1]:,.0f}", f"{seconds / ours:.3g}"
             yield f"| {title} | {tool} | {' | '.join(cells)} |"
             title = ""
 
@@ -235,7 +242,7 @@ def write(page: Path, lines: Iterable[str]) -> None:
 def main() -> None:
     """Measure; print the table, and write it into the pages."""
     parser = ArgumentParser(description=(__doc__ or "").partition("\n")[0])
-    parser.add_argument("--turns", type=int, default=3, help="how many turns each tool has")
+    parser.add_argument("--turns", type=int, default=5, help="how many turns each tool has")
     parser.add_argument("--write", action="store_true", help="put the tables into the pages")
     given = parser.parse_args()
     if given.turns < 1:
