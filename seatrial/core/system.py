@@ -305,6 +305,11 @@ def _check_kinds(kinds: Sequence[ActionKind], processes: Sequence[str]) -> None:
             raise WrongUsage(f"invalid kind: {kind!r} (expected an ActionKind that has actions)")
         for action in kind.static:
             check_parts(action, processes)
+            if action.message is not None:
+                raise WrongUsage(
+                    f"a static action of the kind {kind.name} has a message (expected a kind with `about`, "
+                    "which makes an action for each message in flight)"
+                )
 
 
 def check_parts(action: Action, processes: Sequence[str]) -> None:

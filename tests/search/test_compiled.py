@@ -245,6 +245,14 @@ def test_no_kind_waits_for_itself() -> None:
         ActionKind("go", "it goes on", urgent=True, patient=True)
 
 
+def test_no_static_action_is_about_a_message() -> None:
+    """A search would take it where the message is not in flight."""
+    one = ProcessId("one")
+    kind = ActionKind("go", "it goes on", (Action("go", ((one, 0),), Message(one, one, 0)),))
+    with pytest.raises(WrongUsage, match="a static action of the kind go has a message"):
+        System((one,), (0,), lambda *_: None, (kind,))
+
+
 def test_calls_cost_no_memory_at_any_depth() -> None:
     """Wherever on the stack a loop runs, its calls are not given a new page each."""
 

@@ -10,9 +10,10 @@ from engines import built
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
+from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Hunt
-from seatrial.core.system import System, World
+from seatrial.core.system import Action, ActionKind, System, World
 
 OUTCOMES = manifest.read()
 HUNTS = [
@@ -107,6 +108,22 @@ def test_symmetry_refuses_a_property_that_is_not_symmetric() -> None:
     system, _ = built("raft")
     with pytest.raises(WrongUsage, match="n1-never-leads tells interchangeable ids or values apart"):
         compiled.search(system, [n1_never_leads], symmetric=True)
+
+
+def test_the_first_state_is_renamed_too() -> None:
+    """Here the violation is in a renaming of the first state, so no new state would show it."""
+    a, b = ProcessId("a"), ProcessId("b")
+
+    @always(Shape.ALL, int, cites="")
+    def a_has_the_token(tokens: tuple[int, ...]) -> str | None:
+        """The first process has the token."""
+        return None if tokens[0] else "b has it"
+
+    swap = ActionKind("swap", "the token is passed", (Action("swap", ((a, "flip"), (b, "flip"))),))
+    system = System((a, b), (1, 0), lambda _, has, __: Outcome(1 - has), (swap,), symmetries=((a, b),))
+    assert compiled.search(system, [a_has_the_token]).violation is not None
+    with pytest.raises(WrongUsage, match="a-has-the-token tells interchangeable ids or values apart"):
+        compiled.search(system, [a_has_the_token], symmetric=True)
 
 
 def test_symmetry_needs_something_to_rename() -> None:

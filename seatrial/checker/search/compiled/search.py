@@ -128,7 +128,7 @@ class Exploration(Expansion):
         self.store.begin(*self.tables.prints_of(block[at : at + 1]))
         # The states that the canonical ones stand for are all reachable if the first is like its images.
         self.is_closed = self.symmetric and self.tables.is_symmetric(first)
-        self.watch.note(self.inspector.of_world(first))
+        self.watch.look_at_first(first)
         return level, self._level(width), 0
 
     def _resume(self) -> tuple[Level, Level, int]:

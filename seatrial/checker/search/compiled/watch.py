@@ -20,6 +20,7 @@ from seatrial.checker.search.compiled.worker import Worker
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Local, ProcessId
+from seatrial.core.system import World
 
 SEEN, LOOKED_AT = 1, 2
 """What a mark says: the kernels leave the first."""
@@ -58,6 +59,15 @@ class Watch:
             else:
                 self.witnesses.setdefault(one.stated.name, one.finding)
         return any(one.is_violation for one in said)
+
+    def look_at_first(self, first: World) -> None:
+        """Look at the first state, which has no message: the kernels note only what a step changes."""
+        system = self._tables.system
+
+        def ask(processes: Sequence[ProcessId], *theirs: Local) -> Observations:
+            return self._inspector.of_world(World(self._in_order(processes, theirs)))
+
+        self._is_bad(ask, system.processes, *first.locals)
 
     def look(self, workers: Sequence[Worker]) -> None:
         """Look at everything that is new since the last time."""
@@ -102,9 +112,12 @@ class Watch:
 
     def _of_all(self, view: int, processes: Sequence[ProcessId], *theirs: Local) -> Observations:
         """Return what a property over all processes says of these, in any order, and their local states."""
+        return self._inspector.of_all(self._tables.views[view], self._in_order(processes, theirs))
+
+    def _in_order(self, processes: Sequence[ProcessId], theirs: Sequence[Local]) -> tuple[Local, ...]:
+        """Return the local states of all processes, given in any order, in that of the system."""
         there = dict(zip(processes, theirs, strict=True))
-        local_states = tuple(there[process] for process in self._tables.system.processes)
-        return self._inspector.of_all(self._tables.views[view], local_states)
+        return tuple(there[process] for process in self._tables.system.processes)
 
     def _is_bad(self, ask: Callable[..., Observations], *given: Any) -> bool:
         """Note what is said of some values; of each renaming of them, it must be the same."""
