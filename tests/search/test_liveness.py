@@ -20,7 +20,9 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
-from seatrial.core.liveness import Fairness
+from seatrial.core.liveness import Fairness, eventually
+from seatrial.core.process import Outcome, ProcessId
+from seatrial.core.system import Action, ActionKind, System
 
 Run = Callable[..., Ran]
 
@@ -378,3 +380,26 @@ def test_a_trace_without_a_loop_as_itf(run: Run, tmp_path: Path) -> None:
     assert all(set(shown["vars"]) | {"#meta"} == set(state) for state in shown["states"])
     (message, count), *_ = shown["states"][1]["messages"]["#map"]
     assert (message["payload"]["term"], count) == ({"#bigint": "1"}, {"#bigint": "1"})
+
+
+@engines
+@pytest.mark.parametrize(("where", "standing"), [({0}, "violated"), ({0, 1}, "holds")])
+def test_an_action_twice_is_one_action(engine: Engine, where: set[int], standing: str) -> None:
+    """Enabled twice in one of two states is not enabled in both: weak fairness does not force it."""
+    one = ProcessId("one")
+
+    def react(_: ProcessId, local: int, event: str) -> Outcome | None:
+        if event == "end":
+            return Outcome(2) if local in where else None
+        return Outcome(1 - local) if local < 2 else None
+
+    @eventually(int, fairness=Fairness("weak on all", weak=("flip", "end")), cites="")
+    def it_ends(local_states: tuple[int, ...]) -> str | None:
+        """It ends."""
+        return None if local_states == (2,) else "it goes on"
+
+    flip = ActionKind("flip", "it flips", (Action("flip", ((one, "flip"),), sentence="it flips"),))
+    twice = tuple(Action("end", ((one, "end"),), sentence=said) for said in ("it ends", "it stops"))
+    system = System((one,), (0,), react, (flip, ActionKind("end", "it ends", twice)))
+    scenario = evolve(hungry, build=lambda *_, **__: system, properties=(), liveness=(it_ends,))
+    assert check(scenario, engine=engine).result.liveness == {"it-ends": standing}

@@ -60,7 +60,7 @@ def units_of(graph: Graph, fairness: Fairness, to: Owed = Owed.ACTIONS) -> Units
     of_action = np.full(max(1, len(graph.actions)), NOT_FAIR, np.int32)
     for number, action in enumerate(graph.actions):
         if is_owed(fairness, action) and not (to is Owed.NO_MESSAGES and action.message is not None):
-            key = unit_key(action) if to is Owed.CLASSES else (number if action.unit is None else action.unit)
+            key = unit_key(action) if to is Owed.CLASSES else (action if action.unit is None else action.unit)
             if key not in numbers:
                 numbers[key] = len(strong)
                 strong.append(action.kind in fairness.strong)

@@ -69,7 +69,8 @@ def explore(system: System) -> Graph:
     starts, targets, labels, forbidden = [0], [], [], []
     # The list grows while it is gone through: that is the frontier.
     for number, world in enumerate(worlds):
-        for action, after, beyond in system.actions(world):
+        # Equal actions are one: fairness counts in how many states an action is enabled.
+        for action, after, beyond in dict.fromkeys(system.actions(world)):
             label = actions.setdefault(action, len(actions))
             if beyond:
                 forbidden.append((number, label))
