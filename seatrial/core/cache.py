@@ -11,8 +11,11 @@ UNUSED = 30 * 24 * 60 * 60
 
 
 def cache() -> Path:
-    """Return the folder, which may not exist yet."""
-    return Path(os.environ.get("XDG_CACHE_HOME") or Path("~/.cache").expanduser()) / "seatrial"
+    """Return the folder, which may not exist yet; for a user without a home, one that cannot be made."""
+    try:
+        return Path(os.environ.get("XDG_CACHE_HOME") or Path("~/.cache").expanduser()) / "seatrial"
+    except RuntimeError:
+        return Path(os.devnull, "seatrial")
 
 
 def note_use(kept: Path) -> None:

@@ -1,5 +1,6 @@
 """What a command keeps so that the next one starts sooner."""
 
+import marshal
 import os
 import subprocess
 import sys
@@ -19,10 +20,10 @@ print(*{Point(1), Point(1)})
 """
 
 
-def start(path: Path, module: str = "seatrial.some", field: str = "x", *options: str) -> list[str]:
+def start(path: Path, module: str = "seatrial.some", field: str = "x", **variables: str) -> list[str]:
     usual = {name: value for name, value in os.environ.items() if not name.startswith("PYTHON")}
-    command = [sys.executable, *options, "-c", PROGRAM, str(path), module, field]
-    done = subprocess.run(command, env=usual, capture_output=True, text=True, check=True)
+    command = [sys.executable, "-c", PROGRAM, str(path), module, field]
+    done = subprocess.run(command, env=usual | variables, capture_output=True, text=True, check=True)
     assert not done.stderr
     return done.stdout.split()
 
@@ -41,9 +42,19 @@ def test_a_file_that_is_cut_off_is_made_anew(tmp_path: Path, length: int) -> Non
     assert start(tmp_path / "kept") == ["Point(x=1)"]
 
 
+def test_damaged_code_is_made_anew(tmp_path: Path) -> None:
+    path = tmp_path / "kept"
+    start(path)
+    kept = marshal.loads(path.read_bytes())  # noqa: S302
+    path.write_bytes(marshal.dumps({name: (text, b"?") for name, (text, _) in kept.items()}))
+    assert start(path) == ["compiled", "Point(x=1)"]
+    assert start(path) == ["Point(x=1)"]
+
+
 def test_what_is_not_kept(tmp_path: Path) -> None:
-    """A user's records; anything, where Python is to write no bytecode, or cannot."""
+    """A user's records; anything, where hashes have a seed, or Python is to write no bytecode, or cannot."""
     start(tmp_path / "kept", "mine")
-    start(tmp_path / "kept", "seatrial.some", "x", "-B")
+    start(tmp_path / "kept", PYTHONDONTWRITEBYTECODE="1")
+    start(tmp_path / "kept", PYTHONHASHSEED="1")
     start(tmp_path / "nowhere" / "kept")
     assert not any(tmp_path.iterdir())

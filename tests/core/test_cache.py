@@ -4,7 +4,19 @@ import os
 import time
 from pathlib import Path
 
-from seatrial.core.cache import UNUSED, note_use
+import pytest
+
+from seatrial.core.cache import UNUSED, cache, note_use
+
+
+def test_a_user_without_a_home(monkeypatch: pytest.MonkeyPatch) -> None:
+    """It is as with a home that cannot be written to."""
+    for name in ("HOME", "XDG_CACHE_HOME"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setattr("os.getuid", lambda: 54329)
+    note_use(cache() / "kernels-new")
+    with pytest.raises(NotADirectoryError):
+        cache().mkdir(parents=True)
 
 
 def test_what_was_not_used_for_long_is_removed(tmp_path: Path) -> None:
