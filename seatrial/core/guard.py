@@ -105,7 +105,7 @@ def _answering(system: System, mutant: Mutant | None) -> React:
 
 
 def _is_sound(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> bool:
-    """Return whether all that an outcome has can be part of a state and goes to a process, as a rule."""
+    """Return whether an outcome can be part of a state, and sends only to known processes."""
     sends: object = outcome.sends
     if type(sends) is not tuple:
         return False

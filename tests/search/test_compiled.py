@@ -1,7 +1,7 @@
 """The compiled engine by itself: limits, interrupts, how it grows, and what it refuses."""
 
 import signal
-from itertools import count
+from itertools import count, pairwise
 from resource import RUSAGE_SELF, getrusage
 from threading import current_thread
 from typing import Any
@@ -251,6 +251,37 @@ def test_no_static_action_is_about_a_message() -> None:
     kind = ActionKind("go", "it goes on", (Action("go", ((one, 0),), Message(one, one, 0)),))
     with pytest.raises(WrongUsage, match="a static action of the kind go has a message"):
         System((one,), (0,), lambda *_: None, (kind,))
+
+
+def test_a_search_stops_before_the_visited_set_outgrows_the_memory(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The next table would have 32 MiB; and batches are small where memory is."""
+    monkeypatch.setattr("seatrial.checker.search.verdict.resident_bytes", lambda: 70 << 20)
+    system, stated = built("ongaro")
+    told: list[Any] = []
+    searching = compiled.Exploration(system, stated, Limits(memory=100 << 20), told.append, None, False, 1)  # noqa: FBT003
+    table = searching.store.visited.table
+    assert searching.run().stopped_by == "the limit of 100 MiB of memory"
+    assert searching.store.visited.table is table
+    assert searching.states > 0.6 * table.size
+    assert max(b.transitions - a.transitions for a, b in pairwise(told)) < 60_000
+
+
+@pytest.mark.parametrize("workers", [1, 3])
+def test_levels_of_many_blocks_get_wider(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Some blocks are freed by then, some are full, and the last is not."""
+    system, stated = built("raft", in_flight=None, duplicates=2)
+    expected = comparable(reference.search(system, stated, Limits(depth=5)))
+    monkeypatch.setattr("seatrial.checker.search.compiled.store.levels.CHUNK", 8)
+    assert expected == comparable(compiled.search(system, stated, Limits(depth=5), workers=workers))
+
+
+def test_a_local_state_that_is_a_tuple_is_seen_whole() -> None:
+    @always(Shape.PAIR, tuple, cites="", sees=lambda local: local[:1])
+    def shows(a: Any, b: Any) -> str:
+        """It says what it is given."""
+        return repr(a + b)
+
+    assert shows(("ab", "cd"), ("ef", "gh")) == "('ab', 'ef')"
 
 
 def test_calls_cost_no_memory_at_any_depth() -> None:

@@ -55,15 +55,15 @@ class Limits:
     depth: int | None = None
     deadlock: bool = False
 
-    def reached(self, states: int, depth: int, seconds: float) -> str | None:
-        """Return in words which limit a search has reached, if any."""
+    def reached(self, states: int, depth: int, seconds: float, soon: int = 0) -> str | None:
+        """Return in words which limit a search has reached, if any; it `soon` needs so many more bytes."""
         if self.states is not None and states >= self.states:
             return f"the limit of {self.states:,} states"
         if self.depth is not None and depth >= self.depth:
             return f"the limit of {self.depth:,} actions"
         if self.seconds is not None and seconds >= self.seconds:
             return f"the limit of {self.seconds:g} seconds"
-        if self.memory is not None and resident_bytes() >= self.memory:
+        if self.memory is not None and resident_bytes() + soon >= self.memory:
             return f"the limit of {self.memory // 2**20:,} MiB of memory"
         return None
 

@@ -185,6 +185,7 @@ class Node(Member):
         """Take every action of some rows; return what that leads to, for each other node what is its own."""
         dealt = [[NOTHING] * self._nodes]
         end = min(end, self._held.size)
+        assert CHUNK % ROWS == 0, "a batch is within one block"
         for at in range(begin, end, ROWS):
             first = at // CHUNK * CHUNK
             self._expand(self._held, self._found, first, at - first, min(end, at + ROWS) - first)

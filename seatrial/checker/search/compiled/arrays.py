@@ -175,6 +175,10 @@ class Visited:
         """How many times as large the table gets next: while it is small, time is dearer than memory."""
         return 4 if self.table.shape[1] == FIRST_PLACES else 2
 
+    def bytes_for(self, more: int) -> int:
+        """Return how much memory it takes, beside what it has, if so many fingerprints are offered."""
+        return self.growth * self.table.nbytes if self.states + more > FULLEST * self.table.size else 0
+
     def put(self, prints: Array, buckets: Array) -> Array:
         """Put in fingerprints, and return which are new: the first of a state that was not there."""
         new: Array = np.zeros(len(prints), np.bool_)

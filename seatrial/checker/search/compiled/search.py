@@ -3,7 +3,7 @@
 It gives what the reference search gives: the verdict, the counts, and the same trace. The order is
 kept at every turn: states are numbered in the order in which the reference search would find them,
 whatever the number of workers, because within a batch the first to find a state is the first in the
-order of rows and actions.
+order of rows and actions. It is more than 300 lines: what a search keeps stands beside what it knows.
 """
 
 from collections import Counter
@@ -42,6 +42,9 @@ ENGINE = "compiled"
 
 FIRST_WIDTH = 4
 """Messages in a row to begin with; rows get wider as states have more of them."""
+
+BYTES_A_STEP, FEWEST_ROWS = 2048, 4096
+"""A batch has one step for so many bytes of a limit of memory, which is looked at between batches only."""
 
 
 def search(
@@ -224,6 +227,8 @@ class Exploration(Expansion):
 
     def _batch(self) -> int:
         rows = ROWS * len(self.crew.workers)
+        if memory := self.limits.memory or self.store.memory:
+            rows = min(rows, max(FEWEST_ROWS, memory // BYTES_A_STEP // self.steps_a_row))
         if self.limits.states is not None:
             rows = min(rows, max(1, (self.limits.states - self.states) // self.steps_a_row))
         return rows
@@ -231,7 +236,8 @@ class Exploration(Expansion):
     def _limit_reached(self, frontier: int, found: int) -> bool:
         seconds, states = monotonic() - self.began, self.states
         self.tell(Progress(states, self.transitions, self.depth, frontier, seconds))
-        self.stopped_by = self.limits.reached(states, self.depth, seconds)
+        soon = self.store.visited.bytes_for(min(frontier, self._batch()) * self.steps_a_row)
+        self.stopped_by = self.limits.reached(states, self.depth, seconds, soon)
         if self.stopped_by is None and found >= MOST_IN_LEVEL:
             self.stopped_by = f"the engine's own limit of {MOST_IN_LEVEL:,} states in one level"
         return self.stopped_by is not None

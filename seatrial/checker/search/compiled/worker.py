@@ -33,7 +33,7 @@ from seatrial.checker.search.compiled.store.levels import Level
 T = TypeVar("T")
 
 ROWS = 1 << 16
-"""Rows that a worker takes at a time, if there are so many: between them, Python is at work."""
+"""Rows that a worker takes at a time, if their block has so many: between them, Python is at work."""
 
 MISSING_ROOM = 1 << 14
 

@@ -1,7 +1,7 @@
 """Expanding rows: every action of each, and the fingerprint of the state it leads to.
 
-Most of a search's time is spent here. It is as long as its instructions are many: rows that follow each other
-are so alike that the processor foresees the branches. More than 300 lines, as it is one loop.
+Most of a search's time is spent here. What counts is the number of instructions: neighbouring rows are so
+alike that the processor foresees the branches. More than 300 lines, as it is one loop.
 """
 
 from typing import Any, NamedTuple
@@ -59,8 +59,8 @@ ANY_MARK = np.uint64(1 << 63)
 """Every row has it: so it has a mark in common with an outcome that has all."""
 
 ENABLED, LACKS = 4, 8
-"""What is known of a row, beside the paces of its enabled actions: one of these is no step that is written;
-it must be expanded again."""
+"""What is known of a row, beside the paces of its enabled actions: one was enabled but gave no step;
+the row must be expanded again."""
 
 
 class Share(NamedTuple):
@@ -86,14 +86,14 @@ def expand(p, rows, share, begin, end, steps, watched):
     which, counters = share.which, share.counters
     room, base = rows.shape[1] - p.processes, scratch(p.local_numbers.shape[1], np.uint64)
     messages, most = scratch(room, np.int64), 64 * p.offers.shape[1] // OFFER + room * p.about.shape[1]
-    room = p.capacity if room > p.capacity >= 0 else room
+    capacity = p.capacity if room > p.capacity >= 0 else room
     for place in range(begin, end):
         r, found, forbidden = which[place], counters[FOUND], counters[FORBIDDEN]
         if max(found, forbidden) + most > len(steps.prints):
             return place
         in_flight, distinct, marks = _read(p, rows[r], base, messages)
         stands_for = _renamed(p, rows[r], in_flight, base) if len(base) > 2 else 1
-        here = rows, r, in_flight, room - in_flight, marks, base, base[0], base[1]
+        here = rows, r, in_flight, capacity - in_flight, marks, base, base[0], base[1]
         behind, known = _take_all(p, here, messages, distinct, found, share, steps, watched)
         if known & LACKS:
             counters[FORBIDDEN] = forbidden

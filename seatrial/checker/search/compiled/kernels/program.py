@@ -48,9 +48,9 @@ is plain, has one part, and is neither urgent nor patient."""
 
 TAKES, MOVES, RESTS, SENDS, EXCEEDS, OFFER = range(6)
 """Of a local state and 64 static actions (a *word*), a bit for each. It TAKES those that begin with its
-process and that it is not known to refuse. Of the SINGLE ones more may be known: which change nothing
-(RESTS), and which send (SENDS). MOVES is TAKES without those that change nothing or exceed a bound; EXCEEDS
-is the mask of these bounds, and has SOME if any action is left out."""
+process and that it is not known to refuse. Of those with one part and no pace, more may be known: which
+change nothing (RESTS), and which send (SENDS). MOVES is TAKES without those that change nothing or exceed a
+bound; EXCEEDS is the mask of these bounds, and has SOME if any action is left out."""
 
 MARKS = 31
 

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
-from seatrial.checker.search.compiled.arrays import FULLEST, Array
+from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level, Origins
 from seatrial.checker.search.compiled.store.memory import NONE, Store
@@ -109,10 +109,11 @@ class Disk(Store):
     """The store in a folder. The whole program is to use no more than `memory` bytes."""
 
     keeps = True
+    memory: int
 
     def __init__(self, folder: Part, memory: int) -> None:
         super().__init__()
-        self.folder, self._memory = folder, memory
+        self.folder, self.memory = folder, memory
         self.kept: Any = folder.mark
         self._logs: dict[str, Log] = {}
         self._prints, self._buckets = self._log("prints", np.uint64), self._log("buckets", np.uint16)
@@ -153,14 +154,13 @@ class Disk(Store):
 
     def _has_room(self, more: int) -> bool:
         """Return whether the visited set may take more; from when it may not on, there are candidates."""
-        table = self.visited.table
-        if self._candidates is None and self.visited.states + more > FULLEST * table.size:
-            self._see_to_room(self.visited.growth * table.nbytes)
+        if self._candidates is None and (needed := self.visited.bytes_for(more)):
+            self._see_to_room(needed)
         return self._candidates is None
 
     def _see_to_room(self, more: int) -> None:
         """Let the visited set stay as it is from now on, if it may not have so many bytes more."""
-        if resident_bytes() + more > FOR_VISITED * self._memory:
+        if resident_bytes() + more > FOR_VISITED * self.memory:
             self._candidates = Candidates()
 
     @property
@@ -181,7 +181,7 @@ class Disk(Store):
         return Level(width, self._rows, self._most_blocks(width))
 
     def _most_blocks(self, width: int) -> int:
-        return int(FOR_ROWS * self._memory) // (CHUNK * width * 4)
+        return int(FOR_ROWS * self.memory) // (CHUNK * width * 4)
 
     def offer(self, crew: Crew, first: int) -> bool:
         if self._has_room(sum(worker.found for worker in crew.workers)):
@@ -202,7 +202,7 @@ class Disk(Store):
         """Return whether the candidates would need more memory than there is."""
         if self._candidates is None or 2 * self._candidates.used < self._candidates.prints.size:
             return False
-        return resident_bytes() + 4 * self._candidates.prints.nbytes > self._memory
+        return resident_bytes() + 4 * self._candidates.prints.nbytes > self.memory
 
     def settle(self) -> Array:
         if self._candidates is None or not self._candidates.used:

@@ -103,8 +103,8 @@ class Level:
         """Give back the memory of a block that is not needed any more."""
         self._blocks[first // CHUNK] = np.empty((0, self.width), np.int32)
 
-    def widen(self, width: int, at_once: Any = map) -> None:
-        """Make every row so wide; `at_once` may do that to several blocks at once."""
+    def widen(self, width: int, for_each: Any = map) -> None:
+        """Make every row so wide; `for_each` is as `map`, perhaps with several threads."""
 
         def wider(number: int) -> Array:
             old, used = self._blocks[number], self.size - number * CHUNK
@@ -113,7 +113,7 @@ class Level:
             new[:used, : old.shape[1]] = old[:used]
             return new
 
-        self._blocks = [*at_once(wider, range(len(self._blocks)))]
+        self._blocks = [*for_each(wider, range(len(self._blocks)))]
         self.width, self._read = width, None
 
     # Levels that are not only in memory

@@ -25,6 +25,8 @@ class Store:
 
     keeps = False
     """Whether it can be kept for a later run."""
+    memory: int | None = None
+    """With how many bytes the whole program is to get along; None: the store sets no limit."""
     kept: Any = None
     """What the search said of itself when it was last kept; None: it begins."""
 
