@@ -2,7 +2,7 @@
 # make test    the tests; both set everything up on a fresh machine, in .venv; then .venv/bin/pytest works, too
 # make lint    ruff and mypy
 # make deep    a long fuzz, every control, every hunt by both engines, 1,500 random systems: longer than make test
-# make bench   seatrial beside other model checkers, where they are installed: 25 minutes
+# make bench   seatrial beside other model checkers, where they are installed: 35 minutes
 # make gallery a small site of the traces in traces/, in build/gallery
 # make site    these pages as a web site, with the gallery and a page to play on, in build/site
 # make docs    write anew what the pages repeat of the code: what commands print, and tables
