@@ -109,11 +109,11 @@ def _is_sound(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> b
     sends: object = outcome.sends
     if type(sends) is not tuple:
         return False
-    for message in sends:
-        if not isinstance(message, Message) or message.destination not in known:
-            return False
     try:
         hash(sends if outcome.local is before else (outcome.local, sends))
+        for message in sends:
+            if not isinstance(message, Message) or message.destination not in known:
+                return False
     except TypeError:
         return False
     return True
