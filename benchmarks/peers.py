@@ -167,8 +167,8 @@ def commands(space: Space, jar: Path | None, *, has_stateright: bool) -> dict[st
     return {**peers, "seatrial": seatrial(space)}
 
 
-def measure(turns: int, spaces: list[Space], *, needs_all: bool) -> Runs:
-    """Search each space with each tool in turns; keep the runs until all are done."""
+def measure(turns: int, only: str | None, *, needs_all: bool) -> Runs:
+    """Search each space, or one scenario's, with each tool in turns; keep the runs until all are done."""
     BUILD.mkdir(parents=True, exist_ok=True)
     print("Building the programs in Rust, which takes a minute at first.", file=sys.stderr)
     jar, has_stateright = find_tlc(), build_stateright()
@@ -182,8 +182,9 @@ def measure(turns: int, spaces: list[Space], *, needs_all: bool) -> Runs:
 
     version = ["git", "rev-parse", "HEAD"]
     commit = subprocess.run(version, cwd=ROOT, capture_output=True, text=True, check=False)
-    kept = BUILD / f"runs-{commit.stdout.strip()}.json"
-    runs: Runs = {str(space): {} for space in SPACES}
+    kept = BUILD / f"runs-{commit.stdout.strip()}-{only or 'all'}.json"
+    spaces = [space for space in SPACES if only in {None, space.scenario}]
+    runs: Runs = {str(space): {} for space in spaces}
     if kept.exists():
         runs = structure(json.loads(kept.read_text()), Runs)
     for workers in (1, 2):
@@ -198,7 +199,7 @@ def measure(turns: int, spaces: list[Space], *, needs_all: bool) -> Runs:
                     print(f"{space}, {tool}:", *(f"{one.seconds:.2f}" for one in new), "s", file=sys.stderr)
                     kept.write_text(json.dumps(unstructure(runs)))
     kept.unlink(missing_ok=True)
-    return {str(space): runs[str(space)] for space in spaces}
+    return runs
 
 
 def table(runs: Runs) -> Iterator[str]:
@@ -252,9 +253,8 @@ def main() -> None:
     given = parser.parse_args()
     if given.turns < 1:
         parser.error(f"invalid --turns: {given.turns} (expected an integer ≥ 1)")
-    spaces = [space for space in SPACES if given.only in {None, space.scenario}]
     try:
-        runs = measure(given.turns, spaces, needs_all=given.write)
+        runs = measure(given.turns, given.only, needs_all=given.write)
     except KeyboardInterrupt:
         parser.exit(130, "Interrupted. The same command goes on from here.\n")
     lines = [f"Measured on {datetime.now(UTC):%d %B %Y}, {os.cpu_count()} processors:", "", *table(runs)]
