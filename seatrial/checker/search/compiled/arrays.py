@@ -199,8 +199,8 @@ class Visited:
         def move(share: tuple[int, int]) -> None:
             kernels.rehash(self.table, larger, *share)
 
-        most = self.states + sum(len(fresh) for *_, fresh in finders)
-        while most > FULLEST * self.table.size or not all(at_once(put, shares)):
+        offered = sum(len(fresh) for *_, fresh in finders)
+        while self.bytes_for(offered) or not all(at_once(put, shares)):
             larger = empty_buckets(self.growth * self.table.shape[1])
             list(at_once(move, shares))
             self.table = larger

@@ -62,12 +62,11 @@ class Watch:
 
     def look_at_first(self, first: World) -> None:
         """Look at the first state, which has no message: the kernels note only what a step changes."""
-        system = self._tables.system
 
         def ask(processes: Sequence[ProcessId], *theirs: Local) -> Observations:
             return self._inspector.of_world(World(self._in_order(processes, theirs)))
 
-        self._is_bad(ask, system.processes, *first.locals)
+        self._is_bad(ask, self._tables.system.processes, *first.locals)
 
     def look(self, workers: Sequence[Worker]) -> None:
         """Look at everything that is new since the last time."""

@@ -42,6 +42,7 @@ def sift(steps, found, recent, taken):
         key, bucket, aid = steps.prints[i], steps.buckets[i], steps.aids[i]
         lately = recent[bucket]
         taken[aid] += 1
+        # Not `_copy`, which would read them again.
         steps.prints[kept], steps.buckets[kept], steps.aids[kept] = key, bucket, aid
         steps.keys[kept] = steps.keys[i]
         kept += lately[key & mask] != key
