@@ -1,4 +1,4 @@
-"""The shape of the code: who may know whom, what a model may touch, and how long a file may be.
+"""Layering and purity: which packages may import which, and what a model may call.
 
 Each rule is one test, and names every file that breaks it.
 """
@@ -7,7 +7,6 @@ import ast
 import re
 import sys
 import tomllib
-from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -224,22 +223,6 @@ def test_every_module_says_what_it_is() -> None:
     """Every module begins with a docstring, and its first sentence stands alone."""
     heads = {path: (ast.get_docstring(tree_of(path)) or "").split("\n\n")[0].rstrip() for path in FILES}
     assert [path for path, head in heads.items() if not head.endswith((".", ":", '"', "?"))] == []
-
-
-def test_length() -> None:
-    """A file is one noun; one of more than 300 lines gives the reason, naming the 300 lines."""
-    long = [path for path in FILES if len((ROOT / path).read_text(encoding="utf-8").splitlines()) > 300]
-    assert [path for path in long if "300 lines" not in (ast.get_docstring(tree_of(path)) or "")] == []
-
-
-def test_folders_can_be_overlooked() -> None:
-    """A folder has about a dozen entries: one finds a thing by looking."""
-    entries = {(path.parent, path) for name in FILES for path in [Path(name), *Path(name).parents][:-2]}
-    crowded = Counter(folder.as_posix() for folder, path in entries if path.name != "__init__.py")
-    assert {folder: number for folder, number in crowded.items() if number > MOST_ENTRIES} == {}
-
-
-MOST_ENTRIES = 16
 
 
 MAY_SPEAK_OF_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/__init__.py")

@@ -171,13 +171,6 @@ def _lines_of_code(text: str) -> int:
     return sum(bool(line.strip()) and line.strip()[0] != "#" and at not in told for at, line in lines)
 
 
-def test_files() -> Lines:
-    """Return each file of tests, and of what they share, with what its docstring says it is about."""
-    files = sorted((ROOT / "tests").rglob("*.py"), key=lambda file: (file.parent, file.name))
-    told = ((file.relative_to(ROOT / "tests").as_posix(), _first_sentence(file)) for file in files)
-    yield from _table(("file", "what it is about"), ((f"`{name}`", sentence) for name, sentence in told))
-
-
 def _first_sentence(file: Path) -> str:
     docstring = ast.get_docstring(ast.parse(file.read_text(encoding="utf-8"))) or ""
     return " ".join(docstring.split("\n\n")[0].split()).rstrip(":").replace("``", "`")
@@ -197,7 +190,6 @@ TABLES: dict[str, Callable[[], Lines]] = {
     "hunts": hunts,
     "systems": systems,
     "api": api,
-    "tests": test_files,
 }
 
 SLOW_TABLES = {"walks": walks, "story": story}

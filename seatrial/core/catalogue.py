@@ -5,8 +5,6 @@ A catalogue is a module with `SCENARIOS`, `LEMMAS` and `TABLES`, and where it ha
 the first word of their names, only those are loaded that a name may mean. The entry points
 ``seatrial.catalogue`` name those that are listed; those of ``seatrial.guests`` are loaded only for a name
 that the others do not have, and for what asks for all.
-
-It is more than 300 lines: whatever has a name is found here.
 """
 
 import re

@@ -4,8 +4,6 @@ A `World` is a state of the whole system: the local states of all processes, and
 `Action` is an event at one process, perhaps with a message, or a *joint* action, in which several processes
 take an event in one step, or none does. Actions are enumerated here only: searches, fuzzing and replay all
 call `System.actions` and `System.step`.
-
-It is more than 300 lines: what an action is stands beside how it is taken.
 """
 
 from collections.abc import Callable, Hashable, Iterator, Sequence

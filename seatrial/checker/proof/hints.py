@@ -70,8 +70,7 @@ def _core(
 
 def module(found: dict[str, tuple[str, ...]]) -> Iterator[str]:
     """Yield the lines of the module that keeps hints."""
-    yield '"""The parts that suffice to prove each statement: written by `seatrial.checker.proof.hints`.'
-    yield '\nNobody needs to read it, so it may have more than 300 lines.\n"""'
+    yield '"""The parts that suffice to prove each statement: written by `seatrial.checker.proof.hints`."""'
     yield "\nHINTS = {"
     for what, used in found.items():
         yield f'    "{what}": ('

@@ -2,7 +2,6 @@
 
 The handlers only call these. To get Raft wrong in one way, override one of them
 (`seatrial.model.raft.mutants`). No rule changes anything, sees the network, or reads a server's history.
-It is more than 300 lines, as all that the protocol decides is to be read in one place.
 """
 
 from collections.abc import Collection

@@ -1,7 +1,4 @@
-"""The scenarios of a cluster, with their mutants.
-
-It is more than 300 lines, as the scenarios are to be compared with each other.
-"""
+"""The scenarios of a cluster, with their mutants."""
 
 from seatrial.core.scenario import Scenario
 from seatrial.properties.kubernetes import clusters, components, liveness, pods, store, traffic

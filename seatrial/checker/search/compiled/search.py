@@ -3,7 +3,7 @@
 It gives what the reference search gives: the verdict, the counts, and the same trace. The order is
 kept at every turn: states are numbered in the order in which the reference search would find them,
 whatever the number of workers, because within a batch the first to find a state is the first in the
-order of rows and actions. It is more than 300 lines: what a search keeps stands beside what it knows.
+order of rows and actions.
 """
 
 from collections import Counter

@@ -1,7 +1,4 @@
-"""The tables: numbers for the values of a system, and its reactions, each asked for once.
-
-It is more than 300 lines: what is known of a value stands beside where the value gets its number.
-"""
+"""The tables: numbers for the values of a system, and its reactions, each asked for once."""
 
 from bisect import insort
 from collections.abc import Hashable, Iterable

@@ -1,7 +1,7 @@
 """Expanding rows: every action of each, and the fingerprint of the state it leads to.
 
 Most of a search's time is spent here. What counts is the number of instructions: neighbouring rows are so
-alike that the processor foresees the branches. More than 300 lines, as it is one loop.
+alike that the processor foresees the branches.
 """
 
 from typing import Any, NamedTuple

@@ -1,7 +1,4 @@
-"""The parts that suffice to prove each statement: written by `seatrial.checker.proof.hints`.
-
-Nobody needs to read it, so it may have more than 300 lines.
-"""
+"""The parts that suffice to prove each statement: written by `seatrial.checker.proof.hints`."""
 
 HINTS = {
     "reading": (
