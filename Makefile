@@ -1,13 +1,13 @@
-# make trial   the main job: exhaust a correct group, break one, prove the quorums
+# make trial   a tour: fuzz with pytest, check small clusters, cite a trace, prove a lemma
 # make test    the tests; both set everything up on a fresh machine, in .venv; then .venv/bin/pytest works, too
 # make lint    ruff and mypy
 # make deep    a long fuzz, every control, every hunt by both engines, 1,500 random systems: longer than make test
 # make bench   seatrial beside other model checkers, where they are installed: 35 minutes
-# make gallery a small site of the traces in traces/, in build/gallery
+# make gallery a small site of the traces in seatrial/traces/, in build/gallery
 # make site    these pages as a web site, with the gallery and a page to play on, in build/site
 # make docs    write anew what the pages repeat of the code: what commands print, and tables
 # make hints   find anew which parts of an invariant prove what: after a change of the proof of Raft
-# make traces  hunt every mutant and settle every claim anew, write the traces to traces/, make the gallery
+# make traces  hunt every mutant and settle every claim anew, write the traces to seatrial/traces/, make the gallery
 
 PYTHON ?= python3
 BIN := .venv/bin
@@ -19,14 +19,7 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: trial test lint deep bench docs site gallery hints traces clean
 
 trial: $(READY)
-	@echo "1. A group of three servers, exhausted"; echo
-	$(BIN)/seatrial check raft
-	@echo; echo "2. The same with one rule mutated (exit code 12: violated)"; echo
-	$(BIN)/seatrial check raft --mutant vote-twice --property election-safety; test $$? -eq 12
-	@echo; echo "3. The same group with any number of servers: proved"; echo
-	$(BIN)/seatrial prove raft
-	@echo; echo "4. How many of 1 to 9 servers may fail"; echo
-	$(BIN)/seatrial table tolerance
+	@$(BIN)/python examples/tour.py
 
 # Where there is no Go or no network, the tests on real code are skipped, and say why.
 test: $(READY)
@@ -69,7 +62,7 @@ hints: $(READY)
 
 traces: $(READY)
 	rm -rf build/gallery && mkdir -p build
-	$(BIN)/seatrial claims --traces traces
+	$(BIN)/seatrial claims --traces seatrial/traces
 	$(BIN)/seatrial gallery build/gallery --hunt
 
 clean:
