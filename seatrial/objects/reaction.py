@@ -17,7 +17,7 @@ from seatrial.objects.message import Call, signature_of
 from seatrial.objects.process import NotNow, Shared, durable_fields, no_field
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
-from seatrial.objects.watch import ending, watched
+from seatrial.objects.watch import call_method, watched
 
 
 @frozen(cache_hash=True)
@@ -135,10 +135,14 @@ class Reactions:
         name, *_ = here
         objects = self._system.thaw(here.values(), backward=backward, acts=True)
         self._system.outbox.clear()
-        try:
-            asked = type(self._system.places[name]), (event, *here.values())
-            with ending(*asked), watched(*asked) if is_watched else nullcontext():
+        asked = type(self._system.places[name]), (event, *here.values())
+
+        def take() -> None:
+            with watched(*asked) if is_watched else nullcontext():
                 self._take(objects, objects[name], event)
+
+        try:
+            call_method(*asked, take)
             frozen_by: dict[str, Freezer] = {}
             after = [self._system.freeze(objects[its], one, frozen_by) for its, one in here.items()]
             if self._system.common:

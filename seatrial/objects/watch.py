@@ -6,13 +6,14 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import cache
 from pathlib import Path
-from signal import ITIMER_VIRTUAL, SIGVTALRM, getsignal, setitimer, signal
 from sysconfig import get_path
-from threading import current_thread, main_thread
+from time import process_time
+from traceback import walk_tb
 from types import FrameType, FunctionType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import Mistake
+from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
 from seatrial.objects.process import own_bases
 from seatrial.objects.snapshot import Freezer
 
@@ -41,36 +42,33 @@ WRONG: dict[Hashable, str] = {}
 """What is wrong with the answer to a question, where that would take long, or not be seen, a second time."""
 
 
-@contextmanager
-def ending(kind: type, question: Hashable) -> Iterator[None]:
-    """Raise Mistake in what is inside if it does not end: it answers a `question` to a class."""
-    if (kind, question) in WRONG:
+class _Endless(BaseException):
+    """Raised by the watchdog in a method that has used up its processor time."""
+
+
+def call_method(kind: type, question: Hashable, method: Callable[[], None]) -> None:
+    """Call a method that answers a `question` to a class; raise Mistake if it does not return."""
+    if WRONG and (kind, question) in WRONG:
         raise Mistake(WRONG[kind, question])
-    if current_thread() is not main_thread():  # only there Python tells of a signal
-        yield
-        return
+    used, previous = 0.0, None
 
-    _asked[:] = [(kind, question)]
-    if getsignal(SIGVTALRM) is not _stop:
-        signal(SIGVTALRM, _stop)
-    setitimer(ITIMER_VIRTUAL, LONGEST)
+    def is_overdue() -> bool:
+        nonlocal used, previous
+        now = process_time()
+        if previous is not None:  # capped, so that a long garbage collection is not charged to the method
+            used += min(now - previous, 10 * POLL_SECONDS)
+        previous = now
+        return used >= LONGEST
+
     try:
-        yield
-    finally:
-        setitimer(ITIMER_VIRTUAL, 0)
-
-
-_asked: list[tuple[type, Hashable]] = []
-"""The question that is answered now. (To set the handler of the signal anew each time would cost more.)"""
-
-
-def _stop(_: int, frame: FrameType | None) -> None:
-    sys.setprofile(None)
-    while frame is not None and str(frame.f_globals.get("__name__")).startswith("seatrial.objects."):
-        frame = frame.f_back  # it may be in what reads a field
-    where = f"{Path(frame.f_code.co_filename).name}, line {frame.f_lineno}; " if frame else ""
-    WRONG[_asked[0]] = f"it does not end ({where}expected less than {LONGEST:g} seconds)"
-    raise Mistake(WRONG[_asked[0]])
+        call_with_watchdog(method, is_overdue, _Endless)
+    except _Endless as error:
+        where = ""
+        for frame, line in walk_tb(error.__traceback__):
+            if not str(frame.f_globals.get("__name__")).startswith(("seatrial.objects.", "seatrial.core.")):
+                where = f"{Path(frame.f_code.co_filename).name}, line {line or frame.f_code.co_firstlineno}; "
+        WRONG[kind, question] = f"it does not end ({where}expected less than {LONGEST:g} seconds)"
+        raise Mistake(WRONG[kind, question]) from None
 
 
 @contextmanager

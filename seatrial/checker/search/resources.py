@@ -1,39 +1,20 @@
 """The program that searches: its memory, its stack, and Ctrl-C, held back while figures are changed."""
 
-import os
-import resource
 import signal
-import sys
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import wraps
-from pathlib import Path
 from types import FrameType
 from typing import ParamSpec, TypeVar
 
+from seatrial.core.platform import resident_bytes
+from seatrial.core.platform import usable_memory as all_memory
+
+__all__ = ["all_memory", "held_back", "resident_bytes", "with_large_stack"]
+
 Given = ParamSpec("Given")
 T = TypeVar("T")
-
-
-def peak_bytes() -> int:
-    """Return the most memory that was ever resident."""
-    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-    return peak if sys.platform == "darwin" else peak * 1024
-
-
-def resident_bytes() -> int:
-    """Return the memory that is resident now; where the system does not tell, the peak."""
-    try:
-        pages = Path("/proc/self/statm").read_text(encoding="ascii").split()[1]
-    except OSError:
-        return peak_bytes()
-    return int(pages) * os.sysconf("SC_PAGE_SIZE")
-
-
-def all_memory() -> int:
-    """Return how many bytes of memory the machine has."""
-    return os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
 
 
 def with_large_stack(function: Callable[Given, T]) -> Callable[Given, T]:

@@ -1,0 +1,199 @@
+"""Everything that differs between operating systems: memory, processors, directories and interruption.
+
+No function here fails because a platform lacks a facility; each documents its fallback.
+"""
+
+import os
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import cache
+from importlib import import_module
+from math import ceil
+from pathlib import Path, PurePosixPath
+from time import sleep
+from typing import Any, TypeVar
+
+T = TypeVar("T")
+
+ASSUMED_MEMORY = 4 * 2**30
+"""The size of physical memory, in bytes, if the platform does not report it."""
+
+PROC = Path("/proc/self")
+
+POLL_SECONDS = 0.05
+"""How often the watchdog evaluates its conditions."""
+
+
+@cache
+def _optional(name: str) -> Any:
+    """Import a module on first use; return None if it does not work on this platform."""
+    try:
+        return import_module(name)
+    except (ImportError, AttributeError, NotImplementedError, OSError):
+        return None
+
+
+def _memory_info() -> Any:
+    """Return psutil's memory figures for this process, or None."""
+    if psutil := _optional("psutil"):
+        with suppress(psutil.Error, OSError):
+            return psutil.Process().memory_info()
+    return None
+
+
+def peak_bytes() -> int:
+    """Return the peak resident memory of this process, or 0 if it is unknown."""
+    if resource := _optional("resource"):
+        peak: int = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+        return peak if sys.platform == "darwin" else peak * 1024
+    info = _memory_info()
+    return int(getattr(info, "peak_wset", info.rss)) if info else 0
+
+
+def resident_bytes() -> int:
+    """Return the resident memory of this process, or the peak if the current figure is unknown."""
+    info = _memory_info()
+    return int(info.rss) if info else peak_bytes()
+
+
+def usable_memory() -> int:
+    """Return how many bytes this process may keep resident, given physical memory, cgroups and rlimits."""
+    physical = ASSUMED_MEMORY
+    if psutil := _optional("psutil"):
+        with suppress(OSError):
+            physical = psutil.virtual_memory().total
+    cgroups = (
+        limit
+        for directory in _cgroup_directories("memory")
+        for name in ("memory.max", "memory.high", "memory.limit_in_bytes")
+        for limit in _read_integers(directory / name)
+    )
+    return min([physical, *cgroups, *_rlimits()])
+
+
+def _rlimits() -> Iterator[int]:
+    """Yield each memory rlimit, less the address space that counts against it without being resident."""
+    if resource := _optional("resource"):
+        for name, field in (("RLIMIT_AS", "vms"), ("RLIMIT_DATA", "data")):
+            if not hasattr(resource, name):
+                continue
+            limit, _ = resource.getrlimit(getattr(resource, name))
+            if limit != resource.RLIM_INFINITY:
+                reserved = max(0, getattr(_memory_info(), field, 0) - resident_bytes())
+                yield limit - reserved if reserved < limit else limit
+
+
+def cpu_count() -> int:
+    """Return how many processors this process may use, given its affinity and cgroup quotas."""
+    counts = [len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1]
+    for directory in _cgroup_directories("cpu"):
+        names = ("cpu.max", "cpu.cfs_quota_us", "cpu.cfs_period_us")
+        match [number for name in names for number in _read_integers(directory / name)]:
+            case [quota, period] if quota and period:
+                counts.append(ceil(quota / period))
+    return min(counts)
+
+
+def _cgroup_directories(controller: str) -> Iterator[Path]:
+    """Yield the directories of this process's cgroups (v1 and v2) and of their visible ancestors."""
+    groups = {}
+    for line in _read(PROC / "cgroup").splitlines():
+        _, controllers, path = line.split(":", 2)
+        if not controllers or controller in controllers.split(","):
+            groups["cgroup" if controllers else "cgroup2"] = PurePosixPath(path)
+    for line in _read(PROC / "mountinfo").splitlines():
+        mount, _, filesystem = line.partition(" - ")
+        kind, *options = filesystem.replace(",", " ").split(" ")
+        if kind in groups and (kind == "cgroup2" or controller in options):
+            root, mount_point = mount.split()[3:5]
+            group = groups[kind].relative_to(root) if groups[kind].is_relative_to(root) else PurePosixPath()
+            yield from (Path(mount_point, ancestor) for ancestor in (group, *group.parents))
+
+
+def _read(path: Path) -> str:
+    try:
+        return path.read_text(encoding="utf-8", errors="replace")
+    except OSError:
+        return ""
+
+
+def _read_integers(path: Path) -> list[int]:
+    """Return the numbers in a cgroup file, without ``max`` and ``-1``, which mean no limit."""
+    return [int(word) for word in _read(path).split() if word.isdecimal()]
+
+
+def sync_directory(path: Path) -> None:
+    """Flush the entries of a directory to disk. Does nothing where that is impossible, as on Windows."""
+    with suppress(OSError):
+        descriptor = os.open(path, os.O_RDONLY)
+        try:
+            os.fsync(descriptor)
+        finally:
+            os.close(descriptor)
+
+
+class _Watchdog:
+    """A daemon thread that raises exceptions in other threads. It exits when it has nothing to guard."""
+
+    def __init__(self) -> None:
+        self.guards: dict[object, tuple[int, Callable[[], bool], type[BaseException]]] = {}
+        self.running = threading.Lock()
+
+    def start(self) -> None:
+        if self.running.acquire(blocking=False):
+            try:
+                threading.Thread(target=self._run, name="seatrial-watchdog", daemon=True).start()
+            except RuntimeError:  # no thread can be started: the call runs unguarded
+                self.running.release()
+
+    def reset_after_fork(self) -> None:
+        self.guards.clear()
+        self.running = threading.Lock()
+
+    def _run(self) -> None:
+        try:
+            sleep(POLL_SECONDS)
+            while self.guards:
+                with suppress(MemoryError):
+                    self._poll()
+                sleep(POLL_SECONDS)
+        finally:
+            self.running.release()
+        if self.guards:  # registered while this thread was exiting
+            self.start()
+
+    def _poll(self) -> None:
+        for key, (thread, condition, exception) in self.guards.copy().items():
+            if condition() and (ctypes := _optional("ctypes")):
+                interrupt = ctypes.pythonapi.PyThreadState_SetAsyncExc
+                target, raised = ctypes.c_ulong(thread), ctypes.py_object(exception)
+                if key in self.guards:  # CPython cannot switch threads between this test and the call
+                    interrupt(target, raised)
+                    return
+
+
+_watchdog = _Watchdog()
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_watchdog.reset_after_fork)
+
+
+def call_with_watchdog(
+    function: Callable[[], T], condition: Callable[[], bool], exception: type[BaseException]
+) -> T:
+    """Call `function`, and raise `exception` inside it whenever `condition` returns true.
+
+    Another thread evaluates `condition` every `POLL_SECONDS`, so a short call costs only a dictionary entry.
+    Calls may be nested and made from any thread. The exception arrives between two bytecode instructions: a
+    call into C finishes first.
+
+    This is not a context manager, because the exception could arrive in ``__exit__`` before it disarms.
+    """
+    key, guards = object(), _watchdog.guards
+    try:
+        guards[key] = threading.get_ident(), condition, exception
+        _watchdog.start()
+        return function()
+    finally:
+        guards.pop(key, None)
