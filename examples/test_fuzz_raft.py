@@ -1,0 +1,11 @@
+"""Fuzz a five-server Raft cluster under crashes and partitions: ``pytest examples/test_fuzz_raft.py``."""
+
+from hypothesis import settings
+
+from seatrial import Fuzz
+
+
+class TestFiveServers(Fuzz):
+    scenario = "raft"
+    parameters = {"servers": 5, "terms": 4, "crashes": 2, "cuts": 2, "in-flight": None}  # noqa: RUF012
+    settings = settings(max_examples=30, stateful_step_count=100, derandomize=True, deadline=None)
