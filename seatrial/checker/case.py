@@ -10,7 +10,15 @@ from attrs import evolve, frozen
 from seatrial.checker.trace.answer import Tally
 from seatrial.checker.trace.coverage import RuleCoverage, covered
 from seatrial.checker.trace.mutant import RuleWatch, built
-from seatrial.core.catalogue import find_mutant, find_property, find_scenario, listed, scenario_of
+from seatrial.core.catalogue import (
+    find_mutant,
+    find_property,
+    find_scenario,
+    listed,
+    reference_name,
+    scenario_name,
+    scenario_of,
+)
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
@@ -75,7 +83,8 @@ def make_case(
     Raises WrongUsage for names that do not exist, and for parameters out of range.
     """
     if isinstance(scenario, str):
-        return case_of(find_scenario(scenario), scenario, given, mutant, property, counts=counts)
+        name = scenario_name(scenario)
+        return case_of(find_scenario(name), name, given, mutant, property, counts=counts)
     found: Scenario = scenario_of(scenario)
     name = _name_of(scenario, listed(found.name), f"unnamed:{found.name}")
     return case_of(found, name, given, mutant, property, counts=counts)
@@ -106,6 +115,8 @@ def case_of(
     if isinstance(mutant, type):
         hunts = {hunt.mutant.name: hunt.mutant.protocol for hunt in found.hunts}
         mutant = _name_of(mutant, hunts, mutant.__qualname__)
+    elif mutant is not None:
+        mutant = reference_name(mutant)
     which, hunted_with = find_mutant(found, mutant) if mutant is not None else (None, {})
     parameters = found.complete({**hunted_with, **given})
     found = evolve(found.at(parameters), hunts=found.hunts)

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from importlib import import_module
 from inspect import iscoroutinefunction
+from os.path import isfile
 from pathlib import Path
 from pkgutil import iter_modules
 from types import ModuleType
@@ -21,6 +22,9 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 from attrs import evolve
 
 from seatrial.core.errors import WrongUsage, nearest, unknown
+from seatrial.core.migrations import MOVED_MODULES
+from seatrial.core.modules import is_path, split_reference
+from seatrial.core.modules import load_module as load_module  # noqa: PLC0414  # re-exported
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import Hunt, Scenario, Statement
 
@@ -91,11 +95,14 @@ def phrases(language: str) -> Mapping[str, str]:
 
 
 def find_scenario(name: str) -> Scenario:
-    """Return a scenario of the catalogue, of a guest, or the user's own ``module:object``.
+    """Return a built-in scenario, or the user's own: ``module:object``, ``file.py:object`` or ``file.py``.
 
     ``raft@etcd`` is the scenario ``raft`` on real code, ``raft@etcd-v3.5.0`` on that version of it, and
     ``raft@python3 my_raft.py`` on what this command drives.
+
+    This may run the user's code. Check a name from a data file with `seatrial.checker.trace.trust` first.
     """
+    name = scenario_name(name)
     if "@" in name:
         return _on_real_code(*name.split("@", 1))
     if ":" in name:
@@ -104,20 +111,101 @@ def find_scenario(name: str) -> Scenario:
             is_class = "a class, not an object of it" if isinstance(found, type) else type(found).__name__
             raise WrongUsage(f"{name} is {is_class} (expected a seatrial.Scenario)")
         return found
+    return built_in_scenario(name)
+
+
+def recorded_scenario(name: str) -> Scenario:
+    """Return the scenario of a trace. There, a plain name never means a file in the current directory."""
+    return find_scenario(name) if ":" in name or "@" in name else built_in_scenario(name)
+
+
+def built_in_scenario(name: str) -> Scenario:
+    """Return a scenario of seatrial or of an installed plugin, never one from the user's files."""
     known = listed(name)
     if name in known:
         return known[name]
-    module = name.removesuffix(".py").replace("-", "_")
-    if Path(f"{module}.py").exists():  # a copy of an example, say, which has its name
-        raise WrongUsage(
-            f"{module} is a module here (expected {' or '.join(list(find_scenarios(module))[:3])})"
-        )
     if name in examples():
         return find_scenario(examples()[name])
     known = {scenario.name: scenario for scenario in _all("SCENARIOS", GUESTS)}
     if name not in known:
         raise unknown("scenario", name, (*(one.name for one in scenarios()), *known, *examples()))
     return known[name]
+
+
+def scenario_name(typed: str) -> str:
+    """Return the name under which traces record a scenario: ``my_lock:my_lock`` for ``sub/my_lock.py``.
+
+    Raises WrongUsage if the user names only a file, and it does not define exactly one scenario.
+    """
+    source, attribute = split_reference(typed)
+    if "@" in (attribute if isfile(source) and not _is_built_in(source.partition("@")[0]) else typed):  # noqa: PTH113  # never raises
+        model, _, code = typed.partition("@")
+        return f"{scenario_name(model)}@{code}"
+    if attribute:
+        return reference_name(typed)
+    if not is_path(source) and ":" not in typed:
+        _refuse_ambiguous(typed)
+        source = source.replace("-", "_")
+        if not isfile(f"{source}.py") or _is_built_in(typed):  # noqa: PTH113  # never raises
+            return typed
+    module = load_module(source, typed)
+    names = _scenario_attributes(module)
+    if len(names) > 1:
+        choices = ", ".join(f"{source}:{name}" for name in names)
+        raise WrongUsage(f"{source} has {len(names)} scenarios; choose one of {choices}")
+    return f"{module.__name__}:{names[0]}"
+
+
+def _refuse_ambiguous(typed: str) -> None:
+    """Raise WrongUsage if a name may mean either an example or the user's edited copy of it."""
+    file = f"{typed.replace('-', '_')}.py"
+    if typed in examples() and Path(file).exists():
+        raise WrongUsage(f"{typed} is ambiguous: write {file} for your file, or {examples()[typed]} for ours")
+
+
+def names_scenario(word: str) -> bool:
+    """Return whether a command-line argument looks like a scenario. No user code is imported."""
+    return ":" in word or is_path(word) or isfile(f"{word}.py") or _is_built_in(word.partition("@")[0])  # noqa: PTH113  # never raises
+
+
+def _is_built_in(name: str) -> bool:
+    try:
+        built_in_scenario(name)
+    except WrongUsage:
+        return False
+    return True
+
+
+def _scenario_attributes(module: ModuleType) -> list[str]:
+    """Return the names of a module's scenarios; of imported ones only if it defines none itself."""
+    found = {
+        key: value
+        for key, value in vars(module).items()
+        if isinstance(value, Scenario) or _is_decorated(value)
+    }
+    if not found:
+        raise WrongUsage(f"the module {module.__name__!r} has no scenario; define one with @scenario")
+    own = {
+        key: value
+        for key, value in found.items()
+        if getattr(getattr(value, "make", None), "__module__", module.__name__) == module.__name__
+    }
+    first_names: dict[int, str] = {}
+    for key, value in (own or found).items():
+        first_names.setdefault(id(value), key)
+    return list(first_names.values())
+
+
+def reference_name(typed: str) -> str:
+    """Turn ``file.py:object`` into ``module:object`` by importing the file. Other names stay as they are."""
+    source, attribute = split_reference(typed)
+    return f"{load_module(source, typed).__name__}:{attribute}" if attribute and is_path(source) else typed
+
+
+def current_reference(name: str) -> str:
+    """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
+    module, colon, attribute = name.partition(":")
+    return f"{MOVED_MODULES.get(module, module)}:{attribute}" if colon else name
 
 
 def listed(name: str) -> Mapping[str, Scenario]:
@@ -149,7 +237,7 @@ def _with_mutants(scenario: Any, name: str) -> Any:
 
     Those of other properties are another scenario's. Raises WrongUsage for a class that overrides nothing.
     """
-    written = getattr(sys.modules[name.partition(":")[0]], "MUTANTS", None)
+    written = getattr(sys.modules[current_reference(name).partition(":")[0]], "MUTANTS", None)
     if not isinstance(scenario, Scenario) or not isinstance(written, dict):
         return scenario
     hunts = list(scenario.hunts)
@@ -176,7 +264,7 @@ def real_code() -> Mapping[str, str]:
 
 def is_command(code: str) -> bool:
     """Return whether real code is named by the command of its driver, which has a space or a slash."""
-    return " " in code or "/" in code
+    return " " in code or "/" in code or "\\" in code
 
 
 def _on_real_code(scenario: str, code: str) -> Scenario:
@@ -191,26 +279,33 @@ def _on_real_code(scenario: str, code: str) -> Scenario:
 
 def find_scenarios(name: str) -> Mapping[str, Scenario]:
     """Return a scenario by its name, or by ``my_module`` every scenario in that module."""
-    module_name, colon, attribute = name.partition(":")
+    module_name, attribute = split_reference(name)
     if attribute or "@" in name or name in listed(name):
         return {name: find_scenario(name)}
     try:
         things = vars(load_module(module_name, module_name)).items()
     except WrongUsage as error:
-        if colon or not isinstance(error.__cause__, ModuleNotFoundError) or error.__cause__.name != name:
+        if (
+            ":" in name
+            or not isinstance(error.__cause__, ModuleNotFoundError)
+            or error.__cause__.name != name
+        ):
             raise
         return {name: find_scenario(name)}  # a guest's, or none
     written = ((f"{module_name}:{key}", scenario_of(thing)) for key, thing in things)
     found = {key: thing for key, thing in written if isinstance(thing, Scenario)}
     if not found:
-        raise WrongUsage(f"the module {module_name!r} has no scenario (expected a seatrial.Scenario in it)")
+        raise WrongUsage(f"the module {module_name!r} has no scenario; define one with @scenario")
     return found
 
 
 def scenario_of(thing: Any) -> Any:
     """Return the scenario that something stands for: itself, or what a function with @scenario makes."""
-    is_written = hasattr(thing, "as_scenario") and not isinstance(thing, type)
-    return thing.as_scenario() if is_written else thing
+    return thing.as_scenario() if _is_decorated(thing) else thing
+
+
+def _is_decorated(value: object) -> bool:
+    return hasattr(type(value), "as_scenario")
 
 
 def find_lemma(name: str) -> "Lemma | Induction":
@@ -316,24 +411,8 @@ def _find(what: str, name: str, things: Iterable[N]) -> N:
 
 
 def _load(name: str, what: str) -> Any:
-    module_name, _, attribute = name.partition(":")
+    module_name, attribute = split_reference(current_reference(name))
     module = load_module(module_name, name)
     if not hasattr(module, attribute):
         raise WrongUsage(f"{name}: the module {module_name!r} has no {attribute!r}; expected {what}")
     return getattr(module, attribute)
-
-
-def load_module(module_name: str, name: str) -> ModuleType:
-    """Return a user's module, which may be in the folder in which the command is typed."""
-    here = str(Path.cwd())
-    # What is found without the folder gets none: it may be a stranger's, with a jinja2.py in it.
-    if module_name.partition(".")[0] not in sys.modules and here not in sys.path:
-        sys.path.insert(0, here)
-    try:
-        return import_module(module_name)
-    except (Exception, SystemExit) as error:  # what a user's module raises is to be told, and no crash
-        kind = "" if isinstance(error, WrongUsage) else f"{type(error).__name__}: "
-        said = " ".join(f"{kind}{error}".split())
-        if isinstance(error, ModuleNotFoundError) and error.name == module_name:
-            said += f"; expected it in the folder {here}, or on PYTHONPATH"
-        raise WrongUsage(f"{name}: the module {module_name!r} cannot be imported: {said}") from error

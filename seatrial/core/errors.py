@@ -15,9 +15,9 @@ class Mistake(BaseException):
     """
 
 
-def nearest(name: str, known: Iterable[str]) -> list[str]:
+def nearest(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
     """Return at most three similar names, the most similar first."""
-    return get_close_matches(name, list(known), n=3, cutoff=0.5)
+    return get_close_matches(name, list(known), n=3, cutoff=cutoff)
 
 
 def expected(name: str, known: Iterable[str]) -> str:

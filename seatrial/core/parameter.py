@@ -58,6 +58,11 @@ class Parameter:
         words = f"≥ {self.least}" if self.most is None else f"from {self.least} to {self.most}"
         return f"an integer {words}" + (f", or none ({self.none_is})" if self.none_is else "")
 
+    @property
+    def is_switch(self) -> bool:
+        """Whether the parameter is a boolean, 0 or 1."""
+        return (self.least, self.most, self.none_is) == (0, 1, None)
+
     def by_default(self, before: Values) -> Any:
         """Return its default, given the values of the parameters before it."""
         return self.default(before) if callable(self.default) else self.default
@@ -82,8 +87,7 @@ class Parameter:
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # as above
         """Return whether a larger value is possible. What is 0 or 1 says whether, and not how much."""
-        is_switch = (self.least, self.most, self.none_is) == (0, 1, None)
-        return value is not None and not is_switch and (self.most is None or value < self.most)
+        return value is not None and not self.is_switch and (self.most is None or value < self.most)
 
 
 @frozen

@@ -659,7 +659,7 @@ def test_no_diagram_in_a_file(run: Run, tmp_path: Path) -> None:
     [
         ("check raft --servers 2 --terms 1 --requests 0 --entries 0", 14, "vacuous"),
         ("check raft --max-states 100", 20, "incomplete"),
-        ("simulate raft --runs 2 --time-limit 1", 20, "incomplete"),
+        ("simulate raft --runs 2 --strategy swarm", 20, "incomplete"),
     ],
 )
 def test_no_trace(run: Run, words: str, code: int, verdict: str) -> None:

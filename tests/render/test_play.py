@@ -259,7 +259,7 @@ def test_ctrl_c_ends_the_program(words: str, run: str) -> None:
             assert b"data-live" in page.read()
         served.send_signal(signal.SIGINT)
         try:
-            assert served.wait(30) == 0
+            assert served.wait() == 0
         finally:
             served.kill()
 

@@ -96,13 +96,11 @@ def test_a_report_that_contradicts_itself(run: Run, file: Path) -> None:
         b"\n",
         b"seatrial",
         b"\x7fELF\x02\x01\x01\x00\xff\xfe",
-        b'\xef\xbb\xbf{"actions": []}',
         json.dumps(VOTES).encode()[:-100],
-        json.dumps(VOTES).encode("utf-16"),
         b"[" * 100_000,
         b"9" * 5_000,
     ],
-    ids=["empty", "blank", "text", "binary", "marked", "cut", "utf-16", "deep", "long"],
+    ids=["empty", "blank", "text", "binary", "cut", "deep", "long"],
 )
 def test_not_json(run: Run, file: Path, command: str, content: bytes) -> None:
     """A file that is not JSON is refused with one sentence."""
@@ -233,7 +231,7 @@ def test_tampered(run: Run, file: Path, fields: Content) -> None:
 def test_half_a_character(run: Run, file: Path) -> None:
     """Half of a surrogate pair, which JSON can say and UTF-8 cannot, is damage."""
     assert_refused(
-        run("replay", write(file, {**VOTES, "scenario": "\ud83d"})), f"{file} is damaged: half a character"
+        run("replay", write(file, {**VOTES, "mutant": "\ud83d"})), f"{file} is damaged: half a character"
     )
 
 

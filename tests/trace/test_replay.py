@@ -192,7 +192,7 @@ def test_wrong_from_the_beginning(run: Run, tmp_path: Path, monkeypatch: pytest.
     ("fields", "said"),
     [
         ({"scenario": "rafd"}, "there is no scenario 'rafd'; did you mean raft"),
-        ({"scenario": "json:raft"}, "json:raft: the module 'json' has no 'raft'; expected a scenario"),
+        ({"scenario": "json:raft"}, "the module 'json' has no 'raft'"),
         ({"mutant": "vote-thrice"}, "there is no mutant of raft 'vote-thrice'; did you mean vote-twice?"),
         ({"mutant": ""}, "there is no mutant of raft ''; expected one of 23, such as "),
         ({"property": "safety"}, "there is no property of raft 'safety'; did you mean "),
@@ -205,7 +205,9 @@ def test_wrong_from_the_beginning(run: Run, tmp_path: Path, monkeypatch: pytest.
 def test_unknown(run: Run, file: Path, fields: Content, said: str) -> None:
     """A trace of what there is not, or with invalid parameters, is refused by its id."""
     content = changed(VOTES, **fields)
-    assert_refused(run("replay", write(file, content)), f"{content['id']}: {said}")
+    assert_refused(
+        run("replay", write(file, content)), f"{file if 'scenario' in fields else content['id']}: {said}"
+    )
 
 
 @pytest.fixture

@@ -4,13 +4,14 @@ from pathlib import Path
 
 import click
 
-from seatrial.checker.cli.options import Output, trace_modules
+from seatrial.checker.cli.options import Output, trace_drivers, trace_modules
 from seatrial.checker.cli.output import write_text
 from seatrial.checker.cli.screen import complain, progress_line, say
 from seatrial.checker.render.html.course import course_in
 from seatrial.checker.render.html.site import INDEX, files_in, players_of, site_of, to_play
 from seatrial.checker.render.text.lines import counted
 from seatrial.checker.trace.file import written
+from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.zoo import exhibits, hunt
 from seatrial.core.errors import WrongUsage
 
@@ -22,10 +23,9 @@ ZOO = "zoo"
 @click.argument("folder", type=Output(is_folder=True))
 @click.option(
     "--traces",
-    type=Output(is_folder=True),
-    default="traces",
+    type=click.Path(path_type=Path),
     metavar="FOLDER",
-    help="the folder with the trace files, which may be in folders of it [traces]",
+    help="directory to search for trace files [./traces if it exists, else the built-in traces]",
 )
 @click.option(
     "--hunt", "anew", is_flag=True, help="search for every mutant first, and write the traces found"
@@ -34,18 +34,22 @@ ZOO = "zoo"
     "--play", is_flag=True, help="also write pages on which one goes on from each step (takes minutes)"
 )
 @trace_modules
-def gallery(folder: Path, traces: Path, *, anew: bool, play: bool) -> int:
+@trace_drivers
+def gallery(folder: Path, traces: Path | None, drivers: tuple[str, ...], *, anew: bool, play: bool) -> int:
     """Write to FOLDER a page for each trace, and an index of them, with a course if there is one.
 
     Each trace is replayed while its page is made; exit code 2 if one no longer shows its violation.
     """
+    if traces is None:
+        traces = Path("traces") if anew or Path("traces").is_dir() else SHIPPED
     if anew:
+        Output(is_folder=True).check(traces, "--traces")
         _hunt(traces / ZOO)
     count = len(files_in(traces))
     with progress_line() as tell:
-        pages, players = players_of(traces, tell) if play else ({}, {})
-        site = pages | site_of(traces, players)
-        site |= {lesson.to_play: to_play(lesson, tell) for lesson in course_in(traces)}
+        pages, players = players_of(traces, tell, drivers) if play else ({}, {})
+        site = pages | site_of(traces, players, drivers)
+        site |= {lesson.to_play: to_play(lesson, tell) for lesson in course_in(traces, drivers)}
     folder.mkdir(exist_ok=True)
     for name, page in site.items():
         write_text(folder / name, f"{page}\n")

@@ -11,6 +11,7 @@ from importlib import import_module
 
 import click
 
+from seatrial.checker.cli.streams import complain, configure_streams
 from seatrial.core.errors import WrongUsage, unknown
 
 WRONG_USAGE, INTERRUPTED = 2, 130
@@ -85,25 +86,22 @@ def seatrial() -> None:
 
 def main(arguments: Sequence[str] | None = None) -> None:
     """Run the command line and exit with its code; what is wrong with its usage is one sentence."""
+    configure_streams()
     code = WRONG_USAGE
     try:
         code = seatrial.main(args=arguments, prog_name="seatrial", standalone_mode=False)
     except click.exceptions.NoArgsIsHelpError as error:
         sys.stderr.write(f"{error.format_message()}\n")
     except (click.exceptions.Abort, KeyboardInterrupt):
-        _complain("interrupted")
+        complain("interrupted")
         code = INTERRUPTED
     except WrongUsage as error:
-        _complain(str(error))
+        complain(str(error))
     except Exception as error:
         from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # only where something is wrong
 
         said = refusal(error) if isinstance(error, click.ClickException) else blamed(error)
         if said is None:  # the checker's own: whoever mends it wants all of it
             raise
-        _complain(said)
+        complain(said)
     sys.exit(code)
-
-
-def _complain(sentence: str) -> None:
-    sys.stderr.write(f"seatrial: {sentence}\n")

@@ -11,10 +11,19 @@ from typing import Any, TypeVar
 import click
 from attrs import evolve
 
+from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
 from seatrial.checker.render import FORMS
-from seatrial.core.catalogue import find_scenario, is_command, load_module
+from seatrial.core.catalogue import (
+    find_scenario,
+    is_command,
+    load_module,
+    names_scenario,
+    reference_name,
+    scenario_name,
+)
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import TAKEN, Parameter
+from seatrial.core.platform import cpu_count
 from seatrial.locale import LANGUAGES
 
 T = TypeVar("T")
@@ -30,7 +39,7 @@ class Value(click.ParamType[T]):
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> T:  # noqa: ARG002  # click's signature
         try:
             found = self.read(value)
-        except (ValueError, ZeroDivisionError):
+        except (ValueError, ArithmeticError):
             found = None
         if found is None:
             option = param.opts[-1] if param else self.name
@@ -38,11 +47,11 @@ class Value(click.ParamType[T]):
         return found
 
 
-def _number(kind: type[int] | type[float], most: float = inf) -> Callable[[str], float | None]:
+def _number(parse: Callable[[str], float], most: float = inf) -> Callable[[str], float | None]:
     """Return what reads a number above zero, and up to `most`."""
 
     def read(text: str) -> float | None:
-        number = kind(text)
+        number = parse(str(text))
         return number if 0 < number <= most and number < inf else None
 
     return read
@@ -54,30 +63,32 @@ def _weight(text: str) -> tuple[str, float] | None:
 
 
 def _workers(text: str) -> float | None:
-    if text == "auto":
-        return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-    return _number(int, 64)(text)
+    if text.lower() == "auto":
+        return cpu_count()
+    return _number(parse_integer, 64)(text)
 
 
 def _probability(text: str) -> Fraction | None:
-    return Fraction(text) if 0 <= Fraction(text) <= 1 else None
+    value = Fraction(text[:-1]) / 100 if text.endswith("%") else Fraction(text)
+    return value if 0 <= value <= 1 else None
 
 
 MOST_WEIGHT = 1_000_000
 """So large that a kind with it is taken nearly always, and so small that the sum of all is a number."""
 
-COUNT = Value("N", _number(int), "an integer ≥ 1")
-RUNS = Value("N", _number(int, 100_000_000), "an integer from 1 to 100,000,000")
-TRIALS = Value("N", _number(int, 100_000), "an integer from 1 to 100,000")
-STEPS = Value("N", _number(int, 10_000_000), "an integer from 1 to 10,000,000")
-SECONDS = Value("SECONDS", _number(float), "a number of seconds > 0")
+COUNT = Value("N", _number(parse_integer), "an integer ≥ 1")
+RUNS = Value("N", _number(parse_integer, 100_000_000), "an integer from 1 to 100,000,000")
+TRIALS = Value("N", _number(parse_integer, 100_000), "an integer from 1 to 100,000")
+STEPS = Value("N", _number(parse_integer, 10_000_000), "an integer from 1 to 10,000,000")
+SECONDS = Value("SECONDS", _number(parse_seconds), "a number of seconds > 0, or a duration such as 10m")
+MEMORY = Value("SIZE", _number(parse_mebibytes), "a number of MiB > 0, or a size such as 4G")
 WORKERS = Value("N|auto", _workers, "an integer from 1 to 64, or auto")
 WEIGHT = Value("KIND=X", _weight, f"KIND=X, with X from 0 to {MOST_WEIGHT:,}")
 PROBABILITY = Value("P", _probability, "a number from 0 to 1, as 0.99 or 99/100")
 LATE = click.IntRange(min=0, max=8)
 SEED = click.IntRange(min=0, max=2**63 - 1)
-FORMATS = click.Choice(["text", "json"])
-TRACE_FORMATS = click.Choice(["text", "json", *FORMS])
+FORMATS = click.Choice(["text", "json"], case_sensitive=False)
+TRACE_FORMATS = click.Choice(["text", "json", *FORMS], case_sensitive=False)
 """How a trace can be shown, and so whatever ends in one."""
 
 
@@ -90,7 +101,10 @@ class Output(click.ParamType[Path]):
         self.suffix, self.is_folder = suffix, is_folder
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Path:  # noqa: ARG002  # click's signature
-        path = Path(value)
+        return self.check(Path(value), param.opts[-1] if param else self.name)
+
+    def check(self, path: Path, option: str) -> Path:
+        """Return the path given for an option. Raises WrongUsage if it cannot be written."""
         parent = path.absolute().parent
         is_device = path.exists() and not path.is_file() and not path.is_dir()
         wrong = None
@@ -103,7 +117,7 @@ class Output(click.ParamType[Path]):
         elif not os.access(path if path.exists() else parent, os.W_OK):
             wrong = "permission denied"
         if wrong is not None:
-            raise WrongUsage(f"invalid {param.opts[-1] if param else self.name}: {path} ({wrong})")
+            raise WrongUsage(f"invalid {option}: {path} ({wrong})")
         return path
 
 
@@ -118,9 +132,17 @@ trace_modules = click.option(
     metavar="MODULE",
     callback=_have_imported,
     expose_value=False,
-    help="import a module of others that a trace names, which runs its code; may be repeated",
+    help="import this module or .py file, which the trace needs; this runs its code; may be repeated",
 )
 """The option of whatever reads a trace: a trace alone has nothing imported."""
+
+trace_drivers = click.option(
+    "--driver",
+    "drivers",
+    multiple=True,
+    metavar="COMMAND",
+    help="allow the trace to run exactly this driver command; may be repeated",
+)
 
 
 def report_options(forms: click.Choice[str] = TRACE_FORMATS) -> Callable[[Command], Command]:
@@ -146,7 +168,7 @@ class _Language(click.Choice[str]):
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:
         is_chinese = value.lower().replace("_", "-") in {"zh", "zh-tw"}
-        return super().convert("zh-TW" if is_chinese else value, param, ctx)
+        return super().convert("zh-TW" if is_chinese else value.lower(), param, ctx)
 
 
 language_option = click.option(
@@ -156,6 +178,7 @@ language_option = click.option(
 mutant_option = click.option(
     "--mutant",
     metavar="NAME",
+    callback=lambda _context, _option, name: name and reference_name(name),
     help="with this mistake: a name, or my_module:MyMutant; the default parameters are then those that "
     "suffice to show it",
 )
@@ -245,19 +268,20 @@ class ScenarioCommand(click.Command):
         parser.ignore_unknown_options = True
         found, more, _ = parser.parse_args([*args])
         words = [word for word in (found.get("scenario"), *more) if isinstance(word, str)]
-        for before, word in pairwise(["", *words]):
-            is_value = before.startswith("-") and "=" not in before  # of an option that is not known yet
-            if not is_value and not word.startswith("-"):
-                word = _on_real_code(word, found.get("real"), found.get("real_version"))  # noqa: PLW2901  # its full name
-                ctx.obj = evolve(find_scenario(word), name=word)
-                break
-        rest = super().parse_args(ctx, args)
+        typed = _scenario_word(words)
+        if typed is not None:
+            name = _on_real_code(scenario_name(typed), found.get("real"), found.get("real_version"))
+            ctx.obj = evolve(find_scenario(name), name=name)
+        rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), typed))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
-        if "scenario" in ctx.params:
-            ctx.params["scenario"] = _on_real_code(ctx.params["scenario"], *real)
+        if ctx.params.get("scenario"):
+            ctx.params["scenario"] = _on_real_code(scenario_name(ctx.params["scenario"]), *real)
         given = {one.name: ctx.params.pop(_key(one), None) for one in _parameters(ctx)}
         given |= dict(ctx.params.pop("settings", ()))
         texts = {one.name for one in _parameters(ctx) if one.metavar != "N"}
+        for parameter in _parameters(ctx):
+            if parameter.is_switch and (text := given[parameter.name]):
+                given[parameter.name] = _BOOLEANS.get(text.lower(), text)
         ctx.params["given"] = {
             name: text if name in texts else _value(text) for name, text in given.items() if text is not None
         }
@@ -274,6 +298,36 @@ class ScenarioCommand(click.Command):
                 formatter.write_dl([_explained(one, defaults[one.name]) for one in ctx.obj.parameters])
 
 
+_BOOLEANS = dict.fromkeys(("true", "yes", "on"), "1") | dict.fromkeys(("false", "no", "off"), "0")
+
+
+def _scenario_word(words: list[str]) -> str | None:
+    """Pick the scenario from the arguments, before its own options are known."""
+    after_option = []
+    for before, word in pairwise(["", *words]):
+        if not word.startswith("-"):
+            if not before.startswith("-") or "=" in before:
+                return word
+            after_option.append(word)
+    # A switch takes no value, so the scenario may follow it directly.
+    return next(filter(names_scenario, after_option), None)
+
+
+def _expand_switches(args: list[str], parameters: tuple[Parameter, ...], scenario: str | None) -> list[str]:
+    """Rewrite a bare ``--restarts`` as ``--restarts=1``, and ``--no-restarts`` as ``--restarts=0``."""
+    switches = {parameter.option for parameter in parameters if parameter.is_switch}
+    taken = {parameter.option for parameter in parameters} | {f"--{name}" for name in TAKEN}
+    negations = {f"--no-{option[2:]}": f"{option}=0" for option in switches}
+    expanded = []
+    for word, following in pairwise([*args, "--"]):
+        has_value = following != scenario and (not following.startswith("-") or following[1:].isdigit())
+        if word in switches and not has_value:
+            expanded.append(f"{word}=1")
+        else:
+            expanded.append(word if word in taken else negations.get(word, word))
+    return expanded
+
+
 def _parameters(ctx: click.Context) -> tuple[Parameter, ...]:
     return ctx.obj.parameters if ctx.obj else ()
 
@@ -286,13 +340,15 @@ def _explained(parameter: Parameter, default: int | str | None) -> tuple[str, st
     """Return how a parameter is given, and what it means."""
     between = "=" if parameter.option.startswith("--set ") else " "
     told = f"{parameter.sentence}; {parameter.range} [{'none' if default is None else default}]"
+    if parameter.is_switch and between == " ":
+        return f"{parameter.option} [N] / --no-{parameter.name}", told
     return f"{parameter.option}{between}{parameter.metavar}", told
 
 
 def _value(text: str) -> int | str | None:
-    if text == "none":
+    if text.lower() == "none":
         return None
     try:
-        return int(text)
+        return parse_integer(text)
     except ValueError:
         return text

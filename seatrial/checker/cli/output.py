@@ -5,13 +5,15 @@ import os
 import shutil
 from collections.abc import Callable
 from pathlib import Path
+from shlex import quote
 from typing import TYPE_CHECKING
 
 from seatrial.checker.cli.errors import blamed
 from seatrial.checker.cli.main import WRONG_USAGE
 from seatrial.checker.cli.screen import complain, dump, say
 from seatrial.checker.render import FORMS
-from seatrial.checker.trace.file import Trace, importing, modules_of
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.trust import trust_options
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
@@ -54,7 +56,7 @@ def publish(
         return shown(replay(trace), form, language, claim)
 
     on_screen = made("text" if output else form or "text", is_file=False)
-    is_written = on_screen is None or say(on_screen)
+    is_written = on_screen is None or say(on_screen, is_document=output is None and form in FORMS)
     in_file = made(form or "json", is_file=True) if output else on_screen
     if in_file is None:
         complain(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
@@ -69,8 +71,8 @@ def _again(output: Path, trace: Trace | None) -> str:
     """Return how to run a trace again that is in a file."""
     if trace is None:
         return ""
-    options = importing(modules_of(trace.scenario, trace.mutant))
-    return f"; to run its trace again: seatrial replay {output}{options}"
+    options = trust_options(trace.scenario, trace.mutant)
+    return f"; to run its trace again: seatrial replay {quote(output.as_posix())}{options}"
 
 
 def _narrative(trace: Trace) -> "Narrative | None":
@@ -115,22 +117,10 @@ def _replace(path: Path, text: str) -> None:
     """Put a file with this text in the place of another, if any, whose permissions it takes over."""
     beside = path.with_name(f".{path.name}.{os.getpid()}")
     try:
-        try:
-            _write_at_once(beside, text)
-        except (AttributeError, OSError):  # the system cannot, or there is no room: then this fails, too
-            beside.write_text(text, encoding="utf-8")
+        beside.write_text(text, encoding="utf-8", newline="\n")
         if path.exists():
             shutil.copymode(path, beside)
         beside.replace(path)
     except BaseException:
         beside.unlink(missing_ok=True)
         raise
-
-
-def _write_at_once(path: Path, text: str) -> None:
-    """Write a new file that has no name until it is complete: a program that is killed leaves nothing."""
-    with os.fdopen(os.open(path.parent, os.O_TMPFILE | os.O_WRONLY, 0o666), "w", encoding="utf-8") as file:
-        file.write(text)
-        file.flush()
-        # Python follows the link only with a folder to begin at, which a full path does not need.
-        os.link(f"/proc/self/fd/{file.fileno()}", path, src_dir_fd=file.fileno())

@@ -58,7 +58,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
         with progress_line() as tell:
             made = play_html(case, opens, tell) if run is None else written(trace_at(run, case))
     if output is None:
-        say(made.rstrip())
+        say(made.rstrip(), is_document=True)
         return 0
     write_text(output, made)
     say(f"{'The page' if run is None else 'The trace'}: {output}")

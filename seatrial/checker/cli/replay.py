@@ -6,7 +6,7 @@ import click
 from attrs import asdict
 
 from seatrial.checker.case import make_case
-from seatrial.checker.cli.options import FORMATS, report_options, trace_modules
+from seatrial.checker.cli.options import FORMATS, report_options, trace_drivers, trace_modules
 from seatrial.checker.cli.output import publish
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
@@ -26,16 +26,23 @@ from seatrial.core.encoding import Json
 )
 @click.option("--play", "plays", is_flag=True, help="open a page on which you go on from any of its steps")
 @trace_modules
+@trace_drivers
 @report_options(FORMATS)
 def replay_command(
-    trace: Path, real: str | None, form: str | None, output: Path | None, *, plays: bool
+    trace: Path,
+    drivers: tuple[str, ...],
+    real: str | None,
+    form: str | None,
+    output: Path | None,
+    *,
+    plays: bool,
 ) -> int:
-    """Run the trace in the file TRACE again: is the violation still there?"""
-    again = replay(trace)
+    """Run TRACE, a file or a cited id, again: is the violation still there?"""
+    again = replay(trace, driver=(*drivers, real) if real else drivers)
     if plays:
         return _play(again)
     if real is not None:
-        return _on_real_code(again, f"{again.trace.scenario}@{real}", form, output)
+        return _on_real_code(again, f"{again.trace.scenario.partition('@')[0]}@{real}", form, output)
     publish(_report(again), lambda _: f"{again.trace.id}: {_told(again)}.", form, output)
     return _exit_code(again)
 
@@ -101,15 +108,16 @@ def _holds(again: Replay) -> str:
 @click.command()
 @click.argument("trace", type=click.Path(path_type=Path))
 @trace_modules
+@trace_drivers
 @report_options()
-def show(trace: Path, form: str | None, output: Path | None) -> int:
-    """Show the trace in the file TRACE, step by step, with the current model.
+def show(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
+    """Show TRACE, a file or a cited id, step by step, with the current model.
 
     Formats: text; json, the file itself; html, a page to step through; markdown; mermaid, a sequence diagram;
     dot, a graph for Graphviz; itf, the Informal Trace Format of other checkers; shiviz, a log with vector
     clocks; pytest, a regression test.
     """
-    again = replay(trace)
+    again = replay(trace, driver=drivers)
 
     def text(narrative: Narrative | None) -> str:
         if narrative is not None and again.trace.mutant is not None:
@@ -130,12 +138,13 @@ def show(trace: Path, form: str | None, output: Path | None) -> int:
 @click.command()
 @click.argument("trace", type=click.Path(path_type=Path))
 @trace_modules
+@trace_drivers
 @report_options(FORMATS)
-def cite(trace: Path, form: str | None, output: Path | None) -> int:
-    """Print how to cite the trace in the file TRACE: its id, the command that finds it, text and BibTeX.
+def cite(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
+    """Print how to cite TRACE, a file or a cited id: its id, the command that finds it, text and BibTeX.
 
     The trace is replayed first. A file that was edited is refused, with the first difference.
     """
-    made = citation_of(load(trace), trace)
+    made = citation_of(load(trace, drivers), trace)
     text = f"{made.id}\n\n  {made.command}\n\n{made.text}\n\n{made.bibtex}"
     return publish(asdict(made), lambda _: text, form, output)

@@ -9,18 +9,25 @@ from contextlib import contextmanager
 from io import TextIOWrapper
 from time import monotonic
 
-from seatrial.checker.search.resources import resident_bytes
+from seatrial.checker.cli.streams import complain as complain  # noqa: PLC0414  # re-exported
+from seatrial.checker.cli.streams import printable
 from seatrial.checker.search.verdict import Progress
 from seatrial.core.encoding import Json
+from seatrial.core.platform import resident_bytes
 
 NARROW_EVERY = 10.0
 """Seconds between two lines of progress where standard error is no terminal."""
 
 
-def say(text: str) -> bool:
-    """Print a result; what the screen's encoding lacks, as ``?``. Return False, and say so, if that fails."""
-    if isinstance(sys.stdout, TextIOWrapper):
-        sys.stdout.reconfigure(errors="replace")
+def say(text: str, *, is_document: bool = False) -> bool:
+    """Print a result. If that fails, report the error and return False.
+
+    A redirected document (HTML, Markdown, Python source) is UTF-8 in every locale.
+    """
+    if not is_document or sys.stdout.isatty():
+        text = printable(text)
+    elif isinstance(sys.stdout, TextIOWrapper):
+        sys.stdout.reconfigure(encoding="utf-8", errors="replace")
     try:
         sys.stdout.write(f"{text}\n")
         sys.stdout.flush()
@@ -39,11 +46,6 @@ def say(text: str) -> bool:
 def dump(value: Json) -> str:
     """Return JSON that is the same in every encoding of the screen."""
     return json.dumps(value, indent=2)
-
-
-def complain(sentence: str) -> None:
-    """Print what is wrong, as one sentence."""
-    sys.stderr.write(f"seatrial: {sentence}\n")
 
 
 class _Notices(logging.Handler):

@@ -4,8 +4,9 @@ from pprint import pformat
 
 from seatrial.checker.render.phrases import found, no_longer
 from seatrial.checker.render.text.lines import counted
-from seatrial.checker.trace.file import modules_of
 from seatrial.checker.trace.replay import Replay, shows
+from seatrial.checker.trace.trust import driver_of, modules_of
+from seatrial.core.modules import as_typed
 
 TEMPLATE = '''"""{title}
 
@@ -22,7 +23,7 @@ TRACE = {trace}
 def test_{name}() -> None:
     """{sentence}"""
     try:
-        finding = replay(TRACE).finding
+        finding = replay(TRACE{driver}).finding
     except NotPossible:  # the model does not take one of its steps any more
         finding = None
     assert finding == ({finding} if STILL_THERE else None)
@@ -38,15 +39,16 @@ def trace_pytest(again: Replay) -> str:
     mended = "Once it is no longer so" if trace.mutant is None else "Once the mutant is corrected"
     # What its steps say is for readers, and made anew by a replay.
     content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}
-    modules = [
-        f"import_module({module!r})  # its trace names it"
-        for module in modules_of(trace.scenario, trace.mutant)
-    ]
+    modules = [_import_line(module) for module in modules_of(trace.scenario, trace.mutant)]
+    loaders = {line.partition("(")[0] for line in modules}
+    driver = driver_of(trace.scenario)
     return TEMPLATE.format(
+        driver=f", driver={driver!r}" if driver else "",
         imports="\n".join(
             [
-                *(["from importlib import import_module", ""] if modules else []),
+                *(["from importlib import import_module", ""] if "import_module" in loaders else []),
                 "from seatrial import NotPossible, replay",
+                *(["from seatrial.core.modules import load_module"] if "load_module" in loaders else []),
                 *(["", *modules] if modules else []),
             ]
         ),
@@ -61,6 +63,12 @@ def trace_pytest(again: Replay) -> str:
         ),
         finding=_literal(trace.finding),
     ).rstrip("\n")
+
+
+def _import_line(module: str) -> str:
+    path = as_typed(module)
+    call = f"import_module({module!r})" if path == module else f"load_module({path!r}, {module!r})"
+    return f"{call}  # its trace names it"
 
 
 def _literal(value: object) -> str:

@@ -6,23 +6,28 @@ and is UTF-8. What the steps say is for readers: a replay makes them anew.
 """
 
 import json
-import sys
 from base64 import b32encode
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path
-from shlex import quote
 from typing import Any
 
 import attrs
 from attrs import frozen
 
 from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace.library import find_trace, is_trace_id
 from seatrial.checker.trace.step import Step, steps_of
-from seatrial.core.catalogue import scenarios
+from seatrial.checker.trace.trust import check_names
+from seatrial.checker.trace.trust import importing as importing  # noqa: PLC0414  # re-exported
+from seatrial.checker.trace.trust import modules_of as modules_of  # noqa: PLC0414  # re-exported
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import WrongUsage
+from seatrial.core.files import read_text
 from seatrial.core.system import Action, System
+
+FORMAT_VERSION = 3
+"""Written as ``format_version``, which is no part of the id. Versions 1 and 2 lack that key."""
 
 SHOWS_NOTHING = ("holds", "survived", "not reached", "never seen", "incomplete")
 """Verdicts of reports that have no trace in them; ``never seen`` is of older ones."""
@@ -51,7 +56,8 @@ class Trace:
     def as_json(self) -> Json:
         """Return the trace as the JSON object that a trace file holds; what a loop is, only of a lasso."""
         of_a_lasso = () if self.loop is not None else ("loop", "returns", "fair")
-        return attrs.asdict(self, filter=lambda field, _: field.name not in of_a_lasso)
+        fields = attrs.asdict(self, filter=lambda field, _: field.name not in of_a_lasso)
+        return {"format_version": FORMAT_VERSION, **fields}
 
 
 def trace_id(
@@ -105,38 +111,31 @@ def make_trace(
     )
 
 
-def modules_of(*names: object) -> tuple[str, ...]:
-    """Return the modules of names such as ``my_module:thing``, but for those of seatrial itself."""
-    modules = (name.partition(":")[0] for name in names if isinstance(name, str) and ":" in name)
-    return tuple(dict.fromkeys(one for one in modules if one.partition(".")[0] != "seatrial"))
-
-
-def importing(modules: Iterable[str]) -> str:
-    """Return the options, each after a space, that allow a command to import modules that a trace names."""
-    # A name may be anything, and whoever is told it may copy it into a shell.
-    return "".join(f" --import {quote(repr(module)[1:-1])}" for module in modules)
-
-
 def written(trace: Trace) -> str:
     """Return the text of a trace file."""
     return json.dumps(trace.as_json(), indent=1, ensure_ascii=False) + "\n"
 
 
-def load(path: Path) -> Trace:
-    """Read a trace file, or a report that has a trace in it. Raises WrongUsage if it is neither."""
+def load(path: Path, drivers: Collection[str] = ()) -> Trace:
+    """Read a trace file, a report that contains a trace, or the trace with a cited id. See `read`."""
     try:
-        content = json.loads(path.read_text(encoding="utf-8"))
+        is_cited = is_trace_id(str(path)) and not path.is_file()
+        content = find_trace(str(path)) if is_cited else json.loads(read_text(path))
+    except UnicodeDecodeError as error:
+        raise WrongUsage(
+            f"{path} is no trace file: it is not JSON (unknown encoding; save it as UTF-8)"
+        ) from error
     except OSError as error:
         raise WrongUsage(f"{path} cannot be read: {error.strerror}") from error
     except (ValueError, RecursionError) as error:  # RecursionError: brackets a thousand deep
         raise WrongUsage(f"{path} is no trace file: it is not JSON ({error})") from error
-    return read(content, str(path))
+    return read(content, str(path), drivers)
 
 
-def read(content: Json, path: str) -> Trace:
-    """Read a trace, or a report that has one in it; `path` says where it is from. Raises as `load` does.
+def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
+    """Read the JSON of a trace, or of a report that contains one; `path` names it in errors.
 
-    A file runs no code: of the modules that it names, those must be imported that are not the catalogue's.
+    Raises WrongUsage if it is damaged, or names a module that is not imported or a command not in `drivers`.
     """
     from seatrial.checker.trace.structure import structured  # noqa: PLC0415  # cattrs is slow to load
 
@@ -145,16 +144,14 @@ def read(content: Json, path: str) -> Trace:
         verdict, content = content["verdict"], content["trace"]
         if content is None:
             raise WrongUsage(f"{path} is a report without a trace: nothing was violated")
+    if isinstance(content, dict):
+        content = dict(content)
+        _check_version(content.pop("format_version", FORMAT_VERSION), path)
     if not isinstance(content, dict) or not isinstance(content.get("actions"), list):
         raise WrongUsage(f"{path} is no trace file (expected an object with id, scenario, actions, …)")
-    named = modules_of(content.get("scenario"), content.get("mutant"))
-    if not sys.modules.keys() >= {*named} and scenarios():  # which imports the catalogue's modules
-        options = importing(module for module in named if module not in sys.modules)
-        if options:
-            raise WrongUsage(
-                f"{path} needs a module that is no part of seatrial, and its code would run (if you trust "
-                f"it, add{options})"
-            )
+    scenario, mutant = content.get("scenario"), content.get("mutant")
+    if isinstance(scenario, str):  # any other type is refused below, without being looked up
+        check_names(path, scenario, mutant if isinstance(mutant, str) else None, drivers)
     try:
         trace = structured(content)
         if verdict in SHOWS_NOTHING:
@@ -162,3 +159,13 @@ def read(content: Json, path: str) -> Trace:
     except WrongUsage as error:
         raise WrongUsage(f"{path} is damaged: {error}") from error
     return trace
+
+
+def _check_version(version: object, path: str) -> None:
+    if type(version) is not int or version < 1:
+        raise WrongUsage(f"{path} is damaged: format_version must be a positive integer, not {version!r}")
+    if version > FORMAT_VERSION:
+        raise WrongUsage(
+            f"{path} has trace format {version}, but this release reads only 1 to {FORMAT_VERSION}; "
+            "upgrade seatrial"
+        )

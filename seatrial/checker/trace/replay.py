@@ -1,7 +1,7 @@
 """Replaying a trace: its actions again, on the model as it is now. Does its property say the same?"""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -14,9 +14,10 @@ from seatrial.checker.trace.file import Trace, canonical, encode_action, load, r
 from seatrial.checker.trace.mutant import built
 from seatrial.checker.trace.step import steps_of
 from seatrial.checker.trace.vocabulary import check_known
-from seatrial.core.catalogue import find_mutant, find_property, find_scenario
+from seatrial.core.catalogue import find_mutant, find_property, find_scenario, recorded_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.migrations import in_first_format
 from seatrial.core.property import Kind, Property
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System, World
@@ -61,19 +62,22 @@ class Replay:
         return self.kind is Kind.SOMETIMES
 
 
-def replay(trace: Trace | Path | str | Mapping[str, Any]) -> Replay:
-    """Run a trace, or the one in a file or in its JSON, on the model as it is now.
+def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Collection[str] = ()) -> Replay:
+    """Run a trace on the current model: ``replay("ST-2PAWDJDPDQ")`` or ``replay("trace.json")``.
 
-    Raises WrongUsage if its scenario, mutant or parameters do not exist, if a file says of its run what is
-    not so, or if it names a module that is not imported yet; NotPossible, which is one, if an action is not
-    enabled.
+    `trace` is a cited id, a path, the JSON of a trace or ``report.trace``. A file never runs code by itself:
+    import the module of your own model first, and pass the command of your own driver as `driver`.
+
+    Raises NotPossible if a step is not enabled. Raises WrongUsage if the file is damaged, contradicts the
+    run, or names something unknown or not allowed.
     """
     if not isinstance(trace, Trace):
+        drivers = (driver,) if isinstance(driver, str) else driver
         if isinstance(trace, Mapping):
-            written = read(trace, "the trace")
+            written = read(trace, "the trace", drivers)
             trace = written.id
         else:
-            written = load(Path(trace))
+            written = load(Path(trace), drivers)
         again = replay(written)
         for difference in differences(written, again):
             raise WrongUsage(f"{trace}: {difference}; {WHY}")
@@ -108,7 +112,7 @@ def try_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
 
 
 def _replay(trace: Trace) -> Replay:
-    scenario = find_scenario(trace.scenario)
+    scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(trace.parameters)
     scenario = evolve(scenario.at(parameters), hunts=scenario.hunts)
@@ -125,7 +129,7 @@ def _replay(trace: Trace) -> Replay:
         return _judged(again, stated)
     if trace.loop is not None:
         raise WrongUsage(f"it has a loop, but {trace.property} is no liveness property")
-    seen_after, finding = _first_finding(system, worlds, stated)
+    seen_after, finding = _first_finding(system, worlds, stated, trace.finding)
     told = evolve(again.trace, finding=finding or trace.finding)
     return evolve(again, trace=told, finding=finding, seen_after=seen_after)
 
@@ -151,21 +155,37 @@ def _run_of(system: System, actions: Sequence[Mapping[str, Any]]) -> tuple[tuple
 
 def _find_action(system: System, world: World, wanted: Mapping[str, Any]) -> Action | None:
     given = canonical(wanted)  # compared as text, since in Python 1 == 1.0 == True
-    return next((one for one in system.candidates(world) if canonical(encode_action(one)) == given), None)
+    for encoding in (encode_action, lambda action: in_first_format(encode_action(action))):
+        for action in system.candidates(world):
+            if canonical(encoding(action)) == given:
+                return action
+    return None
 
 
 def _first_finding(
-    system: System, worlds: Sequence[World], stated: Property | None
+    system: System, worlds: Sequence[World], stated: Property | None, recorded: str | None = None
 ) -> tuple[int, str] | tuple[None, None]:
-    """Return after how many steps a property (None: that there is no deadlock) says something, and what."""
+    """Return the number of steps after which a property (None: no deadlock) is violated, and the message.
+
+    A property that has become stricter may fail before the end of a stored trace. If the last step still
+    shows the `recorded` violation, that one is returned.
+    """
     if stated is None:
         stuck = next(system.actions(worlds[-1]), None) is None
         return (len(worlds) - 1, "no action is enabled") if stuck else (None, None)
     inspector = Inspector([stated])
-    for number, world in enumerate(worlds):
-        for seen in (*inspector.of_step(worlds[max(number - 1, 0)], world), *inspector.of_world(world)):
-            return number, seen.finding
-    return None, None
+
+    def violations(start: int) -> Iterator[tuple[int, str]]:
+        for number, world in enumerate(worlds[start:], start):
+            for seen in (*inspector.of_step(worlds[max(number - 1, 0)], world), *inspector.of_world(world)):
+                yield number, seen.finding
+
+    first = next(violations(0), None)
+    if first is None:
+        return None, None
+    if recorded is None or is_reworded(recorded, first[1]):
+        return first
+    return next((last for last in violations(len(worlds) - 1) if is_reworded(recorded, last[1])), first)
 
 
 def _judged(again: Replay, stated: LivenessProperty) -> Replay:

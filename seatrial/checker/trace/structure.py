@@ -7,7 +7,7 @@ from cattrs import BaseValidationError, Converter, transform_error
 from cattrs.v import format_exception
 
 from seatrial.checker.trace.file import Trace, trace_id
-from seatrial.core.catalogue import find_scenario
+from seatrial.core.catalogue import recorded_scenario
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
@@ -31,9 +31,11 @@ def structured(content: Json) -> Trace:
 def _with_numbers(content: Json) -> Json:
     """Return a trace with the number of each set that is given by its names, as in a report."""
     parameters, scenario = content.get("parameters"), content.get("scenario")
-    if not isinstance(parameters, dict) or not any(isinstance(one, str) for one in parameters.values()):
+    if not isinstance(scenario, str) or not isinstance(parameters, dict):
         return content
-    numbers = find_scenario(str(scenario)).complete(parameters)
+    if not any(isinstance(one, str) for one in parameters.values()):
+        return content
+    numbers = recorded_scenario(scenario).complete(parameters)
     return {**content, "parameters": {name: numbers[name] for name in parameters}}
 
 

@@ -5,8 +5,9 @@ a run is found by what the processes are then, and an answer by where the correc
 a property first said something. So what a lesson says of a run is so, or the lesson is refused.
 """
 
+import re
 import tomllib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from itertools import starmap, zip_longest
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,9 @@ from cattrs import BaseValidationError, Converter, transform_error
 
 from seatrial.checker.render.html.words import Said, both
 from seatrial.checker.trace.narrative import Moment, Narrative
+from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.files import read_text
 
 COURSE = "course.toml"
 """The file, among the traces, of a course."""
@@ -109,18 +112,24 @@ class _Course:
     lesson: tuple[Lesson, ...]
 
 
-def course_in(traces: Path) -> tuple[Lesson, ...]:
+def course_in(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ...]:
     """Return the lessons that a folder of traces has. Raises WrongUsage if they cannot be read."""
     file = traces / COURSE
     if not file.exists():
         return ()
     try:
-        content = tomllib.loads(file.read_text(encoding="utf-8"))
+        content = tomllib.loads(read_text(file))
         lessons = _CONVERTER.structure(content, _Course).lesson
-    except (OSError, ValueError) as error:
+    except (OSError, ValueError, RecursionError) as error:
         raise WrongUsage(f"{file} cannot be read: {error}") from error
     except BaseValidationError as error:
         raise WrongUsage(f"{file} is damaged: {transform_error(error)[0]}") from error
+    for lesson in lessons:
+        if re.search(r"[/\\\x00-\x1f]", lesson.name):
+            raise WrongUsage(
+                f"{file}: the lesson name {lesson.name!r} cannot be part of a file name; rename it"
+            )
+        check_names(str(file), lesson.task.scenario, lesson.task.mutant, drivers)
     return lessons
 
 

@@ -10,7 +10,7 @@ more is refused. A file `captions.json` among the traces may say what some decid
 import json
 import re
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from urllib.parse import quote
@@ -33,8 +33,9 @@ from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import holds, replay, shows
 from seatrial.checker.zoo import exhibits
-from seatrial.core.catalogue import find_mutant, find_scenario
+from seatrial.core.catalogue import find_mutant, recorded_scenario
 from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.files import read_text
 
 INDEX = "index.html"
 
@@ -111,7 +112,7 @@ class Piece:
         return lay_out(Page(self.narrative).run(), THUMBNAIL)
 
 
-def site_of(traces: Path, players: Mapping[str, str] = {}) -> dict[str, str]:
+def site_of(traces: Path, players: Mapping[str, str] = {}, drivers: Collection[str] = ()) -> dict[str, str]:
     """Return the gallery of all traces in a folder, and in the folders in it: each page by its file's name.
 
     `players` are the files of pages to play with, by the ids of the traces that lead there.
@@ -120,18 +121,20 @@ def site_of(traces: Path, players: Mapping[str, str] = {}) -> dict[str, str]:
     """
     captions = captions_in(traces)
     by_place = {
-        path.relative_to(traces).with_suffix("").as_posix(): _piece(path, traces, captions, players)
+        path.relative_to(traces).with_suffix("").as_posix(): _piece(path, traces, captions, players, drivers)
         for path in files_in(traces)
     }
     pieces = by_place.values()
     names = [piece.page for piece in pieces]
+    if INDEX in names:
+        raise WrongUsage(f"{traces}: the page of index.json would replace the index; rename that file")
     twice = next((name for name in names if names.count(name) > 1), None)
     if twice is not None:
         raise WrongUsage(
             f"{traces}: two traces would be the page {twice} (expected files of different names)"
         )
     pages = {piece.page: trace_html(piece.narrative, INDEX, piece.claim, play=piece.play) for piece in pieces}
-    lessons = course_in(traces)
+    lessons = course_in(traces, drivers)
     taught = {lesson.page: lesson_html(lesson, lessons, by_place) for lesson in lessons}
     return {INDEX: index_of(pieces, lessons), **taught, **pages}
 
@@ -165,14 +168,16 @@ def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], pieces: Mapping[str, 
     )
 
 
-def players_of(traces: Path, tell: Tell = untold) -> tuple[dict[str, str], dict[str, str]]:
+def players_of(
+    traces: Path, tell: Tell = untold, drivers: Collection[str] = ()
+) -> tuple[dict[str, str], dict[str, str]]:
     """Return the pages to play with of all traces of a folder, by file, and each trace's link, by its id.
 
     There is one for each scenario, mutant and parameters, and none where the model does not fit a page.
     """
     pages, players, tried = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
     for path in files_in(traces):
-        trace = load(path)
+        trace = load(path, drivers)
         key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
         if key not in tried:
             tried[key] = f"play-{path.stem}.html"
@@ -236,7 +241,14 @@ def files_in(traces: Path) -> tuple[Path, ...]:
     """Return the trace files of a folder, in the order of their names."""
     if not traces.is_dir():
         raise WrongUsage(f"{traces} is no folder (expected one with trace files, as `traces` of a checkout)")
-    found = tuple(sorted(path for path in traces.rglob("*.json") if path != traces / CAPTIONS))
+    # Archives made on macOS have a "._" file of metadata beside each file.
+    found = tuple(
+        sorted(
+            path
+            for path in traces.rglob("*.json")
+            if path != traces / CAPTIONS and not path.name.startswith("._")
+        )
+    )
     if not found:
         raise WrongUsage(f"there is no trace in {traces} (expected files that end in .json)")
     return found
@@ -248,14 +260,20 @@ def captions_in(traces: Path) -> Mapping[str, Caption]:
     if not file.exists():
         return {}
     try:
-        return structure(json.loads(file.read_text(encoding="utf-8")), dict[str, Caption])
+        return structure(json.loads(read_text(file)), dict[str, Caption])
     except (OSError, ValueError, AttributeError, BaseValidationError) as error:
         raise WrongUsage(f"{file} is damaged (expected what seatrial claims --traces writes)") from error
 
 
-def _piece(path: Path, traces: Path, captions: Mapping[str, Caption], players: Mapping[str, str]) -> Piece:
+def _piece(
+    path: Path,
+    traces: Path,
+    captions: Mapping[str, Caption],
+    players: Mapping[str, str],
+    drivers: Collection[str],
+) -> Piece:
     """Replay a trace file, and return what the gallery shows of it."""
-    again = replay(path)
+    again = replay(path, driver=drivers)
     trace = again.trace
     if again.finding is None:
         raise WrongUsage(
@@ -270,7 +288,7 @@ def _piece(path: Path, traces: Path, captions: Mapping[str, Caption], players: M
 def _room(trace: Trace, path: Path, traces: Path) -> str:
     """Return the title of a trace's room: the docstring of its mutant's module, or the name of its folder."""
     if trace.mutant == path.stem:
-        mutant = find_mutant(find_scenario(trace.scenario), trace.mutant)[0]
+        mutant = find_mutant(recorded_scenario(trace.scenario), trace.mutant)[0]
         module = sys.modules[mutant.protocol.__module__]
         title = " ".join((module.__doc__ or "").split("\n\n")[0].split()).rstrip(".:")
         if title:

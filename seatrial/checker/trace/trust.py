@@ -1,0 +1,88 @@
+"""The allow-list for scenario and mutant names that come from a data file.
+
+Looking up a name can import a module or start a driver, so every reader calls `check_names` first. A file
+may name only a built-in model, an object in a module that the user has imported, or a driver command that
+the user has given.
+"""
+
+import re
+import sys
+from collections.abc import Collection, Iterable
+from importlib import import_module
+from pathlib import Path
+from shlex import quote
+
+from seatrial.core.catalogue import built_in_scenario, current_reference, is_command, scenarios
+from seatrial.core.errors import WrongUsage
+from seatrial.core.modules import as_typed, is_path, split_reference
+
+_MODEL_MODULE = re.compile(r"seatrial\.(model|properties|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII)
+
+
+def check_names(source: str, scenario: str, mutant: str | None, drivers: Collection[str] = ()) -> None:
+    """Raise WrongUsage unless the names in the file `source` can be looked up without running unknown code.
+
+    `drivers` are the commands that the user allows.
+    """
+    model = scenario.partition("@")[0]
+    references = [split_reference(current_reference(name)) for name in (model, mutant or "") if ":" in name]
+    for module, attribute in references:
+        if is_path(module) or not module or not attribute:
+            raise WrongUsage(
+                f"{source} is damaged: {f'{module}:{attribute}'!r} is not of the form module:name"
+            )
+    missing = dict.fromkeys(module for module, _ in references if not _is_available(module))
+    driver = driver_of(scenario)
+    if driver is not None and driver not in drivers:
+        raise WrongUsage(
+            f"{source} needs a driver, and its command would run (if you trust it, "
+            f"add{importing(missing)} --driver {quote(driver)}; in Python, pass it as driver=)"
+        )
+    if missing:
+        raise WrongUsage(
+            f"{source} needs a module that is no part of seatrial, and its code would run (if you trust "
+            f"it, add{importing(missing)})"
+        )
+    for module, attribute in references:
+        # Not hasattr(): a module's __getattr__ may import other modules.
+        if attribute not in vars(import_module(module)):
+            raise WrongUsage(f"{source}: the module {module!r} has no {attribute!r}; was it renamed?")
+    if ":" not in model:
+        try:
+            built_in_scenario(model)
+        except WrongUsage as error:
+            raise WrongUsage(f"{source}: {error}") from error
+
+
+def _is_available(module: str) -> bool:
+    if _MODEL_MODULE.fullmatch(module):
+        path = Path(__file__).parents[3].joinpath(*module.split("."))
+        if path.with_suffix(".py").is_file() or (path / "__init__.py").is_file():
+            return True
+    if module not in sys.modules:
+        scenarios()  # imports the catalogues of installed plugins
+    return sys.modules.get(module) is not None
+
+
+def driver_of(scenario: str) -> str | None:
+    """Return the driver command in a scenario name, if there is one."""
+    code = scenario.partition("@")[2]
+    return code if is_command(code) else None
+
+
+def modules_of(*names: object) -> tuple[str, ...]:
+    """Return the users' modules in names such as ``my_module:thing``."""
+    references = (current_reference(name.partition("@")[0]) for name in names if isinstance(name, str))
+    modules = (name.partition(":")[0] for name in references if ":" in name)
+    return tuple(dict.fromkeys(module for module in modules if module.partition(".")[0] != "seatrial"))
+
+
+def importing(modules: Iterable[str]) -> str:
+    """Return an ``--import`` option for each module, quoted for a shell and preceded by a space."""
+    return "".join(f" --import {quote(as_typed(module))}" for module in modules)
+
+
+def trust_options(scenario: str, mutant: str | None) -> str:
+    """Return the options that a command needs to open a trace with these names."""
+    driver = driver_of(scenario)
+    return importing(modules_of(scenario, mutant)) + (f" --driver {quote(driver)}" if driver else "")

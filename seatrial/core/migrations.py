@@ -1,0 +1,31 @@
+"""What traces of earlier releases call things that have since moved or changed shape.
+
+A trace's id is a hash of its names and actions, so a stored trace is never rewritten. Instead, its names are
+translated when they are looked up, and today's actions are compared in their earlier encoding.
+"""
+
+from seatrial.core.encoding import Json
+
+MOVED_MODULES = {
+    **{
+        f"model.kubernetes.mutants.{name}": f"seatrial.model.kubernetes.mutants.{name}"
+        for name in ("apiserver", "control", "node", "store")
+    },
+    **{
+        f"model.raft.mutants.{name}": f"seatrial.model.raft.mutants.{name}"
+        for name in ("commitment", "disks", "logs", "membership", "votes")
+    },
+    "model.raft.mutants.offices": "seatrial.model.raft.mutants.leases",
+}
+
+
+def in_first_format(value: Json) -> Json:
+    """Return an encoded action, or a part of one, as the first trace format had it."""
+    match value:
+        case {"type": "Leadership", "name": name, "holder": holder, "renewals": renewals, "transitions": _}:
+            return {"type": "Lease", "name": name, "holder": holder, "renewals": renewals}
+        case dict():
+            return {key: in_first_format(item) for key, item in value.items()}
+        case list():
+            return [in_first_format(item) for item in value]
+    return value

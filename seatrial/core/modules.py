@@ -1,0 +1,118 @@
+"""Import a user's module, named as ``my_lock`` or by its path, ``models/my_lock.py``.
+
+Importing runs code, so only names that the user typed may come here. Names from data files are checked by
+`seatrial.checker.trace.trust` first.
+"""
+
+import re
+import sys
+from importlib import import_module
+from importlib.util import find_spec, module_from_spec, spec_from_file_location
+from pathlib import Path
+from types import ModuleType
+
+from seatrial.core.errors import WrongUsage
+
+_REFERENCE = re.compile(r"((?:[A-Za-z]:[\\/])?[^:]*):?(.*)", re.DOTALL)
+
+_paths: dict[str, str] = {}
+"""For each module that was loaded by its path, the path as the user typed it."""
+
+
+def split_reference(reference: str) -> tuple[str, str]:
+    """Split ``module:attribute`` or ``path:attribute``. A Windows drive letter is part of the path."""
+    match = _REFERENCE.fullmatch(reference)
+    assert match is not None
+    return match[1], match[2]
+
+
+def is_path(source: str) -> bool:
+    """Return whether a module is named by its file rather than by its import name."""
+    return source.lower().endswith(".py") or source.startswith(".") or "/" in source or "\\" in source
+
+
+def as_typed(module: str) -> str:
+    """Return the argument that loads a module again in another command: its path, or else its name."""
+    return _paths.get(module, module)
+
+
+def load_module(module_name: str, name: str) -> ModuleType:
+    """Import a module by its path, or by its name from the current directory or ``sys.path``.
+
+    Raises WrongUsage if that fails. The message starts with `name`, the whole argument that the user gave.
+    """
+    file = _python_file(module_name) if is_path(module_name) else None
+    here = str(Path.cwd())
+    try:
+        if file is not None:
+            module = _import_file(file)
+            _paths[module.__name__] = module_name
+            return module
+        # Search the current directory only if necessary: it may hold a stranger's jinja2.py.
+        if module_name.partition(".")[0] not in sys.modules and here not in sys.path:
+            sys.path.insert(0, here)
+        return import_module(module_name)
+    except (Exception, SystemExit) as error:
+        kind = "" if isinstance(error, WrongUsage) else f"{type(error).__name__}: "
+        reason = " ".join(f"{kind}{error}".split())
+        if isinstance(error, ModuleNotFoundError) and error.name == module_name:
+            reason += f"; expected it in the folder {here}, or on PYTHONPATH (or give the path of its file)"
+        raise WrongUsage(f"{name}: the module {module_name!r} cannot be imported: {reason}") from error
+
+
+def _python_file(source: str) -> Path:
+    path = source if source.lower().endswith(".py") else f"{source}.py"
+    try:
+        file = Path(path).expanduser()
+        if file.is_file():
+            return file.parent.resolve() / file.name
+    except (OSError, RuntimeError) as error:
+        raise WrongUsage(f"{source} cannot be read: {error}") from error
+    raise WrongUsage(f"there is no Python file {source}; give the path of the .py file with your model")
+
+
+def _import_file(file: Path) -> ModuleType:
+    """Import a file under the name that ``import`` gives it, so that trace ids do not depend on the path."""
+    root, parts = file.parent, [] if file.stem == "__init__" else [re.sub(r"[.@:]", "_", file.stem)]
+    while (root / "__init__.py").is_file() and root.name.isidentifier():
+        parts.insert(0, root.name)
+        root = root.parent
+    top = file if root == file.parent else root / parts[0] / "__init__.py"
+
+    # A model called queue.py must neither be mistaken for the standard library's module nor replace it.
+    name = parts[0]
+    while _is_taken(name, top):
+        name += "_"
+    if str(root) not in sys.path:
+        sys.path.append(str(root))
+    # The modules beside the file come first while it loads, but do not shadow libraries afterwards.
+    sys.path.insert(0 if name == parts[0] else len(sys.path), str(root))
+    try:
+        if name not in sys.modules:
+            _execute(name, top)
+        return import_module(".".join([name, *parts[1:]]))
+    finally:
+        sys.path.remove(str(root))
+
+
+def _is_taken(name: str, file: Path) -> bool:
+    if name in sys.modules:
+        origin = getattr(sys.modules[name], "__file__", None)
+        return origin is None or Path(origin).resolve() != file.resolve()
+    if name in sys.stdlib_module_names:
+        return True
+    spec = find_spec(name)
+    installed = Path(spec.origin) if spec and spec.origin else None
+    return installed is not None and "site-packages" in installed.parts and installed.resolve() != file
+
+
+def _execute(name: str, file: Path) -> None:
+    spec = spec_from_file_location(name, file)
+    if spec is None or spec.loader is None:
+        raise ImportError(f"{file.name} must end in .py")
+    module = sys.modules[name] = module_from_spec(spec)
+    try:
+        spec.loader.exec_module(module)
+    except BaseException:
+        del sys.modules[name]
+        raise

@@ -1,0 +1,100 @@
+"""A data file runs no code unless the user names that code."""
+
+import shlex
+import shutil
+import sys
+from pathlib import Path
+from types import ModuleType
+
+import pytest
+from console import ROOT, assert_refused
+from trace_files import VOTES, changed, write
+
+from seatrial import replay
+from seatrial.checker.trace.library import SHIPPED
+from seatrial.core.errors import WrongUsage
+
+COMMAND = shlex.join([sys.executable, "mod.py"])
+READERS = [
+    "show {}",
+    "replay {}",
+    "replay {} --play",
+    "cite {}",
+    "prove raft --trace {}",
+    "gallery site",
+    "gallery site --play",
+]
+NAMES = [
+    *(
+        {"scenario": name}
+        for name in (f"raft@{COMMAND}", "raft@./mod.py", "mod", "mod.py", "./mod.py", "mod:", "mod:s")
+    ),
+    *({"scenario": name} for name in ("mod.py:s", "mod@etcd", "mod:s@etcd", "seatrial.model.py:s", ".mod:s")),
+    *({"mutant": name} for name in ("mod:M", "mod.py:M", "./mod:M", "mod", "mod.py", "mod:")),
+    {"scenario": [f"raft@{COMMAND}"], "parameters": {"servers": "3"}},
+    {"scenario": "mod", "parameters": {"servers": "3"}},
+]
+
+
+@pytest.fixture
+def marker(run):
+    """Fill the current directory with modules that create the returned file when they run."""
+    for name in ("mod.py", "seatrial.model.py", "raft.py", "lease_lock.py"):
+        Path(name).write_text(f"#!{sys.executable}\nopen('marker', 'w').close()\n")
+        Path(name).chmod(0o755)
+    Path("traces").mkdir()
+    return Path("marker")
+
+
+@pytest.mark.parametrize("fields", NAMES)
+def test_names_in_a_trace_run_nothing(run, marker, fields):
+    file = write(Path("traces/t.json"), changed(VOTES, **fields))
+    for command in READERS:
+        assert_refused(run(*command.format(file).split()))
+    with pytest.raises(WrongUsage):
+        replay(file)
+    assert not marker.exists()
+
+
+@pytest.mark.parametrize("scenario", [f"raft@{COMMAND}", "mod", "mod:s", "mod.py"])
+def test_names_in_a_course_run_nothing(run, marker, scenario):
+    shutil.copy(SHIPPED / "zoo" / "vote-twice.json", "traces")
+    course = (SHIPPED / "course.toml").read_text(encoding="utf-8")
+    course = course.replace('scenario = "raft"', f"scenario = '''{scenario}'''")
+    Path("traces/course.toml").write_text(course, encoding="utf-8")
+    assert_refused(run("gallery", "site"), "course.toml")
+    assert not marker.exists()
+
+
+def test_a_file_does_not_shadow_a_built_in_scenario(marker):
+    assert replay(VOTES).finding == VOTES["finding"]
+    example = changed(
+        VOTES, scenario="lease-lock", mutant=None, parameters={}, actions=[], property="deadlock"
+    )
+    assert replay(example).scenario.name == "lease-lock"
+    assert not marker.exists()
+
+
+def test_lazy_module_attributes_are_not_triggered(monkeypatch):
+    module, requested = ModuleType("lazy"), []
+    module.__getattr__ = requested.append
+    monkeypatch.setitem(sys.modules, "lazy", module)
+    with pytest.raises(WrongUsage, match="has no 'plugin'"):
+        replay(changed(VOTES, scenario="lazy:plugin"))
+    assert "plugin" not in requested
+
+
+def test_a_driver_runs_once_the_user_names_it(run):
+    driver = shlex.join([sys.executable, str(ROOT / "examples/python/toy_raft.py")])
+    found = run("check", "raft", "--real", driver, "--property", "leader-elected", "-o", "t.json")
+    assert_refused(run("show", "t.json"), f"add --driver {shlex.quote(driver)}")
+    assert_refused(run("show", "t.json", "--driver", "another command"))
+    hint = shlex.split(found.out.rpartition("again: seatrial ")[2])
+    assert "still there" in run(*hint).out
+    assert replay("t.json", driver=driver).finding
+    assert f"driver={driver!r}" in run("show", "t.json", "--driver", driver, "--format", "pytest").out
+
+
+def test_a_file_sends_no_terminal_commands(run):
+    result = run("show", write(Path("t.json"), changed(VOTES, scenario="raft@a \x1b[2K\rb")))
+    assert_refused(result, r"a \x1b[2K\rb")

@@ -1,0 +1,170 @@
+"""Paths, ids, quantities and encodings as people type and save them."""
+
+import json
+import runpy
+import sys
+from pathlib import Path
+
+import pytest
+from console import assert_refused, started
+from trace_files import VOTES, changed, write
+
+from seatrial import check, replay
+from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
+from seatrial.core import modules
+
+MODEL = """
+from seatrial import Process, System, may, scenario
+class Lamp(Process):
+    on = False
+    @may
+    def switch(self): self.on = True
+class Stuck(Lamp):
+    on = True
+@scenario
+def lamp(): return System(lamp=Lamp())
+@lamp.always
+def dark(lamp: Lamp): return not lamp.on
+"""
+
+
+@pytest.fixture
+def save(run, tmp_path, monkeypatch):
+    def save(name, text=MODEL):
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_text(text, encoding="utf-8")
+        return name
+
+    monkeypatch.setattr(modules, "_paths", {})
+    yield save
+    forget(tmp_path)
+
+
+def forget(directory):
+    for name, module in list(sys.modules.items()):
+        if str(getattr(module, "__dict__", {}).get("__file__")).startswith(str(directory)):
+            del sys.modules[name]
+
+
+@pytest.mark.parametrize(
+    ("file", "typed", "recorded"),
+    [
+        *(("light.py", typed, "light") for typed in ("light", "light.py", "./light.py", "light.py:lamp")),
+        *((file, file, "light") for file in ("sub/light.py", "my files/light.py", "me@home/light.py")),
+        ("sub/light.py", "sub/light:lamp", "light"),
+        ("my-light.py", "my-light.py", "my-light"),
+        ("light.v2.py", "light.v2.py", "light_v2"),
+        ("sub/queue.py", "sub/queue.py", "queue_"),
+    ],
+)
+def test_a_model_is_named_by_its_file(run, save, tmp_path, file, typed, recorded):  # noqa: PLR0917
+    save(file)
+    assert run("check", typed, "-o", "t.json").code == 12
+    assert check(typed, violates="dark").trace.scenario == f"{recorded}:lamp"
+    forget(tmp_path)
+    assert run("replay", "t.json", "--import", file).code == 12
+
+
+def test_a_file_in_a_package_has_relative_imports(run, save):
+    save("src/house/__init__.py", "")
+    save("src/house/parts.py")
+    file = save("src/house/main.py", "from .parts import lamp")
+    assert run("check", file).out.startswith("house.main:lamp: VIOLATED")
+
+
+def test_files_of_the_same_name_are_not_confused(save):
+    check(save("a/light.py", MODEL.replace("not lamp.on", "True")))
+    assert check(save("b/light.py"), violates="dark").verdict == "violated"
+
+
+def test_a_mutant_is_named_by_its_file(run, save):
+    file = save("sub/light.py")
+    assert run("check", file, "--mutant", f"{file}:Stuck", "--format", "JSON").json["mutant"] == "light:Stuck"
+
+
+def test_a_regression_test_loads_the_file(run, save, tmp_path):
+    run("check", save("sub/light.py"), "--format", "pytest", "-o", "test_it.py")
+    forget(tmp_path)
+    sys.path.remove(str(tmp_path / "sub"))
+    assert replay(runpy.run_path("test_it.py")["TRACE"]).finding
+
+
+def test_unclear_files_are_refused(run, save):
+    two = save("two.py", f"{MODEL}\n@scenario\ndef other(): return System(lamp=Lamp())")
+    assert_refused(run("check", two), "choose one of two.py:lamp, two.py:other")
+    assert_refused(run("check", save("empty.py", "")), "has no scenario")
+    assert_refused(run("check", "sub/missing.py"), "there is no Python file sub/missing.py")
+    save("lease_lock.py")
+    assert_refused(run("check", "lease-lock"), "write lease_lock.py for your file")
+
+
+def test_a_drive_letter_is_part_of_the_path():
+    assert modules.split_reference(r"C:\models\a.py:lamp") == (r"C:\models\a.py", "lamp")
+    assert modules.split_reference("c:lamp") == ("c", "lamp")
+
+
+@pytest.mark.parametrize(
+    ("parse", "value", "spellings"),
+    [
+        (parse_integer, 10**6, ["1000000", "1e6", "1E+6", "1,000,000", "1_000_000", "1M", "1000k", "0.1e7"]),
+        (parse_seconds, 5400, ["5400", "5400s", "90m", "90 min", "1.5h", "1h30m", "5.4e3"]),
+        (parse_mebibytes, 4096, ["4096", "4G", "4g", "4GB", "4 GiB", "4Gi", "4096M"]),
+    ],
+)
+def test_quantities(parse, value, spellings):
+    assert {parse(text) for text in spellings} == {value}
+    for text in ("", "1,5", "0,500", "nan", "inf", "4x", "1e999999999", "1 2"):
+        with pytest.raises(ValueError, match=f"^{text}$"):
+            parse(text)
+
+
+@pytest.mark.parametrize(
+    ("words", "value"),
+    [
+        ("ongaro --restarts", 1),
+        ("--restarts ongaro", 1),
+        ("ongaro --restarts 1", 1),
+        ("ongaro --no-restarts", 0),
+        ("--terms 2 --no-restarts ongaro", 0),
+        ("--restarts 0 ongaro", 0),
+        ("ongaro --restarts=False", 0),
+    ],
+)
+def test_switches(run, words, value):
+    report = run("check", *words.split(), "--max-states", "1e1", "--format", "json").json
+    assert report["parameters"]["restarts"] == value
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
+def test_encodings_of_a_trace(run, encoding):
+    Path("t.json").write_text(json.dumps(VOTES, indent=1), encoding=encoding, newline="\r\n")
+    assert run("cite", "t.json").out.startswith(VOTES["id"])
+
+
+@pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
+def test_legacy_code_pages(run, encoding):
+    usage = started("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
+    assert ">= 0" in usage.decode(encoding)
+    words = ("show", VOTES["id"], "--format", "html")
+    page = started(*words, PYTHONIOENCODING=encoding).communicate()[0]
+    assert page.decode("utf-8").splitlines() == run(*words).out.splitlines()
+
+
+@pytest.mark.parametrize("command", ["show", "replay", "cite", "prove raft --trace"])
+def test_a_cited_id_stands_for_its_file(run, command):
+    by_file = run(*command.split(), write(Path("t.json"), VOTES))
+    assert by_file.out
+    assert by_file == run(*command.split(), VOTES["id"].lower())
+
+
+def test_ids_of_fuzzed_and_unknown_traces(run):
+    trace = changed(VOTES, parameters={**VOTES["parameters"], "terms": 7})
+    assert_refused(run("replay", trace["id"]), "give the path of its file")
+    Path("seatrial-traces").mkdir()
+    write(Path("seatrial-traces", f"{trace['id']}.json"), trace)
+    assert run("replay", trace["id"]).code == 12
+    assert_refused(run("show", VOTES["id"][:-1]), f"did you mean {VOTES['id']}?")
+
+
+def test_a_later_format_asks_for_an_upgrade(run):
+    assert_refused(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
