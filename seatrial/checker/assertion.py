@@ -6,8 +6,14 @@ from contextlib import suppress
 from typing import Any
 
 from seatrial.checker.check import check as search
+from seatrial.checker.construction import while_building
 from seatrial.checker.render.text.report import NO_PROPERTY, render_report
 from seatrial.checker.report import Report
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    time_limit,
+)
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.narrator import narrate
@@ -39,7 +45,7 @@ def check(
     __tracebackhide__ = True
     wanted = getattr(violates, "name", getattr(violates, "__name__", violates))
     wanted = wanted and str(wanted).replace("_", "-")
-    found: Scenario = find_scenario(scenario) if isinstance(scenario, str) else scenario_of(scenario)
+    deadline, found = time_limit(seconds), _find(scenario, seconds)
     for one in found.parameters:
         if one.name in OWN:
             raise WrongUsage(
@@ -55,15 +61,16 @@ def check(
     if wanted and not any(_is_one_of(name, wanted) for name in stated):
         raise unknown("property", wanted, stated)
     try:
-        report = search(
-            scenario,
-            given,
-            mutant=mutant,
-            property=wanted if wanted in stated else None,
-            limits=Limits(seconds=seconds),
-            engine=Engine(symmetric=symmetry),
-            never=never,
-        )
+        with deadline:
+            report = search(
+                scenario,
+                given,
+                mutant=mutant,
+                property=wanted if wanted in stated else None,
+                limits=Limits(seconds=seconds),
+                engine=Engine(symmetric=symmetry),
+                never=never,
+            )
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # the sentence says it, without our insides
     if wanted is None and report.verdict != "holds":
@@ -74,6 +81,18 @@ def check(
     if wanted is not None and not any(_is_one_of(name, wanted) for name in violated):
         raise AssertionError(f"{wanted} is not violated. {_told(report)}")
     return report
+
+
+def _find(scenario: Any, seconds: float) -> Scenario:
+    """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
+    __tracebackhide__ = True
+    try:
+        found: Scenario = Budget(Limits(seconds=seconds)).call(
+            lambda: find_scenario(scenario) if isinstance(scenario, str) else scenario_of(scenario)
+        )
+    except LimitReached as error:
+        raise AssertionError(f"INCOMPLETE ({while_building(error)}).") from None
+    return found
 
 
 def _is_one_of(name: str, wanted: str) -> bool:

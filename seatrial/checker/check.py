@@ -7,11 +7,19 @@ from functools import partial
 from attrs import evolve
 
 from seatrial.checker.case import Case, make_case, stated_in
+from seatrial.checker.construction import unbuilt_case, while_building
 from seatrial.checker.report import Report
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    overtime,
+    stop_reason,
+    time_limit,
+)
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.folder import OpenFolder
 from seatrial.checker.search.liveness.judge import judge, without_fairness
-from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict, Violation, untold
+from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict, Violation, not_started, untold
 from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.checker.trace.mutant import PURE
 from seatrial.checker.trace.replay import NotPossible, replay
@@ -48,7 +56,13 @@ def check(
     search keeps how far it is, given what it is of. Raises WrongUsage for names and
     values that do not exist.
     """
-    case = make_case(scenario, given or {}, mutant, property, counts=coverage)
+    deadline = time_limit(limits.seconds)
+    try:
+        budget = Budget(_in_memory(limits, has_checkpoint=folder is not None))
+        case = budget.call(partial(make_case, scenario, given or {}, mutant, property, counts=coverage))
+    except LimitReached as error:
+        result = not_started(while_building(error), engine.name)
+        return Report(unbuilt_case(scenario, given or {}, mutant), result, None)
     if coverage and case.coverage is None:
         raise WrongUsage(
             f"invalid --coverage: {case.name} has no protocol, or a mutant of it is checked (expected the "
@@ -66,13 +80,13 @@ def check(
         engine = evolve(engine, anew=anew)
     of: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
     of |= {"symmetry": engine.symmetric, "deadlock": limits.deadlock, **case.scenario.shown(case.parameters)}
-    with case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
+    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
         result = search_case(case.at_first(), limits, evolve(engine, folder=mine), tell)
         idle = _idle_in_search(case, result, never)
         if idle and result.verdict is Verdict.HOLDS and case.witness is None:
             result = evolve(result, verdict=Verdict.VACUOUS)
         at_first = result.verdict
-        result = _with_apart(case, result, engine, tell)
+        result = _with_apart(case, result, engine, tell, budget.memory)
         if mine is not None:
             mine.end(result.verdict.value)
     trace = None
@@ -87,7 +101,12 @@ def check(
     )
 
 
-def _with_apart(case: Case, result: Result, engine: Engine, tell: Tell) -> Result:
+def _in_memory(limits: Limits, *, has_checkpoint: bool) -> Limits:
+    """Return the limits for work that cannot use files: with a checkpoint, `memory` only sizes the store."""
+    return evolve(limits, memory=None) if has_checkpoint else limits
+
+
+def _with_apart(case: Case, result: Result, engine: Engine, tell: Tell, memory: int) -> Result:
     """Return the result with those properties apart that it reached a violation of, and the run to one."""
     violated = [one for one in case.apart if one.name in result.witnesses]
     if not violated:
@@ -97,7 +116,8 @@ def _with_apart(case: Case, result: Result, engine: Engine, tell: Tell) -> Resul
     result = evolve(result, witnesses=witnesses, violated=(*result.violated, *names))
     if result.violation is not None:
         return result
-    again = engine.search(case.system, violated, Limits(), tell)
+    with overtime():
+        again = engine.search(case.system, violated, Limits(memory=memory), tell)
     return evolve(result, verdict=again.verdict, violation=again.violation, stopped_by=again.stopped_by)
 
 
@@ -159,9 +179,12 @@ def look_for(
     """
     if not idle:
         return (), None
-    result = Engine(REFERENCE).search(case.system, case.checked, SHORT)
+    with overtime():
+        result = Engine(REFERENCE).search(case.system, case.checked, SHORT)
     if result.interrupted:
         raise KeyboardInterrupt
+    if result.stopped_by and not SHORT.reached(result.states, 0):  # out of time or memory: no evidence
+        return (), result.violation
     missing = [name for name in _idle_in_search(case, result, never) if name in idle]
     if result.verdict is not Verdict.HOLDS:
         properties = {one.name for one in case.checked if not one.is_witness}
@@ -198,6 +221,14 @@ def search_case(
     tell: Tell = untold,
 ) -> Result:
     """Search for a violation of what is checked in a case; then settle its liveness properties."""
+    try:
+        with time_limit(limits.seconds):
+            return _search_case(case, limits, engine, tell)
+    except MemoryError as error:  # while an engine was being set up
+        return not_started(stop_reason(error), engine.name)
+
+
+def _search_case(case: Case, limits: Limits, engine: Engine, tell: Tell) -> Result:
     if not case.liveness:
         return engine.search(case.system, case.checked, limits, tell)
     result, graph = engine.explore(case.system, case.checked, limits, tell)
@@ -206,4 +237,4 @@ def search_case(
     # It loads numpy and scipy: only where there is something to settle.
     from seatrial.checker.search.liveness.settle import settle  # noqa: PLC0415
 
-    return settle(result, graph, case.liveness)
+    return settle(result, graph, case.liveness, _in_memory(limits, has_checkpoint=engine.folder is not None))

@@ -6,13 +6,18 @@ these searches come random runs further ahead: if one violates a property, what 
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import partial
 from operator import le
-from time import monotonic
 
 from attrs import evolve
 
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.report import Deepening, Report
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    time_limit,
+)
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.shrink import shrink
@@ -50,20 +55,21 @@ def deepen(
 
     Without one, the report is that of the search that told most. Ctrl-C ends it as the time does.
     """
-    end = monotonic() + (limits.seconds or SECONDS)
+    seconds = limits.seconds or SECONDS
+    deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
     shown, runs = search(given, limits), 0
     if shown.result.verdict not in EXHAUSTED or (spaces := Spaces(shown)).smallest() is None:
         return shown
-    with suppress(KeyboardInterrupt):
-        while (steps := spaces.smallest()) is not None and monotonic() < end:
+    with deadline, suppress(KeyboardInterrupt, LimitReached):
+        while (steps := spaces.smallest()) is not None and budget.seconds_left:
             found = None
             if len(spaces.sizes).bit_count() == 1 and shown.result.engine != REFERENCE:
-                found = run_ahead(shown.case, spaces.ahead(runs // AHEAD.runs), runs, end - monotonic())
+                found = run_ahead(shown.case, spaces.ahead(runs // AHEAD.runs), runs, limits.memory)
                 steps = steps if found is None else spaces.needed(found[0])
                 runs += AHEAD.runs
-            report = search(spaces.values(steps), evolve(limits, seconds=max(1.0, end - monotonic())))
+            report = search(spaces.values(steps), limits)
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:
-                report = _with(report, found[1])
+                report = _with(report, found[1], shown.case)
             if report.result.verdict is Verdict.INCOMPLETE:
                 break
             if report.result.verdict not in EXHAUSTED:
@@ -146,13 +152,13 @@ class Spaces:
         return False
 
 
-def run_ahead(case: Case, wider: Values, seed: int, seconds: float) -> Found | None:
+def run_ahead(case: Case, wider: Values, seed: int, memory: int | None) -> Found | None:
     """Run a case at random within wider bounds; return a violation, if there is one, shrunk."""
     from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415  # only where it is used
 
-    ahead = case_of(case.scenario, case.name, wider, case.mutant)
+    ahead = Budget(Limits(memory=memory)).call(partial(case_of, case.scenario, case.name, wider, case.mutant))
     with ahead.confirming():
-        walked = walk(ahead.system, case.checked, evolve(AHEAD, seed=seed, seconds=seconds))
+        walked = walk(ahead.system, case.checked, evolve(AHEAD, seed=seed), memory=memory)
         if walked.interrupted:
             raise KeyboardInterrupt
         if walked.violation is None:
@@ -173,12 +179,14 @@ def _telling(report: Report) -> tuple[bool, int]:
     return report.result.verdict is Verdict.HOLDS, report.tally.otherwise if report.tally else 0
 
 
-def _with(report: Report, violation: Violation) -> Report:
+def _with(report: Report, violation: Violation, earlier: Case) -> Report:
     """Return the report of a search that did not come so far as a violation, with that."""
     case, violated = report.case, (violation.property,)
+    if not case.checked:  # time ran out before the model was built; the random run built a larger one
+        case = case_of(earlier.scenario, case.name, case.parameters, case.mutant)
     result = evolve(report.result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
     trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
-    return evolve(report, result=result, trace=trace)
+    return evolve(report, case=case, result=result, trace=trace)
 
 
 def _dashed(name: str) -> str:

@@ -6,12 +6,18 @@ length: if that is exhausted, the trace is the shortest; if it finds a shorter o
 
 from collections.abc import Collection, Mapping
 from contextlib import closing, nullcontext
-from time import monotonic
+from functools import partial
 
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, idle_in, look_for
+from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    time_limit,
+)
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.folder import Folder, OpenFolder
 from seatrial.checker.search.shrink import shrink
@@ -78,6 +84,8 @@ class SimulationReport:
     @property
     def seldom(self) -> Mapping[str, float]:
         """The weights that kinds of action had in every other run, without being told."""
+        if self.simulation.stopped_by and not self.simulation.runs:  # the model may never answer
+            return {}
         weights = usual_weights(self.case.system)
         return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
 
@@ -134,17 +142,19 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
     tell: Tell = untold,
     never: Collection[str] = (),
     folder: OpenFolder | None = None,
+    memory: int | None = None,
 ) -> SimulationReport:
     """Walk a scenario at random; shorten what fails. Raises WrongUsage as `make_case` does.
 
     `never` names what need not occur, and `folder` opens one for the runs that are done, as for
-    `seatrial.checker.check.check`.
+    `seatrial.checker.check.check`. `memory` is the memory limit in bytes; None selects the default.
     """
-    # Loading the kernels takes longer than all the rest: only where they are used.
-    from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
-    from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415
-
-    case = make_case(scenario, given, mutant, property)
+    deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
+    try:
+        case = budget.call(partial(make_case, scenario, given, mutant, property))
+    except LimitReached as error:
+        simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
+        return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
     if case.liveness and property is not None:
         raise WrongUsage(
             f"invalid --property: {property} (expected no liveness property: a run that ends violates none)"
@@ -159,10 +169,7 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
     for kind in plan.weights:
         if kind not in kinds:
             raise unknown(f"kind of action of {case.name}", kind, kinds)
-    if not is_kept("walk"):
-        walk(case.system, case.checked, Plan(runs=1, steps=1))
     shortened, trace = None, None
-    began = monotonic()
     of: dict[str, Json] = {
         "scenario": case.name,
         "mutant": case.mutant,
@@ -173,12 +180,12 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
         "weights": {**plan.weights},
         **case.scenario.shown(case.parameters),
     }
-    with case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
-        simulation = _walk(case, plan, tell, mine)
+    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
+        simulation = _walk(case, plan, tell, mine, memory)
         found, missing = simulation.violation, tuple[str, ...]()
         calm: tuple[Calm, ...] = ()
         if found is None and not simulation.interrupted:
-            calm = _search_calmly(case, plan, began, tell)
+            calm = _search_calmly(case, plan, budget, tell)
             found = calm[-1].violation if calm else None
         reached = {name for name, runs in simulation.witnesses.items() if runs}
         idle = idle_in(case, never, reached=reached, asked=simulation.asked, taken=simulation.kinds)
@@ -186,7 +193,7 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
         if found is None and not simulation.interrupted and not any(one.interrupted for one in calm):
             missing, found = look_for(case, idle, never)
         if found is not None:
-            violation, shortened = _shorten(case, found)
+            violation, shortened = _shorten(case, found, memory)
             trace = make_trace(case.name, case.parameters, mutant, case.system, violation)
         if mine is not None:
             mine.end("incomplete" if trace is None else "violated")
@@ -195,21 +202,25 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
     return SimulationReport(case, plan, simulation, shortened, trace, calm, missing or idle, bool(missing))
 
 
-def _walk(case: Case, plan: Plan, tell: Tell, folder: Folder | None) -> Simulation:
+def _walk(case: Case, plan: Plan, tell: Tell, folder: Folder | None, memory: int | None) -> Simulation:
     """Walk at random; where calm searches may follow, for a third of the time."""
-    from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415  # as above
+    # Loading the kernels takes longer than all the rest: only where they are used.
+    from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
+    from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415
 
+    if not is_kept("walk"):
+        walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
     plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 if plan.late is None else 3))
-    simulation = walk(case.system, case.at_first().checked, plan, tell, folder)
+    simulation = walk(case.system, case.at_first().checked, plan, tell, folder, memory=memory)
     # What answers a question of its own ends no run, until no run has answered the first.
     apart = [one for one in case.apart if simulation.witnesses.get(one.name)]
     if apart and simulation.violation is None and not simulation.interrupted:
-        simulation = walk(case.system, case.checked, plan, tell)
+        simulation = walk(case.system, case.checked, plan, tell, memory=memory)
     witnesses = {name: runs for name, runs in simulation.witnesses.items() if name not in case.scenario.apart}
     return evolve(simulation, witnesses=witnesses)
 
 
-def _search_calmly(case: Case, plan: Plan, began: float, tell: Tell) -> tuple[Calm, ...]:
+def _search_calmly(case: Case, plan: Plan, budget: Budget, tell: Tell) -> tuple[Calm, ...]:
     """Search calmly with no late message, then with one, …, until a property is violated or time is up."""
     from seatrial.checker.search.compiled.calm import search_calmly  # noqa: PLC0415  # as above
     from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
@@ -220,10 +231,10 @@ def _search_calmly(case: Case, plan: Plan, began: float, tell: Tell) -> tuple[Ca
     if not is_kept("calm"):
         search_calmly(case.system, (), 0, Limits(states=1))
     for late in range(plan.late + 1):
-        limits = CALM
-        if plan.seconds is not None:
-            left = plan.seconds - (monotonic() - began)
-            limits = Limits(seconds=max(0.0, left / (1 if late == plan.late else 2)))
+        if not budget.seconds_left:
+            break
+        share = budget.seconds_left / (1 if late == plan.late else 2)
+        limits = evolve(CALM if plan.seconds is None else Limits(seconds=share), memory=budget.memory)
         look = case.scenario.description.look
         searched.append(
             search_calmly(case.system, case.at_first().checked, late, limits, tell=tell, look=look)
@@ -233,14 +244,14 @@ def _search_calmly(case: Case, plan: Plan, began: float, tell: Tell) -> tuple[Ca
     return tuple(searched)
 
 
-def _shorten(case: Case, violation: Violation) -> tuple[Violation, Shortened]:
+def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, Shortened]:
     stated = next(one for one in case.checked if one.name == violation.property)
     shrunk = shrink(case.system, stated, violation)
     lengths = len(violation.actions), len(shrunk.actions)
     if not shrunk.actions:
         return shrunk, Shortened(*lengths)
     # Up to the length of the shrunk run: the search finds it, or a shorter one, unless a limit ends it.
-    result = Engine().search(case.system, [stated], evolve(CONFIRM, depth=len(shrunk.actions)))
+    result = Engine().search(case.system, [stated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory))
     if result.violation is not None:
         return result.violation, Shortened(*lengths)
     assert result.stopped_by is not None, "a run that fails is found by a search of its length"

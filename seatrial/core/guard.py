@@ -208,7 +208,12 @@ def unhashable(value: object) -> str | None:
 
 
 def raised(error: BaseException) -> str:
-    """Return an exception in a sentence: what was raised, and the model's own line that it came from."""
+    """Return an exception in a sentence: what was raised, and the model's own line that it came from.
+
+    A MemoryError is raised again instead: it is a fact about the machine, never a counterexample.
+    """
+    if isinstance(error, MemoryError):
+        raise error
     if isinstance(error, Mistake):
         return str(error)
     said = " ".join(f"{type(error).__name__}: {error}".split()).rstrip(": ")

@@ -4,6 +4,7 @@ No function here fails because a platform lacks a facility; each documents its f
 """
 
 import os
+import signal
 import sys
 import threading
 from collections.abc import Callable, Iterator
@@ -16,6 +17,8 @@ from time import sleep
 from typing import Any, TypeVar
 
 T = TypeVar("T")
+
+WINDOWS = sys.platform == "win32"
 
 ASSUMED_MEMORY = 4 * 2**30
 """The size of physical memory, in bytes, if the platform does not report it."""
@@ -35,11 +38,16 @@ def _optional(name: str) -> Any:
         return None
 
 
+@cache
+def _process(pid: int) -> Any:
+    return _optional("psutil").Process(pid)
+
+
 def _memory_info() -> Any:
     """Return psutil's memory figures for this process, or None."""
     if psutil := _optional("psutil"):
         with suppress(psutil.Error, OSError):
-            return psutil.Process().memory_info()
+            return _process(os.getpid()).memory_info()
     return None
 
 
@@ -60,17 +68,25 @@ def resident_bytes() -> int:
 
 def usable_memory() -> int:
     """Return how many bytes this process may keep resident, given physical memory, cgroups and rlimits."""
-    physical = ASSUMED_MEMORY
-    if psutil := _optional("psutil"):
-        with suppress(OSError):
-            physical = psutil.virtual_memory().total
     cgroups = (
         limit
         for directory in _cgroup_directories("memory")
         for name in ("memory.max", "memory.high", "memory.limit_in_bytes")
         for limit in _read_integers(directory / name)
     )
-    return min([physical, *cgroups, *_rlimits()])
+    return min([_physical_memory("total"), *cgroups, *_rlimits()])
+
+
+def available_memory() -> int:
+    """Return how many more bytes the machine can provide without swapping."""
+    return _physical_memory("available")
+
+
+def _physical_memory(field: str) -> int:
+    if psutil := _optional("psutil"):
+        with suppress(OSError):
+            return int(getattr(psutil.virtual_memory(), field))
+    return ASSUMED_MEMORY
 
 
 def _rlimits() -> Iterator[int]:
@@ -134,6 +150,24 @@ def sync_directory(path: Path) -> None:
             os.close(descriptor)
 
 
+def _on_wakeup(*_: object) -> None:
+    """Do nothing: entering any Python function delivers the pending exception."""
+
+
+def _install_wakeup() -> None:
+    """Handle SIGURG, which is ignored by default, unless the application uses it."""
+    if hasattr(signal, "SIGURG") and signal.getsignal(signal.SIGURG) is signal.SIG_DFL:
+        with suppress(ValueError):  # not the main thread
+            signal.signal(signal.SIGURG, _on_wakeup)
+
+
+def _wake(thread: int) -> None:
+    """End a blocking system call, such as a sleep, in the main thread of a Unix process."""
+    is_main = thread == threading.main_thread().ident
+    if is_main and hasattr(signal, "SIGURG") and signal.getsignal(signal.SIGURG) is _on_wakeup:
+        signal.pthread_kill(thread, signal.SIGURG)
+
+
 class _Watchdog:
     """A daemon thread that raises exceptions in other threads. It exits when it has nothing to guard."""
 
@@ -144,6 +178,8 @@ class _Watchdog:
     def start(self) -> None:
         if self.running.acquire(blocking=False):
             try:
+                _optional("ctypes")  # an import is slow in a thread that competes with a busy one
+                _install_wakeup()
                 threading.Thread(target=self._run, name="seatrial-watchdog", daemon=True).start()
             except RuntimeError:  # no thread can be started: the call runs unguarded
                 self.running.release()
@@ -171,6 +207,7 @@ class _Watchdog:
                 target, raised = ctypes.c_ulong(thread), ctypes.py_object(exception)
                 if key in self.guards:  # CPython cannot switch threads between this test and the call
                     interrupt(target, raised)
+                    _wake(thread)
                     return
 
 
@@ -186,7 +223,7 @@ def call_with_watchdog(
 
     Another thread evaluates `condition` every `POLL_SECONDS`, so a short call costs only a dictionary entry.
     Calls may be nested and made from any thread. The exception arrives between two bytecode instructions: a
-    call into C finishes first.
+    call into C finishes first, except for a blocking system call in the main thread on Unix.
 
     This is not a context manager, because the exception could arrive in ``__exit__`` before it disarms.
     """

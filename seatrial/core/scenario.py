@@ -211,6 +211,11 @@ class Scenario:
     apart: Mapping[str, str] = field(factory=dict)
     """Properties that answer a question of their own, by name the question: a violation ends no search."""
 
+    @property
+    def promises(self) -> tuple[LivenessProperty, ...]:
+        """Alias of `liveness`, its name in the first release."""
+        return self.liveness
+
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)

@@ -175,6 +175,7 @@ class System:
         return frozenset(kind.name for kind in self.kinds if kind.patient)
 
     def __attrs_post_init__(self) -> None:
+        check_process_count(len(self.processes))
         _check_processes(self.processes, self.initial_locals)
         _check_kinds(self.kinds, self.processes)
         waits = False
@@ -279,6 +280,18 @@ class System:
             if result is not None:
                 hurries |= action.kind in self._urgent
                 yield action, *result
+
+
+MAX_PROCESSES = 1024
+"""Every state stores all processes, so larger systems cannot be searched to any useful depth."""
+
+
+def check_process_count(count: int) -> None:
+    """Raise WrongUsage if a system has too many processes."""
+    if count > MAX_PROCESSES:
+        raise WrongUsage(
+            f"the system has {count:,} processes, but at most {MAX_PROCESSES:,} are supported; use fewer"
+        )
 
 
 def _check_processes(processes: Sequence[str], local_states: Sequence[Local]) -> None:

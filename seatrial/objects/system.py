@@ -10,6 +10,7 @@ from attrs import frozen
 from seatrial.core.encoding import words
 from seatrial.core.errors import Mistake, WrongUsage, expected
 from seatrial.core.process import ProcessId
+from seatrial.core.system import check_process_count
 from seatrial.objects.looks import Look, value_of
 from seatrial.objects.message import Call, Peer
 from seatrial.objects.process import MUTANT, UNKNOWN, Place, Shared, fields_of, initial, kind_in
@@ -100,14 +101,18 @@ class System:
             raise WrongUsage('ordered links need a limit on messages (expected limits={"messages": 3}, say)')
         self.groups: dict[str, tuple[str, ...]] = {}
         self.places: dict[str, Place] = {}
+        check_process_count(
+            sum(len(group) if isinstance(group, list | tuple) else 1 for group in processes.values())
+        )
         for name, given in processes.items():
             self._name(name, given)
         if not self.places:
             raise WrongUsage("the system has no process (expected one at least: System(lock=Lock()))")
         self.known: dict[str, dict[str, str | list[str]]] = {name: {} for name in self.places}
         """For each place and field, whom it knows from the beginning: that is no part of its state."""
+        classes = {base.__name__: base for one in self.places.values() for base in type(one).__mro__}
         for name, place in self.places.items():
-            self._introduce(name, place)
+            self._introduce(name, place, classes)
         self.received = set[tuple[type, str]]()
         """Which methods were called by a message, each with the class of who got it."""
         self.outbox: list[tuple[ProcessId, Call]] = []
@@ -144,10 +149,9 @@ class System:
             one.name_ = its
             self.places[its] = one
 
-    def _introduce(self, name: str, place: Place) -> None:
+    def _introduce(self, name: str, place: Place, there: Mapping[str, type]) -> None:
         """Fill in whom a place knows: the one of a class, or in a list all others of it."""
         kind = type(place)
-        there = {base.__name__: base for one in self.places.values() for base in type(one).__mro__}
         for field, one in fields_of(kind).items():
             value = vars(place).get(field, initial(one))
             vars(place)[field] = value

@@ -18,7 +18,6 @@ import seatrial.examples.lease_lock
 from seatrial.checker.cli import zoo as zoo_command
 from seatrial.checker.cli.folder import left_after
 from seatrial.checker.search import folder
-from seatrial.checker.search.compiled import graph
 from seatrial.model.raft.rules import Raft
 
 Run = Callable[..., Ran]
@@ -221,5 +220,7 @@ def test_the_zoo_goes_on(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPat
 
 def test_says_which_graph_is_too_large(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """A liveness property needs all steps in memory."""
-    monkeypatch.setattr(graph, "all_memory", lambda: 100_000)
-    assert_refused(run("check", "raft-learner"), "29,646 steps are too many", "at most 1,111")
+    monkeypatch.setattr("seatrial.checker.search.liveness.graph.BYTES_PER_TRANSITION", 2**40)
+    ran = run("check", "raft-learner", "--format", "json")
+    assert (20, 29_646) == (ran.code, ran.json["transitions"])
+    assert ran.json["stopped_by"].endswith("MiB of memory, during liveness analysis")

@@ -255,7 +255,7 @@ def test_no_static_action_is_about_a_message() -> None:
 
 def test_a_search_stops_before_the_visited_set_outgrows_the_memory(monkeypatch: pytest.MonkeyPatch) -> None:
     """The next table would have 32 MiB; and batches are small where memory is."""
-    monkeypatch.setattr("seatrial.checker.search.verdict.resident_bytes", lambda: 70 << 20)
+    monkeypatch.setattr("seatrial.checker.search.budget.resident_bytes", lambda: 70 << 20)
     system, stated = built("ongaro")
     told: list[Any] = []
     searching = compiled.Exploration(system, stated, Limits(memory=100 << 20), told.append, None, False, 1)  # noqa: FBT003

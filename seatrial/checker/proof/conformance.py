@@ -12,6 +12,9 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import WORK, Unknown
 from seatrial.checker.proof.induction import changed_by
+from seatrial.checker.search.budget import (
+    LimitReached,
+)
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
 from seatrial.core.guard import Failure
@@ -162,6 +165,7 @@ def reactions(system: System) -> list[Part]:
     """Return each reaction that occurs in a system, once, in the order in which a search meets them.
 
     Of processes that are interchangeable, those of one: the others do the same under other names.
+    Raises LimitReached if the search cannot visit every state.
     """
     met: dict[tuple[ProcessId, Local, Event], Part] = {}
     left_out = {one for some in system.symmetries for one in some[1:]}
@@ -172,7 +176,11 @@ def reactions(system: System) -> list[Part]:
             met.setdefault((process, local, event), Part(process, event, local, outcome))
         return outcome
 
-    Engine().search(evolve(system, react=react), ())
+    result = Engine().search(evolve(system, react=react), ())
+    if result.interrupted:
+        raise KeyboardInterrupt
+    if result.stopped_by:
+        raise LimitReached(result.stopped_by)
     return list(met.values())
 
 

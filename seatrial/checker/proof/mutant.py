@@ -10,20 +10,30 @@ from functools import partial
 
 from attrs import evolve, frozen
 
+from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.proof.conformance import Conformance, Departure, does_too, first_departure, reactions
 from seatrial.checker.proof.smallest import Broken, broken_without
 from seatrial.checker.report import Report
+from seatrial.checker.search.budget import (
+    LimitReached,
+)
+from seatrial.checker.search.shrink import shrink
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.checker.trace.mutant import built
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.checker.zoo import exhibits, walk
+from seatrial.checker.zoo import Exhibit, exhibits
 from seatrial.core.catalogue import find_mutant, find_scenario, inductions
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Induction
 from seatrial.core.rule import Mutant
 from seatrial.core.system import System
 from seatrial.core.text import say
+
+CALM = Limits(states=2_000_000)
+"""Bounds the search for a mutant with too many states to exhaust. It counts work, so every machine agrees."""
 
 
 @frozen
@@ -32,7 +42,7 @@ class Judged:
 
     With a `run`, the departure is its step `at`, counted from 1. `broken` is what the step breaks if it does
     not ask for what was not so. Without a run, so many `reactions` were looked at; if none departs, `report`
-    is that of the search.
+    is that of the search. `stopped_by` names the limit that prevented the comparison.
     """
 
     mutant: Mutant
@@ -43,6 +53,7 @@ class Judged:
     broken: Broken | None = None
     reactions: int = 0
     report: Report | None = None
+    stopped_by: str | None = None
 
 
 def judge_mutant(induction: Induction, name: str) -> Judged:
@@ -50,25 +61,50 @@ def judge_mutant(induction: Induction, name: str) -> Judged:
     exhibit = {one.name: one for one in exhibits(induction.scenario)}.get(name)
     if exhibit is None or exhibit.is_exhausted:
         report = check(induction.scenario, mutant=name)
-        trace = report.trace
+        if report.result.interrupted:
+            raise KeyboardInterrupt
+        trace, stopped_by = report.trace, report.result.stopped_by
     else:
-        report, trace = None, walk(exhibit).trace
+        report, (trace, stopped_by) = None, _search_calmly(exhibit)
     judged = None if trace is None else judge_run(induction, replay(trace))
     if judged is not None and judged.departure is not None:
         return judged
     scenario = find_scenario(induction.scenario)
     mutant, hunted_with = find_mutant(scenario, name)
     parameters = scenario.complete(hunted_with)
+    if stopped_by:
+        return Judged(mutant, parameters, stopped_by=stopped_by)
     system, correct = built(scenario, parameters, mutant)[0], built(scenario, parameters, None)[0]
     conformance, count = Conformance(induction, system), 0
     # A mutated rule may look at names: the processes are not taken for interchangeable.
-    for reaction in reactions(evolve(system, symmetries=())):
+    try:
+        occurring = reactions(evolve(system, symmetries=()))
+    except LimitReached as error:
+        return Judged(mutant, parameters, stopped_by=str(error))
+    for reaction in occurring:
         if not does_too(correct, reaction):
             count += 1
             departure = conformance.departure(reaction)
             if departure is not None:
                 return Judged(mutant, parameters, None, None, departure, _broken(induction, departure), count)
     return Judged(mutant, parameters, reactions=count, report=report)
+
+
+def _search_calmly(exhibit: Exhibit) -> tuple[Trace | None, str]:
+    """Return the counterexample that a calm search finds, if any, and why the search is not exhaustive."""
+    from seatrial.checker.search.compiled.calm import search_calmly  # noqa: PLC0415  # it loads NumPy
+
+    case = make_case(exhibit.found_as, {}, exhibit.name, exhibit.hunt.killed_by)
+    look = case.scenario.description.look
+    calm = search_calmly(case.system, case.checked, exhibit.hunt.late or 0, CALM, look=look)
+    if calm.interrupted:
+        raise KeyboardInterrupt
+    trace = None
+    if calm.violation is not None:
+        violated = next(prop for prop in case.checked if prop.name == calm.violation.property)
+        violation = shrink(case.system, violated, calm.violation)
+        trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
+    return trace, calm.stopped_by or "the end of the calm search"
 
 
 def judge_run(induction: Induction, run: Replay) -> Judged:

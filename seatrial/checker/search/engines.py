@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from seatrial.checker.search import reference
+from seatrial.checker.search.budget import memory_limit
 from seatrial.checker.search.folder import Folder
-from seatrial.checker.search.resources import all_memory
-from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict, untold
+from seatrial.checker.search.verdict import Limits, Result, Tell, untold
 from seatrial.core.errors import WrongUsage
+from seatrial.core.platform import usable_memory
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
@@ -115,11 +116,11 @@ class Engine:
                 "--property that must always hold)"
             )
         if self.name == REFERENCE or system.quotient is not None:
-            from seatrial.checker.search.liveness.graph import explore  # noqa: PLC0415  # only where it is used
+            from seatrial.checker.search.liveness.graph import explore, with_graph  # noqa: PLC0415  # only where it is used
 
             self._refuse_folder()
             result = reference.search(system, properties, limits, tell)
-            return result, explore(system) if result.verdict is Verdict.HOLDS else None
+            return with_graph(result, limits, partial(explore, system))
         from seatrial.checker.search.compiled.graph import explored  # noqa: PLC0415
 
         warm(system, properties)
@@ -156,7 +157,9 @@ class Engine:
 
         if self.cluster is not None:
             return Disk(self.folder, ALL), limits
-        return Disk(self.folder, limits.memory or all_memory() * 3 // 4), evolve(limits, memory=None)
+        # The store must spill well before the limit at which the search would stop.
+        memory = min(memory_limit(limits.memory), usable_memory() * 3 // 4)
+        return Disk(self.folder, memory), evolve(limits, memory=None)
 
 
 def warm(system: System, properties: Sequence[Property]) -> None:

@@ -7,6 +7,9 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.search.budget import (
+    raise_if_interrupted,
+)
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
@@ -137,6 +140,8 @@ class Inspector:
                 said.append(Observation(evolve(stated, kind=Kind.ALWAYS), wrong))
             elif finding is not None:
                 said.append(Observation(stated, finding))
+        if said:
+            raise_if_interrupted()
         return tuple(said)
 
     def _in_order(self, said: Observations) -> Observations:

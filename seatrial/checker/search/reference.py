@@ -10,6 +10,12 @@ from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
+from seatrial.checker.search.budget import (
+    STOPPED,
+    Budget,
+    raise_if_interrupted,
+    stop_reason,
+)
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normal_of
 from seatrial.checker.search.verdict import (
@@ -28,7 +34,7 @@ from seatrial.core.system import Action, System, World
 ENGINE = "reference"
 
 LOOK_UP_EVERY = 500
-"""After so many states, the search looks at the clock and tells its progress."""
+"""After so many states, the search checks its memory and tells its progress."""
 
 CameFrom = dict[World, tuple[World, Action] | None]
 """For each state the one that it was found from, and by which action; None for the initial state."""
@@ -46,11 +52,10 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
     With `until`, the search also ends with the level in which that witness is reached.
     """
     inspector = Inspector(properties)
-    began = monotonic()
+    began, budget = monotonic(), Budget(limits)
     normal = normal_of(system)
-    first = normal(system.initial())
-    came_from: CameFrom = {first: None}
-    frontier, depth, seconds = [first], 0, 0.0
+    came_from: CameFrom = {}
+    depth = 0
     taken = Counter[str]()
     violated: dict[str, tuple[str, World, Action | None]] = {}  # property → finding, state, last action
     witnesses: dict[str, str] = {}
@@ -64,15 +69,18 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
             else:
                 witnesses.setdefault(one.stated.name, one.finding)
 
-    note(inspector.of_world(first), first, None)
-    try:
+    def explore() -> None:
+        nonlocal depth, stopped_by
+        first = normal(system.initial())
+        came_from[first], frontier = None, [first]
+        note(inspector.of_world(first), first, None)
         while frontier and not violated and until not in witnesses and not stopped_by:
             level: list[World] = []
             for number, world in enumerate(frontier):
-                if number % LOOK_UP_EVERY == 0:
+                if is_due := number % LOOK_UP_EVERY == 0:
                     seconds = monotonic() - began
                     tell(Progress(len(came_from), taken.total(), depth, len(frontier) - number, seconds))
-                if stopped_by := limits.reached(len(came_from), depth, seconds):
+                if stopped_by := budget.reached(len(came_from), depth, 0 if is_due else None):
                     break
                 is_stuck = True
                 for action, after, beyond in system.actions(world):
@@ -88,11 +96,17 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
                         level.append(after)
                         note(inspector.of_world(after), after, None)
                 if is_stuck and limits.deadlock:
+                    raise_if_interrupted()
                     violated.setdefault(DEADLOCK, ("no action is enabled", world, None))
             frontier = level
             depth += bool(level)
         if until in witnesses:
             stopped_by = f"{until} was reached"
+
+    try:
+        budget.call(explore)
+    except STOPPED as error:
+        stopped_by = stop_reason(error)
     except KeyboardInterrupt:
         stopped_by, interrupted = "the search was interrupted", True
 

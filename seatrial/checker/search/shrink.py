@@ -7,7 +7,13 @@ breadth first can say that.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
+from functools import partial
 
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+)
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.property import Property
@@ -15,22 +21,26 @@ from seatrial.core.system import Action, System
 
 
 def shrink(system: System, stated: Property, violation: Violation) -> Violation:
-    """Return a violation of the same property by a run that is one-minimal, and no longer."""
+    """Return a violation of the same property by a run that is one-minimal, and no longer.
+
+    If a limit interrupts the work, return the shortest run found so far.
+    """
     if not violation.actions:
         return violation
     inspector = Inspector([stated])
-    best = replayed(system, inspector, violation.actions)
-    assert best is not None, "the run to be shrunk does not fail"
-    size = max(1, len(best.actions) // 2)
-    while True:
-        shorter = _without_some(system, inspector, best.actions, size)
-        if shorter is not None:
-            best = shorter
-            size = max(1, min(size, len(best.actions) // 2))
-        elif size == 1:
-            return best
-        else:
-            size //= 2
+    budget, best = Budget(), violation
+    with suppress(LimitReached):
+        failing = budget.call(partial(replayed, system, inspector, violation.actions))
+        assert failing is not None, "the run to be shrunk does not fail"
+        best, size = failing, max(1, len(failing.actions) // 2)
+        while size:
+            shorter = budget.call(partial(_without_some, system, inspector, best.actions, size))
+            if shorter is None:
+                size //= 2
+            else:
+                best = shorter
+                size = max(1, min(size, len(best.actions) // 2))
+    return best
 
 
 def _without_some(

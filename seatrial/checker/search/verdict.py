@@ -5,7 +5,6 @@ from enum import Enum
 
 from attrs import Factory, frozen
 
-from seatrial.checker.search.resources import resident_bytes
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 
@@ -46,7 +45,8 @@ class Limits:
     """When a search gives up (None: never), and whether it looks for deadlocks.
 
     `states`, `seconds`, `memory` (bytes, of the whole program) and `depth` (actions) are for the whole
-    search; the level that is being explored when one is reached is not finished.
+    search; the level that is being explored when one is reached is not finished. Memory is always limited:
+    None selects a default that fits the machine.
     """
 
     states: int | None = None
@@ -55,16 +55,12 @@ class Limits:
     depth: int | None = None
     deadlock: bool = False
 
-    def reached(self, states: int, depth: int, seconds: float, soon: int = 0) -> str | None:
-        """Return in words which limit a search has reached, if any; it `soon` needs so many more bytes."""
+    def reached(self, states: int, depth: int) -> str | None:
+        """Name the limit on states or depth that is reached, if any. `Budget` adds time and memory."""
         if self.states is not None and states >= self.states:
             return f"the limit of {self.states:,} states"
         if self.depth is not None and depth >= self.depth:
             return f"the limit of {self.depth:,} actions"
-        if self.seconds is not None and seconds >= self.seconds:
-            return f"the limit of {self.seconds:g} seconds"
-        if self.memory is not None and resident_bytes() + soon >= self.memory:
-            return f"the limit of {self.memory // 2**20:,} MiB of memory"
         return None
 
 
@@ -140,12 +136,22 @@ class Result:
     asked: frozenset[str] = frozenset()
 
     @property
+    def promises(self) -> Mapping[str, str]:
+        """Alias of `liveness`, its name in the first release."""
+        return self.liveness
+
+    @property
     def exit_code(self) -> int:
         if self.verdict is Verdict.VIOLATED and self.violation and self.violation.loop is not None:
             return LIVENESS_VIOLATED
         if self.verdict is Verdict.INCOMPLETE and self.interrupted:
             return INTERRUPTED
         return self.verdict.exit_code
+
+
+def not_started(reason: str, engine: str) -> Result:
+    """Return the result of a search that a limit stopped before its first state."""
+    return Result(Verdict.INCOMPLETE, engine, 0, 0, 0, 0.0, stopped_by=reason)
 
 
 def verdict_of(violation: Violation | None, stopped_by: str | None) -> Verdict:

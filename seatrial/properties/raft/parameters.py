@@ -14,6 +14,9 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 
+MAX_REQUESTS = 1000
+"""Each request adds an action for every server."""
+
 RAFT_PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 0)", 2),
@@ -87,6 +90,8 @@ def invalid(parameters: Mapping[str, Any], name: str, expected: str) -> str:
 def object_to_raft(parameters: Mapping[str, Any]) -> str | None:
     """Return what is wrong with the combined parameters of a Raft group."""
     servers, in_flight = parameters["servers"], parameters["in-flight"]
+    if parameters.get("requests", 0) > MAX_REQUESTS:
+        return invalid(parameters, "requests", f"at most {MAX_REQUESTS:,}: each adds an action per server")
     if parameters["down"] > servers:
         return invalid(parameters, "down", f"at most {servers}, the number of servers")
     if in_flight is not None and in_flight < servers - 1:

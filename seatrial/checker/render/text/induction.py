@@ -100,6 +100,11 @@ def _undecided(judged: Judged) -> Iterator[str]:
             f"Each of the {len(judged.run.run)} steps of this run is a step of the proof. Other runs of the "
             "mutant may have a step that is not."
         )
+    if judged.stopped_by:
+        yield (
+            f"The search stopped at {judged.stopped_by}, before the mutant could be compared with the proof "
+            f"within these bounds: {pairs(judged.parameters)}."
+        )
     if judged.report is None:
         return
     yield f"No difference from the proof was found within these bounds: {pairs(judged.parameters)}."
@@ -152,4 +157,5 @@ def judged_json(judged: Judged) -> Json:
         "breaks": None if broken is None else broken.part.name,
         "state": None if broken is None else list(broken.told),
         "reactions": judged.reactions,
+        "stopped_by": judged.stopped_by,
     }

@@ -139,6 +139,11 @@ def _verdict(report: Report) -> str:  # noqa: PLR0911  # one a verdict
         case Verdict.VACUOUS:
             nothing = "The mutant survived" if report.case.mutant else f"{every} Nothing is violated"
             return f"VACUOUS. {nothing}, but this never occurred: {listed(report.idle)}."
+        case Verdict.INCOMPLETE if result.violated:
+            return (
+                f"INCOMPLETE ({result.stopped_by}). The search found a run for {listed(result.violated)} but "
+                "stopped before it had the trace; raise the limit to see it."
+            )
         case Verdict.INCOMPLETE:
             none = "No violation" if witness is None else f"{witness.name} was not reached"
             so_far = "" if result.liveness else f" {none} in the states visited so far."

@@ -8,12 +8,18 @@ alike one is kept, so a calm search that finds nothing shows nothing.
 
 from collections.abc import Callable, Hashable, Sequence
 from enum import Enum
-from functools import cache
+from functools import cache, partial
 from time import monotonic
 from typing import Any
 
 import numpy as np
 
+from seatrial.checker.search.budget import (
+    STOPPED,
+    Budget,
+    LimitReached,
+    stop_reason,
+)
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeySet
 from seatrial.checker.search.compiled.kernels.calm import EVENT, LOCAL, MOST_CHOICES, TASK, Looks
@@ -76,7 +82,12 @@ def search_calmly(
     `look` returns of a local state, and of a message, what states must have in common to look
     alike; None: all but the names.
     """
-    return _Search(system, properties, late, look).run(limits, tell)
+    budget = Budget(limits)
+    try:
+        search = budget.call(partial(_Search, system, properties, late, look))
+    except LimitReached as error:
+        return Calm(late, 0, 0, 0.0, stopped_by=str(error))
+    return search.run(budget, tell)
 
 
 class _Search:
@@ -116,20 +127,22 @@ class _Search:
             np.zeros((0, 2), np.uint64), np.zeros((0, 2), np.uint64), np.zeros(0, np.int64), self._twins()
         )
 
-    def run(self, limits: Limits, tell: Tell) -> Calm:
+    def run(self, budget: Budget, tell: Tell) -> Calm:
         began, states = monotonic(), 1
         violation, stopped_by, interrupted = None, None, False
         try:
             while len(self.levels[-1]) and violation is None and stopped_by is None:
                 with held_back():
-                    violation = self._go_on()
+                    violation = budget.call(self._go_on)
                 if not len(self.tasks) and self.cursor[0] == len(self.levels[-1]):
                     self.levels.append(self.made.take()[1])
                     self.cursor[:] = 0
                     states += len(self.levels[-1])
                 found, seconds = states + int(self.made.state[1]), monotonic() - began
                 tell(Progress(found, self.steps, len(self.levels), 0, seconds))
-                stopped_by = limits.reached(found, len(self.levels), seconds)
+                stopped_by = budget.reached(found, len(self.levels))
+        except STOPPED as error:
+            stopped_by = stop_reason(error)
         except KeyboardInterrupt:
             stopped_by, interrupted = "the search was interrupted", True
         if violation is not None:

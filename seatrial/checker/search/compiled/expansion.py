@@ -1,6 +1,7 @@
 """From one level towards the next: rows are expanded, and those of new states built."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 
 import numpy as np
 
@@ -49,6 +50,10 @@ class Expansion:
         self.steps_a_row = STEPS_A_ROW
         self.stuck: int | None = None
 
+    def _call_model(self, function: Callable[[], None]) -> None:
+        """Call a function that runs the model or its properties. A search overrides this to limit it."""
+        function()
+
     def _level(self, width: int) -> Level:
         """Return the level that is to be found next."""
         self.origins.begin_level()
@@ -93,7 +98,7 @@ class Expansion:
         self.crew.expand(self.tables.program, level.block(first))
         missing = [worker.missing[: worker.counters[MISSED]] for worker in self.crew.workers]
         if any(map(len, missing)):
-            self._learn(np.concatenate(missing))
+            self._call_model(partial(self._learn, np.concatenate(missing)))
         widest = max(int(worker.counters[TOO_WIDE]) for worker in self.crew.workers)
         if widest:
             room = self._room_for(widest + 2)
@@ -127,17 +132,23 @@ class Expansion:
                 worker.take(self.tables.program, level.block(first), share)
             self._build(level, after, first)
             done = upto
-        self.watch.look(workers)
+        self._call_model(partial(self.watch.look, workers))
 
     def _build(self, level: Level, after: Level, first: int) -> None:
         """Build the rows of what the workers chose: each worker's behind those of the one before it."""
         program, rows = self.tables.program, level.block(first)
-        into = [after.reserve(int(np.count_nonzero(worker.fresh))) for worker in self.crew.workers]
+        size = after.size
 
         def build(worker: Worker, at: int) -> tuple[Array, Array]:
             return worker.build(program, rows, first, after, at)
 
-        for parents, ordinals in self.crew.at_once(build, self.crew.workers, into):
+        try:
+            into = [after.reserve(int(np.count_nonzero(worker.fresh))) for worker in self.crew.workers]
+            built = self.crew.at_once(build, self.crew.workers, into)
+        except MemoryError:
+            after.size = size  # the reserved rows are uninitialized
+            raise
+        for parents, ordinals in built:
             self.origins.append(parents, ordinals)
         after.put_away()
 

@@ -5,7 +5,7 @@ its number by its fingerprint, and a second look at all rows writes down where e
 """
 
 from collections.abc import Iterator, Sequence
-from functools import cache
+from functools import cache, partial
 
 import numpy as np
 
@@ -16,16 +16,11 @@ from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.store.memory import Store
 from seatrial.checker.search.compiled.worker import ROWS, Worker
 from seatrial.checker.search.inspection import seen_by
-from seatrial.checker.search.liveness.graph import Graph
-from seatrial.checker.search.resources import all_memory
-from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict
-from seatrial.core.errors import WrongUsage
+from seatrial.checker.search.liveness.graph import Graph, with_graph
+from seatrial.checker.search.verdict import Limits, Result, Tell
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import System
-
-BYTES_A_STEP = 90
-"""What a graph needs while it is settled, measured with three million steps."""
 
 
 def explored(
@@ -40,16 +35,7 @@ def explored(
     """Search a space, and return the graph of it if it was exhausted and nothing is violated."""
     exploration = Exploration(system, properties, limits, tell, None, False, workers, store)  # noqa: FBT003  # not symmetric
     exploration.keeps_rows = True
-    result = exploration.run()
-    if result.verdict is not Verdict.HOLDS:
-        return result, None
-    if result.transitions * BYTES_A_STEP > all_memory():
-        most = all_memory() // BYTES_A_STEP
-        raise WrongUsage(
-            f"{result.transitions:,} steps are too many for a liveness property: it needs them all in memory "
-            f"(expected at most {most:,} on this machine, or a --property that must always hold)"
-        )
-    return result, _graph_of(exploration)
+    return with_graph(exploration.run(), limits, partial(_graph_of, exploration))
 
 
 def _graph_of(exploration: Exploration) -> Graph:

@@ -7,12 +7,24 @@ order of rows and actions.
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
+from math import inf
+from sys import maxsize
 from time import monotonic
 
 import numpy as np
+from attrs import evolve
 
+from seatrial.checker.search.budget import (
+    STOPPED,
+    Budget,
+    LimitReached,
+    clock,
+    overtime,
+    stop_reason,
+)
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
 from seatrial.checker.search.compiled.limits import MOST_IN_LEVEL
@@ -30,6 +42,7 @@ from seatrial.checker.search.verdict import (
     Tell,
     Verdict,
     Violation,
+    not_started,
     untold,
     verdict_of,
 )
@@ -45,6 +58,12 @@ FIRST_WIDTH = 4
 
 BYTES_A_STEP, FEWEST_ROWS = 2048, 4096
 """A batch has one step for so many bytes of a limit of memory, which is looked at between batches only."""
+
+MAX_BATCH_CELLS = 1 << 26
+"""The most numbers in the rows that one batch can produce; it keeps batches of very wide states small."""
+
+MIN_BATCH_SECONDS = 0.05
+"""Batches shrink as the deadline approaches, down to about this duration."""
 
 
 def search(
@@ -87,6 +106,12 @@ class Exploration(Expansion):
         self.symmetric, self.is_closed = symmetric, False
         super().__init__(system, properties, store or Store(), workers, symmetric=symmetric)
         self.limits, self.tell, self.until = limits, tell, until
+        # A store on disk manages its own memory: only the machine's capacity stops that search.
+        self._spills = self.store.memory is not None and limits.memory is None
+        self.budget = Budget(
+            evolve(limits, memory=maxsize) if self._spills else limits, has_checkpoint=self.store.keeps
+        )
+        self._rows_per_second = inf
         self.levels: list[Level] = []
         self.depth = 0
         self.stopped_by: str | None = None
@@ -100,7 +125,10 @@ class Exploration(Expansion):
     @with_large_stack
     def run(self) -> Result:
         violation = None
-        level, after, done = self._resume() if self.store.kept else self._begin()
+        try:
+            level, after, done = self.budget.call(self._resume if self.store.kept else self._begin)
+        except LimitReached as error:
+            return not_started(str(error), ENGINE)
         try:
             if self.watch.violated:
                 violation = self.inspector.violation_of(self.system, ())
@@ -114,12 +142,27 @@ class Exploration(Expansion):
             self._is_over(level, after)
         except KeyboardInterrupt:
             self.stopped_by, self.interrupted = "the search was interrupted", True
-            self._settle(level, after)
+            with suppress(*STOPPED):
+                self._settle(level, after)
             if violation is None and (self.watch.violated or self.stuck is not None):
                 violation = self._violation(level, after)
+        except STOPPED as error:
+            # The tables may be half updated, so no checkpoint is written: the previous one stays valid.
+            self.stopped_by = stop_reason(error)
+            violation = violation or self._salvage(level, after)
         finally:
             self.crew.close()
         return self._result(violation)
+
+    def _call_model(self, function: Callable[[], None]) -> None:
+        self.budget.call(function)
+
+    def _salvage(self, level: Level, after: Level) -> Violation | None:
+        """Return a violation that was found before a limit interrupted its level, if that is quick."""
+        if self.watch.violated or self.stuck is not None:
+            with suppress(LimitReached), overtime():
+                return Budget(self.limits).call(partial(self._violation, level, after))
+        return None
 
     def _begin(self) -> tuple[Level, Level, int]:
         """Return the first level, the next one, and how many rows of the first are expanded."""
@@ -192,7 +235,7 @@ class Exploration(Expansion):
             if self.until in self.watch.witnesses:
                 self.stopped_by = f"{self.until} was reached"
             elif not self.watch.violated:
-                self.stopped_by = Limits(depth=self.limits.depth).reached(0, self.depth, 0)
+                self.stopped_by = Limits(depth=self.limits.depth).reached(0, self.depth)
             if self.stopped_by or not level.size:
                 self._keep(level, after, 0)
         return self.stopped_by is not None
@@ -211,14 +254,16 @@ class Exploration(Expansion):
                     self._keep(level, after, first + begin)
                 if is_over:
                     return
-                end = min(used, begin + self._batch())
+                end, began = min(used, begin + self._batch()), clock.now()
                 with held_back():
                     self._expand(level, after, first, begin, end)
                     is_settled = self.store.offer(self.crew, first)
                     if is_settled:
                         self._build(level, after, first)
                     self._count(first)
-                    self.watch.look(self.crew.workers)
+                    self._call_model(partial(self.watch.look, self.crew.workers))
+                elapsed = clock.now() - began
+                self._rows_per_second = (end - begin) / elapsed if elapsed > 0 else inf
                 begin = end
             # The first step that is violated is in the batch in which it is first taken, or none is.
             if is_settled and not self.watch.bad_steps and not self.keeps_rows:
@@ -226,7 +271,9 @@ class Exploration(Expansion):
         self._settle(level, after)
 
     def _batch(self) -> int:
-        rows = ROWS * len(self.crew.workers)
+        in_time = self._rows_per_second * max(MIN_BATCH_SECONDS, self.budget.seconds_left / 2)
+        in_memory = MAX_BATCH_CELLS // (self.steps_a_row * (len(self.system.processes) + FIRST_WIDTH))
+        rows = max(1, int(min(ROWS * len(self.crew.workers), in_time, in_memory)))
         if memory := self.limits.memory or self.store.memory:
             rows = min(rows, max(FEWEST_ROWS, memory // BYTES_A_STEP // self.steps_a_row))
         if self.limits.states is not None:
@@ -237,7 +284,7 @@ class Exploration(Expansion):
         seconds, states = monotonic() - self.began, self.states
         self.tell(Progress(states, self.transitions, self.depth, frontier, seconds))
         soon = self.store.visited.bytes_for(min(frontier, self._batch()) * self.steps_a_row)
-        self.stopped_by = self.limits.reached(states, self.depth, seconds, soon)
+        self.stopped_by = self.budget.reached(states, self.depth, 0 if self._spills else soon)
         if self.stopped_by is None and found >= MOST_IN_LEVEL:
             self.stopped_by = f"the engine's own limit of {MOST_IN_LEVEL:,} states in one level"
         return self.stopped_by is not None

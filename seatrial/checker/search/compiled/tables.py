@@ -310,9 +310,9 @@ class Tables:
     def _offers_of(self, place: int) -> list[int]:
         """Return the bits of all static actions that begin with a process: none is known to be refused."""
         words = [0] * self._grown["offers"].array.shape[1]
-        for aid in self._static[:, 0].tolist():
-            if self._grown["actions"].array[aid, PROCESS] == place:
-                words[aid // 64 * OFFER + TAKES] |= 1 << aid % 64
+        static = self._static[:, 0]
+        for aid in static[self._grown["actions"].array[static, PROCESS] == place].tolist():
+            words[aid // 64 * OFFER + TAKES] |= 1 << aid % 64
         words[MOVES::OFFER] = words[TAKES::OFFER]
         return words
 

@@ -6,11 +6,18 @@ same whatever the machine.
 """
 
 from collections.abc import Sequence
+from functools import partial
 from time import monotonic
 from typing import Any
 
 import numpy as np
 
+from seatrial.checker.search.budget import (
+    STOPPED,
+    Budget,
+    LimitReached,
+    stop_reason,
+)
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap, both, resized
 from seatrial.checker.search.compiled.kernels.walk import (
@@ -47,7 +54,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 
-LOOK_UP_EVERY = 0.25
+LOOK_UP_EVERY = 0.1
 """Seconds, about, between two looks at the clock: a time limit and Ctrl-C are soon noticed."""
 
 LEFT_OUT = 0.25
@@ -60,12 +67,20 @@ def walk(
     plan: Plan = Plan(),
     tell: Tell = untold,
     folder: Folder | None = None,
+    *,
+    memory: int | None = None,
 ) -> Simulation:
     """Walk at random until a property is violated, or all runs are walked.
 
     With a `folder`, the runs are counted there; a simulation that finds some in it goes on behind them.
+    `memory` is the memory limit in bytes; None selects the default.
     """
-    return _Walker(system, properties, plan, tell, folder).run()
+    budget = Budget(Limits(seconds=plan.seconds, memory=memory), has_checkpoint=folder is not None)
+    try:
+        walker = budget.call(partial(_Walker, system, properties, plan, tell, folder))
+    except LimitReached as error:
+        return Simulation(0, 0, 0.0, {}, {}, stopped_by=str(error))
+    return walker.run(budget)
 
 
 class _Walker:
@@ -134,20 +149,22 @@ class _Walker:
             for name, bit in self.bit.items()
         }
 
-    def run(self) -> Simulation:
+    def run(self, budget: Budget) -> Simulation:
         plan, state, stopped_by, interrupted = self.plan, self.state, None, False
         at_once, seconds = 1, 0.0
         try:
             while state[RUN] < plan.runs and self.failure is None and stopped_by is None:
                 with held_back():
-                    self._walk(min(plan.runs, int(state[RUN]) + at_once))
+                    budget.call(partial(self._walk, min(plan.runs, int(state[RUN]) + at_once)))
                 took, seconds = monotonic() - self.began - seconds, monotonic() - self.began
-                at_once = max(1, int(at_once * min(2.0, LOOK_UP_EVERY / took)))
+                at_once = max(1, int(at_once * min(2.0, LOOK_UP_EVERY / took if took > 0 else 2.0)))
                 self.tell(Progress(int(state[RUN]), int(state[TAKEN]), plan.steps, plan.runs, seconds))
-                stopped_by = Limits(seconds=plan.seconds).reached(0, 0, seconds)
+                stopped_by = budget.reached()
                 is_last = stopped_by is not None or state[RUN] == plan.runs
                 if self.folder is not None and self.failure is None and (is_last or self.folder.is_due):
                     self._keep(self.folder)
+        except STOPPED as error:
+            stopped_by, self.failure = stop_reason(error), None  # the last step was not fully checked
         except KeyboardInterrupt:
             stopped_by, interrupted = "the simulation was interrupted", True
         runs, violation = int(state[RUN]), None

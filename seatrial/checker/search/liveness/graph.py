@@ -6,12 +6,17 @@ from typing import Any
 
 import numpy as np
 import numpy.typing as npt
-from attrs import frozen
+from attrs import evolve, frozen
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+)
 from seatrial.checker.search.inspection import seen_by
 from seatrial.checker.search.runs import normal_of
+from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.system import Action, System
 
@@ -19,6 +24,9 @@ Array = npt.NDArray[Any]
 
 Ask = Callable[[LivenessProperty, Goal], Array]
 """Return in which states a goal, or a trigger, of a liveness property returns None (bool)."""
+
+BYTES_PER_TRANSITION = 90
+"""The memory that liveness analysis needs, measured with three million transitions."""
 
 
 @frozen(eq=False)
@@ -55,6 +63,20 @@ def components(size: int, sources: Array, targets: Array) -> Array:
     """Return for each of `size` states the number of its strongly connected component (int32)."""
     matrix = csr_array((np.ones(len(sources), np.int8), (sources, targets)), shape=(size, size))
     return np.asarray(connected_components(matrix, directed=True, connection="strong")[1])
+
+
+def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tuple[Result, Graph | None]:
+    """Build the graph if a search held. If a limit prevents that, the result becomes incomplete."""
+    if result.verdict is not Verdict.HOLDS:
+        return result, None
+    budget = Budget(Limits(memory=limits.memory))
+    reason = budget.reached(more_bytes=result.transitions * BYTES_PER_TRANSITION)
+    if reason is None:
+        try:
+            return result, budget.call(build)
+        except LimitReached as error:
+            reason = str(error)
+    return evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=f"{reason}, during liveness analysis"), None
 
 
 def explore(system: System) -> Graph:

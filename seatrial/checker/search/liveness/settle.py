@@ -20,12 +20,17 @@ for a safety property: how much of it there is, is an assumption of the scenario
 """
 
 from collections.abc import Sequence
+from functools import partial
 from time import monotonic
 from typing import Any
 
 import numpy as np
 from attrs import evolve, frozen
 
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+)
 from seatrial.checker.search.liveness.fairness import (
     NOT_FAIR,
     Owed,
@@ -38,7 +43,7 @@ from seatrial.checker.search.liveness.graph import Array, Graph
 from seatrial.checker.search.liveness.judge import Standing, judge
 from seatrial.checker.search.liveness.lasso import Loops, path
 from seatrial.checker.search.runs import lifted
-from seatrial.checker.search.verdict import Result, Verdict, Violation
+from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import Goal, Lack, LivenessProperty, When
 
@@ -49,7 +54,9 @@ RENAMED = (
 """What stops a search under a quotient."""
 
 
-def settle(result: Result, graph: Graph, liveness: Sequence[LivenessProperty]) -> Result:
+def settle(
+    result: Result, graph: Graph, liveness: Sequence[LivenessProperty], limits: Limits = Limits()
+) -> Result:
     """Return the result of a search that exhausted a space, with each liveness property settled.
 
     The first that is violated, else the first that is undetermined, is shown by a run. If one cannot be
@@ -57,7 +64,15 @@ def settle(result: Result, graph: Graph, liveness: Sequence[LivenessProperty]) -
     """
     began = monotonic()
     shown: dict[str, Violation] = {}
-    answers = {stated.name: _settled(graph, stated) for stated in liveness}
+    answers: dict[str, tuple[Answer, Violation | None]] = {
+        stated.name: (Answer("unchecked"), None) for stated in liveness
+    }
+    budget, stopped_by = Budget(limits), None
+    try:
+        for stated in liveness:
+            answers[stated.name] = budget.call(partial(_settled, graph, stated))
+    except LimitReached as error:
+        stopped_by = f"{error}, during liveness analysis"
     for answer, violation in answers.values():
         if violation is not None:
             shown.setdefault(answer.standing, violation)
@@ -71,7 +86,9 @@ def settle(result: Result, graph: Graph, liveness: Sequence[LivenessProperty]) -
         violated=tuple(sorted(name for name, said in standing.items() if said == "violated")),
         liveness=standing,
         uncalled=tuple(name for name, (answer, _) in answers.items() if not answer.was_called_for),
-        stopped_by=RENAMED.format(" and ".join(open_ones)) if open_ones else result.stopped_by,
+        stopped_by=(stopped_by or RENAMED.format(" and ".join(open_ones)))
+        if open_ones
+        else result.stopped_by,
         seconds=result.seconds + monotonic() - began,
     )
 

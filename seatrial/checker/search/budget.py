@@ -1,0 +1,217 @@
+"""Enforce time and memory limits.
+
+An engine polls `Budget.reached` between units of work and stops cleanly. Code that cannot poll, such as a
+model or a property, runs under `Budget.call`, where a watchdog interrupts it shortly after the limit.
+`time_limit` sets one deadline for all the phases of a command.
+"""
+
+import gc
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from contextvars import ContextVar
+from math import inf
+from pathlib import Path
+from threading import Lock, get_ident
+from time import monotonic
+from typing import NamedTuple, TypeVar
+
+from seatrial.checker.search.verdict import Limits
+from seatrial.core.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
+
+T = TypeVar("T")
+
+MIB = 2**20
+
+GRACE_SECONDS, GRACE_FRACTION = 0.2, 0.01
+"""An engine has the larger of these, after its deadline, to stop cleanly before it is interrupted."""
+
+CHECKPOINT_GRACE_SECONDS = 5.0
+"""Extra grace for a search with a checkpoint, because an interrupted batch cannot be saved."""
+
+GRACE_BYTES = 64 * MIB
+"""A process that starts near or above its memory limit may grow by this much before it is interrupted."""
+
+OUT_OF_MEMORY = "the limit of available memory"
+
+
+class LimitReached(BaseException):
+    """A limit interrupted the work; the message names it. ``except Exception`` in a model cannot hide it."""
+
+
+STOPPED = (LimitReached, MemoryError)
+"""The exceptions that make a search incomplete."""
+
+
+def stop_reason(error: BaseException) -> str:
+    """Name the limit behind one of the `STOPPED` exceptions."""
+    return OUT_OF_MEMORY if isinstance(error, MemoryError) else str(error)
+
+
+def memory_limit(requested: int | None = None) -> int:
+    """Return the memory limit in bytes: the requested one if the machine allows it, or a default."""
+    usable = usable_memory()
+    if requested is not None:
+        return min(requested, usable * 9 // 10)
+    # The floor is for systems that report little available memory but free more on demand.
+    return min(usable * 3 // 4, max(usable // 4, resident_bytes() + available_memory() * 9 // 10))
+
+
+class _Clock:
+    """The clock for time limits. It stands still during the one-time compilation of kernels."""
+
+    def __init__(self) -> None:
+        self.pauses = 0
+        self._lock = Lock()
+        self._state: tuple[float, float | None] = 0.0, None  # the offset, and the reading while paused
+
+    def now(self) -> float:
+        offset, frozen = self._state
+        return monotonic() - offset if frozen is None else frozen
+
+    @contextmanager
+    def paused(self) -> Iterator[None]:
+        """Exempt a block from time limits and from interruption."""
+        with self._lock:
+            self.pauses += 1
+            self._state = 0.0, self.now()
+        try:
+            yield
+        finally:
+            with self._lock:
+                self.pauses -= 1
+                if not self.pauses:
+                    self._state = monotonic() - self.now(), None
+
+
+clock = _Clock()
+
+
+class _Deadline(NamedTuple):
+    at: float = inf
+    seconds: float = 0.0
+
+    @property
+    def grace(self) -> float:
+        return max(GRACE_SECONDS, GRACE_FRACTION * self.seconds)
+
+    def __str__(self) -> str:
+        return f"the limit of {self.seconds:g} seconds"
+
+
+_NEVER = _Deadline()
+_deadline = ContextVar("deadline", default=_NEVER)
+_calling: ContextVar["Budget | None"] = ContextVar("calling", default=None)
+
+
+def _earliest(seconds: float | None) -> _Deadline:
+    return min(_deadline.get(), _NEVER if seconds is None else _Deadline(clock.now() + seconds, seconds))
+
+
+@contextmanager
+def _until(deadline: _Deadline) -> Iterator[None]:
+    token = _deadline.set(deadline)
+    try:
+        yield
+    finally:
+        _deadline.reset(token)
+
+
+def time_limit(seconds: float | None) -> AbstractContextManager[None]:
+    """Give all budgets created in a block one deadline, counted from this call.
+
+    An earlier enclosing deadline still applies.
+    """
+    return _until(_earliest(seconds))
+
+
+def overtime() -> AbstractContextManager[None]:
+    """Allow a block a moment even if the deadline has passed, to conclude from what was already found."""
+    deadline = _deadline.get()
+    return _until(deadline._replace(at=max(deadline.at, clock.now() + deadline.grace)))
+
+
+class Budget:
+    """The limits of one phase of a search, counted from now, within the enclosing `time_limit`."""
+
+    def __init__(self, limits: Limits = Limits(), *, has_checkpoint: bool = False) -> None:
+        self._limits = limits
+        self._deadline = deadline = _earliest(limits.seconds)
+        self._cutoff = deadline.at + deadline.grace + (CHECKPOINT_GRACE_SECONDS if has_checkpoint else 0)
+        self.memory = memory_limit(limits.memory)
+        self._memory_cutoff = max(self.memory, resident_bytes() + GRACE_BYTES)
+        self._memory_reason = f"the limit of {self.memory // MIB:,} MiB of memory"
+        self.interrupted_by: str | None = None
+
+    @property
+    def seconds_left(self) -> float:
+        """The time until the deadline; infinite if there is none."""
+        return max(0.0, self._deadline.at - clock.now())
+
+    def reached(self, states: int = 0, depth: int = 0, more_bytes: int | None = 0) -> str | None:
+        """Name the limit that a search has reached, if any.
+
+        `more_bytes` are about to be allocated. None skips the memory check, which costs a system call.
+        """
+        if reason := self._limits.reached(states, depth):
+            return reason
+        if not self.seconds_left:
+            return str(self._deadline)
+        if more_bytes is not None and resident_bytes() + more_bytes >= self.memory:
+            return self._memory_reason
+        return None
+
+    def call(self, function: Callable[[], T]) -> T:
+        """Call a function; raise LimitReached if it overruns the time or memory limit, or memory runs out.
+
+        The function may be interrupted anywhere, so do not rely on data that it was modifying.
+        """
+        thread, profiler, collects = get_ident(), sys.getprofile(), gc.isenabled()
+        token = _calling.set(self)
+        try:
+            result = call_with_watchdog(function, lambda: self._should_interrupt(thread), LimitReached)
+            raise_if_interrupted()
+        except (Exception, LimitReached) as error:
+            if not self.interrupted_by and not isinstance(error, MemoryError):
+                raise
+            # The purity checks on models change both settings, and their cleanup may have been cut short.
+            if profiler is None:
+                sys.setprofile(None)
+            if collects:
+                gc.enable()
+            raise LimitReached(self.interrupted_by or OUT_OF_MEMORY) from None
+        finally:
+            _calling.reset(token)
+        return result
+
+    def _should_interrupt(self, thread: int) -> bool:
+        if clock.now() >= self._cutoff:
+            reason = str(self._deadline)
+        elif resident_bytes() >= self._memory_cutoff:
+            reason = self._memory_reason
+        else:
+            return False
+        if _is_importing_library(thread) or clock.pauses:
+            return False
+        self.interrupted_by = reason
+        return True
+
+
+def raise_if_interrupted() -> None:
+    """Raise LimitReached again if a bare ``except`` swallowed it: what that code returned means nothing."""
+    budget = _calling.get()
+    if budget is not None and budget.interrupted_by:
+        raise LimitReached(budget.interrupted_by)
+
+
+def _is_importing_library(thread: int) -> bool:
+    """Return whether a guarded call is importing a library, which an interruption would leave unusable."""
+    frame = sys._current_frames().get(thread)  # noqa: SLF001  # documented, despite its name
+    while frame is not None and frame.f_code is not Budget.call.__code__:
+        if frame.f_code.co_name == "<module>":
+            package = str(frame.f_globals.get("__name__")).partition(".")[0]
+            is_installed = {"site-packages", "dist-packages"} & set(Path(frame.f_code.co_filename).parts)
+            if is_installed or package == "seatrial" or package in sys.stdlib_module_names:
+                return True
+        frame = frame.f_back
+    return False
