@@ -129,3 +129,11 @@ def test_a_system_to_start_from(user: Path) -> None:
     assert made.returncode == 0, made.stderr
     checked = run(user, "seatrial", "check", "work:work", "--mutant", "eager", "--engine", "reference")
     assert "work:work with the mutant eager: VIOLATED: no-job-is-lost." == checked.stdout.split("\n")[0]
+
+
+def test_the_wheel_has_the_traces(user: Path, wheel: Path) -> None:
+    """Cited ids and the gallery need them."""
+    traces = {path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial/traces").rglob("*.*")}
+    with ZipFile(wheel) as packed:
+        assert traces <= set(packed.namelist())
+    assert "n1 and n3 were both elected" in run(user, "seatrial", "cite", "ST-2PAWDJDPDQ").stdout

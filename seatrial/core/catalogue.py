@@ -80,6 +80,11 @@ def inductions() -> "tuple[Induction, ...]":
     return _all("INDUCTIONS")
 
 
+def claims() -> tuple[Any, ...]:
+    """Return the claims that plugins examine. Each has an `id` and a `statement`."""
+    return _all("CLAIMS", GUESTS)
+
+
 def tables() -> "tuple[Table, ...]":
     """Return every table of the catalogue."""
     return _all("TABLES")

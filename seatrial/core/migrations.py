@@ -16,6 +16,7 @@ MOVED_MODULES = {
         for name in ("commitment", "disks", "logs", "membership", "votes")
     },
     "model.raft.mutants.offices": "seatrial.model.raft.mutants.leases",
+    "model.raft.readings": "seatrial.article.evidence.readings",
 }
 
 

@@ -88,6 +88,8 @@ def test_list_as_json(run: Run) -> None:
         "scenarios",
         "properties",
         "liveness",
+        "promises",
+        "claims",
         "mutants",
         "lemmas",
         "examples",

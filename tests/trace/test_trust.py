@@ -98,3 +98,8 @@ def test_a_driver_runs_once_the_user_names_it(run):
 def test_a_file_sends_no_terminal_commands(run):
     result = run("show", write(Path("t.json"), changed(VOTES, scenario="raft@a \x1b[2K\rb")))
     assert_refused(result, r"a \x1b[2K\rb")
+
+
+def test_a_citation_quotes_the_run_and_not_the_file(run):
+    file = write(Path("t.json"), {**VOTES, "finding": "n1 and n3 were never elected in term 1"})
+    assert "were both elected" in run("cite", file).out

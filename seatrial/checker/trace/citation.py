@@ -48,7 +48,7 @@ def citation_of(trace: Trace, path: Path) -> Citation:
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
     steps = f"{len(trace.steps)} step{'' if len(trace.steps) == 1 else 's'}"
     shown = shows(trace.property, again.kind, trace.loop)
-    title = f"{trace.scenario}{with_mutant} {shown} in {steps}: {trace.finding}"
+    title = f"{trace.scenario}{with_mutant} {shown} in {steps}: {again.finding}"
     command = command_of(trace, again.scenario)
     text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; found again by: {command}"
     return Citation(trace.id, command, text, _bibtex(trace.id, title, command))

@@ -61,6 +61,8 @@ class Replay:
         """Whether the trace shows a witness, which violates nothing."""
         return self.kind is Kind.SOMETIMES
 
+    is_sight = is_witness  # its name in the first release
+
 
 def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Collection[str] = ()) -> Replay:
     """Run a trace on the current model: ``replay("ST-2PAWDJDPDQ")`` or ``replay("trace.json")``.

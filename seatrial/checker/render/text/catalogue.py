@@ -14,7 +14,7 @@ T = TypeVar("T")
 def listing_json(name: str | None = None) -> Json:
     """Return the catalogue, or of a scenario or a user's module what is in it, as one JSON object."""
     scenarios = _scenarios(name)
-    return {
+    listing: dict[str, Json] = {
         "scenarios": [
             {
                 "name": called,
@@ -58,7 +58,14 @@ def listing_json(name: str | None = None) -> Json:
             {"name": table.name, "sentence": table.sentence}
             for table in (catalogue.tables() if name is None else ())
         ],
+        "claims": [
+            {"id": claim.id, "statement": claim.statement}
+            for claim in (catalogue.claims() if name is None else ())
+        ],
     }
+    for entry in (listing, *listing["scenarios"]):
+        entry["promises"] = entry["liveness"]  # its key in the first release
+    return listing
 
 
 def _scenarios(name: str | None) -> Mapping[str, Scenario]:

@@ -1,0 +1,35 @@
+"""Traces written by earlier releases open, replay and can be cited under the same id.
+
+``traces/RELEASE.jsonl`` holds the traces that a release shipped. ``traces/RELEASE-walks.jsonl`` holds random
+runs that it recorded of its scenarios, which cover more kinds of action. Never regenerate these files.
+"""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from seatrial import replay
+from seatrial.checker.trace.citation import citation_of
+from seatrial.checker.trace.file import read
+from seatrial.checker.trace.library import find_trace
+
+
+def stored(suffix):
+    for release in ("f8a2c34", "34ba862"):
+        file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
+        for trace in map(json.loads, file.read_text(encoding="utf-8").splitlines()):
+            yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}")
+
+
+@pytest.mark.parametrize("trace", list(stored("")))
+def test_a_shipped_trace_can_be_cited(trace):
+    """Citing replays the trace and compares every step with the file."""
+    assert citation_of(read(trace, "trace"), Path("trace")).id == trace["id"]
+    assert find_trace(trace["id"])["actions"] == trace["actions"]
+
+
+@pytest.mark.parametrize("trace", list(stored("-walks")))
+def test_a_recorded_run_replays(trace):
+    result = replay(trace)
+    assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
