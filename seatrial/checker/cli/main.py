@@ -14,7 +14,7 @@ import click
 from seatrial.checker.cli.streams import complain, configure_streams
 from seatrial.core.errors import WrongUsage, unknown
 
-WRONG_USAGE, INTERRUPTED = 2, 130
+WRONG_USAGE, INCOMPLETE, INTERRUPTED = 2, 20, 130
 
 COMMANDS: Mapping[str, tuple[str, str]] = {
     "new": (".new:new", "Write a small system and its test, to start from."),
@@ -97,6 +97,9 @@ def main(arguments: Sequence[str] | None = None) -> None:
         code = INTERRUPTED
     except WrongUsage as error:
         complain(str(error))
+    except MemoryError:
+        complain("INCOMPLETE: out of memory; use smaller bounds")
+        code = INCOMPLETE
     except Exception as error:
         from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # only where something is wrong
 
