@@ -3,28 +3,31 @@
 from seatrial.article.evidence import lemmas
 from seatrial.article.zh_tw import CHINESE
 from seatrial.core.lemma import Lemma, lemmas_in
-from seatrial.core.scenario import Scenario
 
 LEMMAS: tuple[Lemma, ...] = lemmas_in(lemmas)
 
 
-def __getattr__(name: str) -> tuple[Scenario, ...]:
-    """Return `SCENARIOS`, those that claims search: found by name, not listed, and loaded when asked for."""
-    if name != "SCENARIOS":
+def __getattr__(name: str) -> tuple[object, ...]:
+    """Return `CLAIMS`, or the `SCENARIOS` they search, which are not listed. Both are loaded lazily."""
+    if name not in {"CLAIMS", "SCENARIOS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from seatrial.article.claims import searched  # noqa: PLC0415  # as above
+    from seatrial.article.claims import CLAIMS, searched  # noqa: PLC0415  # as above
 
-    return searched()
+    return CLAIMS if name == "CLAIMS" else searched()
 
 
 RENAMED = {
     "a-restore-loses-nothing": "restore-loses-write",
+    "an-address-is-of-one-pod-for-ever": "address-reused",
+    "followers-have-what-their-leader-has": "a-leader-has-what-is-of-its-term",
     "no-container-is-restarted": "container-restarted",
     "no-leader-is-replaced": "leader-replaced",
     "no-leader-is-unseated": "leader-unseated",
     "no-pod-gets-running": "pod-runs",
     "no-pod-is-bound": "pod-bound",
     "no-pod-is-made": "pod-replaced",
+    "no-pod-is-reached-without-an-apiserver": "reached-without-apiserver",
+    "no-service-leads-to-a-pod": "service-leads-to-pod",
     "no-static-pod-runs": "static-pod-runs",
     "no-taken-write-is-lost": "unacknowledged-write-lost",
     "nobody-goes-on-asking-the-dead": "stuck-on-dead-apiserver",
@@ -33,8 +36,10 @@ RENAMED = {
     "nothing-is-allowed": "request-allowed",
     "nothing-is-committed": "entry-committed",
     "nothing-is-refused": "request-refused",
+    "nothing-runs-again": "runs-again",
     "revisions-never-rewind": "revision-rewinds",
+    "whoever-is-bound-has-an-address": "bound-without-address",
 }
-"""The witnesses of today, by the properties that denied them: traces of before name these."""
+"""Current names of properties, by their earlier names. Most were negations of what is now a witness."""
 
 PHRASES = dict.fromkeys(("zh-Hant", "zh-TW"), CHINESE)

@@ -150,6 +150,7 @@ def test_json_says_what_was_measured(capsys: pytest.CaptureFixture[str]) -> None
     """The JSON has what it takes to make the table again, and counts that add up."""
     told = typed(capsys, "election", *SHORT, "--servers", 3, "--logs", "equal", "--format", "json").json
     assert told["settings"] == {
+        "vary": [1, 3],
         "servers": 3,
         "timeouts": [[150_000, 155_000], [150_000, 300_000]],
         "apart": 0,

@@ -1,12 +1,15 @@
-"""The plot of elections: what is drawn is where the numbers say, and everybody can read it."""
+"""Charts: what is drawn is where the numbers say, and everybody can read it."""
 
 import re
+from fractions import Fraction
 from functools import cache
 from xml.etree import ElementTree as ET
 
 import pytest
 
-from seatrial.article.render.plot import BOTTOM, COLOURS, LEFT, RIGHT, TOP, curve, draw
+from seatrial.article.render.charts import CLAIM_CHARTS, election_chart, practice_chart
+from seatrial.article.render.plot import BOTTOM, COLOURS, LEFT, RIGHT, TOP, draw
+from seatrial.article.render.words import Speaker
 from seatrial.article.studies import elections
 from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import Conducted, conduct
@@ -21,21 +24,53 @@ def conducted() -> Conducted:
     return conduct(elections.STUDY, {"timeouts": tuple((low * MS, high * MS) for low, high in spans)}, 20)
 
 
+def paths(chart):
+    return {label: path for path, label in re.findall(r' d="([^"]+)"><title>(.*?)</title>', draw(chart))}
+
+
+def test_hosts_chart():
+    """To tolerate f failures takes 2f + 1 stacked hosts, or 3f + 2 external ones."""
+    chart = CLAIM_CHARTS["external-double-cost"](Fraction(99, 100))
+    assert [[y for _, y in curve.points] for curve in chart.panels[0].curves] == [
+        [3, 5, 7, 9],
+        [5, 8, 11, 14],
+        [6, 10, 14, 18],
+    ]
+    assert paths(chart)["twice stacked"].endswith(f"L{RIGHT} {TOP}")
+
+
+def test_cost_chart():
+    """One master is down for 87.6 hours a year; at a host-day each, that adds 0.24 hosts."""
+    chart = CLAIM_CHARTS["three-to-five"](Fraction(99, 100))
+    assert chart.panels[0].curves[0].points[0] == (1, 1.24)
+    assert "總成本（主機台數）" in draw(chart, Speaker("zh-TW"))
+
+
+@pytest.mark.parametrize(
+    "up", [Fraction(1, 10**9), Fraction(1, 2), Fraction(99, 100), 1 - Fraction(1, 10**400)]
+)
+def test_practice_chart_fits_its_axes(up):
+    """Every point is inside its panel, at extreme availabilities too."""
+    points = re.findall(r"[ML]([-\d.]+) ([-\d.]+)", "".join(paths(practice_chart(up)).values()))
+    assert len(points) == 9 + 5 + 9 + 9
+    assert all(LEFT <= float(x) <= RIGHT and TOP <= float(y) <= BOTTOM for x, y in points)
+
+
 def test_steps_are_where_the_numbers_say() -> None:
     """A curve rises from nothing to all, at the times of the trials; without a leader it stays at nothing."""
-    wide, none, _ = conducted().rows
-    steps = [tuple(map(float, one)) for one in re.findall(r"H([\d.]+)V([\d.]+)", curve(wide))]
+    wide, curves = conducted().rows[0], paths(election_chart(conducted()))
+    steps = [tuple(map(float, one)) for one in re.findall(r"H([\d.]+)V([\d.]+)", curves["150-300"])]
     assert steps == sorted(steps, key=lambda step: (step[0], -step[1]))
     assert len(steps) == 20
     assert steps[9][1] == (TOP + BOTTOM) / 2
     worst = wide.summary["worst_ms"]
     assert 5 * 2000 ** ((steps[-1][0] - LEFT) / (RIGHT - LEFT)) == pytest.approx(worst, rel=0.01)
-    assert curve(none) == f"M{LEFT} {BOTTOM}H{RIGHT}"
+    assert curves["150-150"] == f"M{LEFT} {BOTTOM}H{RIGHT}V{BOTTOM}"
 
 
 def test_picture_tells_what_it_is() -> None:
     """The rows of the paper's panels are drawn in theirs, others in one of their own, and told in words."""
-    root = ET.fromstring(draw(conducted()))  # noqa: S314  # it was written here
+    root = ET.fromstring(draw(election_chart(conducted())))  # noqa: S314  # it was written here
     texts = [text.text for text in root.iter(f"{SVG}text")]
     assert {"How much randomness", "How long the shortest time-out", "As asked"} <= set(texts)
     assert (texts.count("150-300"), texts.count("20-30")) == (2, 1)

@@ -9,12 +9,16 @@ from attrs import asdict
 
 from seatrial.article.claim import Claim
 from seatrial.article.claims import CLAIMS, find_claim
+from seatrial.article.commands.options import plot_option
+from seatrial.article.evidence.counts import UP
+from seatrial.article.render.charts import CLAIM_CHARTS
 from seatrial.article.render.page import claim_page, claims_page, on_screen, overview
-from seatrial.article.render.report import claim_json, claims_json
+from seatrial.article.render.plot import draw
+from seatrial.article.render.report import claim_json, claims_json, correction_json
 from seatrial.article.render.words import Speaker
 from seatrial.article.settle import Court, Settled, exit_code
 from seatrial.checker.cli.options import Output, language_option, report_options
-from seatrial.checker.cli.output import publish
+from seatrial.checker.cli.output import publish, write_text
 from seatrial.checker.cli.screen import complain, progress_of, words_of_search
 from seatrial.checker.render import FORMS
 from seatrial.checker.render.html.site import CAPTIONS
@@ -31,6 +35,7 @@ from seatrial.locale import LANGUAGES
 @language_option
 @click.option("--mutant", metavar="NAME", help="ask the same of this mutant, a name or my_module:MyMutant")
 @report_options()
+@plot_option
 @click.option(
     "--traces",
     type=Output(is_folder=True),
@@ -43,6 +48,7 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     mutant: str | None,
     form: str | None,
     output: Path | None,
+    plot: Path | None,
     traces: Path | None,
 ) -> int:
     """Test what an article says of Kubernetes and Raft, or show NAME, one of its statements, in detail.
@@ -53,6 +59,8 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     Exit codes: 0 each statement is settled, true or not; 20 the evidence of one is incomplete, or contradicts
     the correct statement, too; 130 interrupted; 2 wrong usage.
     """
+    if plot is not None and name not in CLAIM_CHARTS:
+        raise WrongUsage(f"--plot needs a claim that has a chart. Name {' or '.join(CLAIM_CHARTS)}.")
     if traces is not None:
         return _write_traces(traces)
     chosen = CLAIMS if name is None else (find_claim(name),)
@@ -71,6 +79,8 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     settled = _settle(chosen, court)
     if name is not None:
         page, report, trace = claim_page(settled[0], tell), claim_json(settled[0], tell), settled[0].trace
+        if form == "json" or output is not None:  # with a mutant, this settles the claim a second time
+            report |= correction_json(settled[0])
     else:
         page = claims_page(settled, tell) if form == "markdown" else overview(settled, tell)
         report, trace = claims_json(settled, tell), None
@@ -78,6 +88,8 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     told = page.rstrip("\n") if form == "markdown" else on_screen(page)
     shown, opens = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
     publish(report, lambda _: told, shown, output, trace, language=opens)
+    if plot is not None:
+        write_text(plot, draw(CLAIM_CHARTS[chosen[0].id](UP), tell))
     return exit_code(settled) if len(settled) == len(chosen) else INTERRUPTED
 
 

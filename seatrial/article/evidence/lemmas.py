@@ -84,6 +84,16 @@ def as_many_of_each_cost_twice() -> Any:
     return Implies(And(f >= 0, m == each, n == each), And(bears, no_more, m + n == 2 * each))
 
 
+@lemma(_told_external, cites="the article, topologies")
+def two_and_four_cost_twice() -> Any:
+    """Two control planes and four members tolerate any one failure. So do three stacked hosts, half as many,
+    but not two.
+    """
+    return Implies(
+        And(m == 2, n == 4), And(external_bears(m, n, 1), stacked_bears(3, 1), Not(stacked_bears(2, 1)))
+    )
+
+
 def _told_even(found: Found) -> str:
     even = 2 * found["k"]
     return say("{} members tolerate {} failures, as {} do", even, quorum.tolerated(even), even - 1)

@@ -1,26 +1,20 @@
-"""The paper's Figure 16 as SVG: which share of the trials had a leader again after how long.
+"""Line and step charts as SVG, on linear or logarithmic axes.
 
 Colours follow the reader's light or dark theme, curves differ by their dashes as well as by colour, and the
 picture tells its title and a description to who cannot see it. Why not a library: matplotlib brings eight
 others, and letters as outlines; of the light ones, pygal has no steps, leather no logarithmic axis.
 """
 
-from collections.abc import Iterator, Sequence
-from math import log10
+from collections.abc import Callable, Iterator, Sequence
+from html import escape
+from math import ceil, floor, log10
 
-from seatrial.article.studies.clock import MS
-from seatrial.article.studies.study import Conducted, Measured
-
-PANELS = {"randomness": "How much randomness", "scale": "How long the shortest time-out", None: "As asked"}
-"""The titles of the paper's panels, by their names in a row; rows that are in neither have their own."""
-
-TICKS = (5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000)
-"""Milliseconds, up to the time at which a trial ends; what took less than the first is drawn there."""
+from attrs import frozen
 
 WIDTH, LEFT, RIGHT, HEAD, TOP, BOTTOM, ROOM = 800, 72, 624, 44, 40, 280, 332
 """Pixels: the picture's width and the title's height; in a panel, the edges of its plot, and its height."""
 
-TITLE, NAMED = "Time without a leader after a crash", 'role="img" aria-labelledby="title description"'
+NAMED = 'role="img" aria-labelledby="title description"'
 
 NEAR = 0.4
 """Pixels within which two points are one."""
@@ -47,88 +41,139 @@ STYLE = (
 DARK_STYLE = "text{fill:#b6c2cf}.paper{fill:#0d1117}.grid{stroke:#262c36}"
 
 
-def draw(conducted: Conducted) -> str:
-    """Return the plot of a study of elections as the text of an SVG file; the same bytes every time."""
-    found = {
-        title: [row for row in conducted.rows if name in (row.summary["panels"] or [None])]
-        for name, title in PANELS.items()
-    }
-    panels = {title: rows for title, rows in found.items() if rows}
-    labels = list(dict.fromkeys(_label(row) for rows in panels.values() for row in rows))
-    seen = "; ".join(f"{title}: {', '.join(map(_half, rows))}" for title, rows in panels.items())
+@frozen
+class Axis:
+    """An axis from its first tick to its last."""
+
+    label: str
+    ticks: Sequence[float]
+    is_log: bool = False
+
+    def pixel(self, value: float, start: int, end: int) -> float:
+        """Return the position of a value, to a tenth of a pixel; one below the first tick is drawn there."""
+        values = self.ticks[0], self.ticks[-1], max(value, self.ticks[0])
+        low, high, scaled = map(log10, values) if self.is_log else values
+        return round(start + (end - start) * (scaled - low) / (high - low), 1)
+
+
+@frozen
+class Curve:
+    """Points from left to right; the `description` is for screen readers."""
+
+    label: str
+    points: Sequence[tuple[float, float]]
+    description: str
+    is_stepped: bool = False
+
+
+@frozen
+class Panel:
+    """Curves on one pair of axes; `legend` is the heading above their labels."""
+
+    title: str
+    x: Axis
+    y: Axis
+    curves: Sequence[Curve]
+    legend: str = ""
+
+
+@frozen
+class Chart:
+    """Panels, one below the other."""
+
+    title: str
+    panels: Sequence[Panel]
+
+
+def fitted_panel(
+    title: str, x: str, y: str, curves: Sequence[Curve], *, log_x: bool = False, log_y: bool = False
+) -> Panel:
+    """Return a panel whose axes, labelled `x` and `y`, cover all points."""
+    xs, ys = zip(*(point for curve in curves for point in curve.points), strict=True)
+    return Panel(title, _fitted_axis(x, xs, is_log=log_x), _fitted_axis(y, ys, is_log=log_y), curves)
+
+
+def _fitted_axis(label: str, values: Sequence[float], *, is_log: bool) -> Axis:
+    """Return an axis of at most ten intervals between round numbers."""
+    if is_log:
+        powers = [log10(max(value, 1e-300)) for value in values]  # an exact fraction may underflow to 0
+        low = floor(min(powers))
+        high = max(ceil(max(powers)), low + 1)
+        stride = ceil((high - low) / 10)
+        return Axis(label, [10.0**power for power in range(low, high + stride, stride)], is_log=True)
+    least = max(values) / 10
+    if all(isinstance(value, int) for value in values):
+        least = max(least, 1)
+    unit = 10.0 ** floor(log10(least))
+    step = next(digit * unit for digit in (1, 2, 5, 10) if digit * unit >= least)
+    return Axis(label, [index * step for index in range(ceil(max(values) / step) + 1)])
+
+
+def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
+    """Return a chart as the text of an SVG file; the same bytes every time."""
+
+    def markup(text: str) -> str:
+        return escape(translate(text))
+
+    labels = list(dict.fromkeys(curve.label for panel in chart.panels for curve in panel.curves))
+    description = " ".join(
+        f"{markup(panel.x.label)} → {markup(panel.y.label)}. "
+        + " ".join(f"{markup(curve.label)}: {markup(curve.description)}." for curve in panel.curves)
+        for panel in chart.panels
+    )
     light, dark = (
-        "".join(f".c{place}{{stroke:{COLOURS[place % len(COLOURS)][theme]}}}" for place in range(len(labels)))
+        "".join(f".c{index}{{stroke:{COLOURS[index % len(COLOURS)][theme]}}}" for index in range(len(labels)))
         for theme in (0, 1)
     )
-    height = HEAD + ROOM * len(panels)
+    height = HEAD + ROOM * len(chart.panels)
     lines = [
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" {NAMED}>',
-        f'<title id="title">{TITLE}</title>',
-        f'<desc id="description">Each curve: which share of trials took at most how long. {seen}.</desc>',
+        f'<title id="title">{markup(chart.title)}</title>',
+        f'<desc id="description">{description}</desc>',
         f"<style>{STYLE}{light}@media(prefers-color-scheme:dark){{{DARK_STYLE}{dark}}}</style>",
         '<rect width="100%" height="100%" class="paper"/>',
-        _text(LEFT, 28, TITLE, "title"),
+        _text(LEFT, 28, markup(chart.title), "title"),
     ]
-    for place, (title, rows) in enumerate(panels.items()):
-        lines += [f'<g transform="translate(0 {HEAD + ROOM * place})">', *_panel(title, rows, labels), "</g>"]
+    for index, panel in enumerate(chart.panels):
+        lines += [
+            f'<g transform="translate(0 {HEAD + ROOM * index})">',
+            *_panel(panel, labels, markup),
+            "</g>",
+        ]
     return "\n".join([*lines, "</svg>", ""])
 
 
-def _panel(title: str, rows: Sequence[Measured], labels: Sequence[str]) -> Iterator[str]:
-    """Yield the axes, and the curve and the label of each row; they look the same in every panel."""
-    yield _text(LEFT, TOP - 14, title, "head")
-    for tick in TICKS:
-        yield f'<path class="grid" d="M{_across(tick):g} {TOP}V{BOTTOM}"/>'
-        yield _text(_across(tick), BOTTOM + 18, f"{tick:,}", "middle")
-    for share in range(0, 101, 20):
-        yield f'<path class="grid" d="M{LEFT} {_up(share):g}H{RIGHT}"/>'
-        yield _text(LEFT - 8, _up(share) + 4, f"{share} %", "end")
-    yield _text((LEFT + RIGHT) / 2, BOTTOM + 38, "time without a leader, ms", "middle")
-    yield _text(RIGHT + 20, TOP + 4, "time-outs, ms")
-    for place, row in enumerate(rows):
-        number, height = labels.index(_label(row)), TOP + 24 + 20 * place
+def _panel(panel: Panel, labels: Sequence[str], markup: Callable[[str], str]) -> Iterator[str]:
+    """Yield the axes, the curves and the legend. Curves with the same label look the same in every panel."""
+    yield _text(LEFT, TOP - 14, markup(panel.title), "head")
+    for tick in panel.x.ticks:
+        x = panel.x.pixel(tick, LEFT, RIGHT)
+        yield f'<path class="grid" d="M{x:g} {TOP}V{BOTTOM}"/>'
+        yield _text(x, BOTTOM + 18, f"{tick:,g}", "middle")
+    for tick in panel.y.ticks:
+        y = panel.y.pixel(tick, BOTTOM, TOP)
+        yield f'<path class="grid" d="M{LEFT} {y:g}H{RIGHT}"/>'
+        yield _text(LEFT - 8, y + 4, f"{tick:,g}", "end")
+    yield _text((LEFT + RIGHT) / 2, BOTTOM + 38, markup(panel.x.label), "middle")
+    yield f'<g transform="rotate(-90)">{_text(-(TOP + BOTTOM) / 2, 14, markup(panel.y.label), "middle")}</g>'
+    yield _text(RIGHT + 20, TOP + 4, markup(panel.legend))
+    for index, curve in enumerate(panel.curves):
+        number, height = labels.index(curve.label), TOP + 24 + 20 * index
         look = f'class="curve c{number}" stroke-dasharray="{COLOURS[number % len(COLOURS)][2]}"'
-        yield f'<path {look} d="{curve(row)}"><title>{_label(row)}</title></path>'
+        yield f'<path {look} d="{_path(curve, panel)}"><title>{markup(curve.label)}</title></path>'
         yield f'<path {look} d="M{RIGHT + 20} {height}h28"/>'
-        yield _text(RIGHT + 56, height + 4, _label(row))
+        yield _text(RIGHT + 56, height + 4, markup(curve.label))
 
 
-def curve(row: Measured) -> str:
-    """Return the steps of a row's distribution, without those that nobody could see.
-
-    Where some trials have no leader at the end, the share stays as it is until then.
-    """
-    times, of = _times(row), len(row.observed)
-    way, last = f"M{_across(times[0]) if times else LEFT:g} {BOTTOM}", (0.0, 0.0)
-    for number, time in enumerate(times, start=1):
-        x, y = _across(time), _up(100 * number / of)
-        if number == len(times) or abs(x - last[0]) >= NEAR or abs(y - last[1]) >= NEAR:
-            way, last = f"{way}H{x:g}V{y:g}", (x, y)
-    return way if len(times) == of else f"{way}H{RIGHT}"
-
-
-def _times(row: Measured) -> list[float]:
-    """Return the downtimes of the trials that had a leader again, in ms."""
-    return sorted(one.downtime / MS for one in row.observed if one.downtime is not None)
-
-
-def _half(row: Measured) -> str:
-    times, half = _times(row), (len(row.observed) + 1) // 2
-    within = f"half within {times[half - 1]:,.0f}" if len(times) >= half else "not half of them"
-    return f"{_label(row)}: {within}"
-
-
-def _label(row: Measured) -> str:
-    return str(row.summary["timeouts"])
-
-
-def _across(time: float) -> float:
-    """Return where a time is: on a logarithmic axis, to a tenth of a pixel."""
-    return round(LEFT + (RIGHT - LEFT) * log10(max(time / TICKS[0], 1)) / log10(TICKS[-1] / TICKS[0]), 1)
-
-
-def _up(share: float) -> float:
-    return round(BOTTOM - (BOTTOM - TOP) * share / 100, 1)
+def _path(curve: Curve, panel: Panel) -> str:
+    """Return the SVG path of a curve, without points too close to the previous one to be seen."""
+    last, *rest = ((panel.x.pixel(x, LEFT, RIGHT), panel.y.pixel(y, BOTTOM, TOP)) for x, y in curve.points)
+    path = f"M{last[0]:g} {last[1]:g}"
+    for number, (x, y) in enumerate(rest, start=1):
+        if number == len(rest) or abs(x - last[0]) >= NEAR or abs(y - last[1]) >= NEAR:
+            path += f"H{x:g}V{y:g}" if curve.is_stepped else f"L{x:g} {y:g}"
+            last = x, y
+    return path
 
 
 def _text(x: float, y: float, said: str, kind: str = "") -> str:

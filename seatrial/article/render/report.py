@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from seatrial.article.claim import Count, Search, Trials
 from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Answer, Settled, Standing
+from seatrial.article.settle import Answer, Court, Settled, Standing
 from seatrial.core.encoding import Json
 
 
@@ -42,8 +42,31 @@ def claim_json(settled: Settled, tell: Speaker) -> Json:
     }
 
 
+def correction_json(settled: Settled) -> Json:
+    """Return whether the claim's correct statement holds in this run, and by which rules.
+
+    ``correct_holds`` is null if that is open, or rests on evidence that the mutant was not applied to.
+    """
+    holds, rules = None, None
+    if not settled.interrupted:
+        baseline = settled if settled.mutant is None else Court().settle(settled.claim)
+        is_true = baseline.standing is Standing.TRUE
+        support = (*settled.as_corrected, *(settled.as_said if is_true else settled.under_condition))
+        if any(answer.speaks is False for answer in support):
+            holds = False
+        elif all(answer.speaks is not None for answer in (*support, *settled.as_said)):
+            holds = is_true or not all(answer.speaks for answer in settled.as_said)
+        if holds:
+            is_partial = any(answer.unmoved for answer in support)
+            holds, rules = (None, "the right rules") if is_partial else (True, "these rules")
+    return {"correct_holds": holds, "correct_by": rules}
+
+
 def answer_json(answer: Answer, tell: Speaker) -> Json:
+    asked_about = answer.evidence.stated if isinstance(answer.evidence, Search) else answer.evidence
     told: dict[str, Json] = {
+        "asked": tell(asked_about.sentence),
+        "finding": answer.finding and tell(answer.finding),
         "found": tell.found(answer),
         "speaks": {True: "for", False: "against", None: "open"}[answer.speaks],
         "unmoved": answer.unmoved,

@@ -31,21 +31,20 @@ def render_study(conducted: Conducted, tell: Speaker) -> str:
         "",
         tell("What is assumed:"),
         *(line for said in study.assumptions for line in paragraph(tell(said), "  ", "    ")),
-        "",
-        tell("Where this departs from the source:"),
+        *(["", tell("Where this departs from the source:")] if study.departures else []),
         *(line for said in study.departures for line in paragraph(tell(said), "  ", "    ")),
     ]
     return "\n".join(lines)
 
 
-def render_practice(up: Fraction, tell: Speaker) -> str:
-    """Return all ledgers for the probability that a host is up."""
-    lines = paragraph(tell("Each host is up with probability {}. All figures are exact.", up), "")
+def render_practice(up: Fraction, measured: Conducted, tell: Speaker) -> str:
+    """Return all ledgers for the probability that a host is up, and the measured write latency."""
+    lines = paragraph(tell("Each host is up with probability {}. All tables but the last are exact.", up), "")
     for ledger in LEDGERS.values():
         lines += ["", *paragraph(tell(ledger.sentence), "", ""), ""]
         lines += table(tell.columns(ledger.columns), ledger.rows(up))
         lines += paragraph(tell("Assumed: {}", tell(ledger.assumption)), "  ", "    ")
-    return "\n".join(lines)
+    return "\n".join([*lines, "", render_study(measured, tell)])
 
 
 def table(columns: Columns, rows: Iterable[Row]) -> Iterator[str]:

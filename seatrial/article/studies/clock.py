@@ -36,13 +36,15 @@ class Due:
 
     One with a `name` takes the place of what was due by that name, as a timer that is set anew; with no
     `wait`, it only takes that away. Where the action is not enabled when its time has come, `otherwise`
-    happens in its place, if that is enabled; else nothing does.
+    happens in its place, if that is enabled; else nothing does. With probability `failure_rate`, the action
+    is not even tried.
     """
 
     action: Action
     wait: Span | None
     name: Hashable = None
     otherwise: Action | None = None
+    failure_rate: float = 0
 
 
 Clock: TypeAlias = Callable[[ProcessId, Local, Event, Outcome], Iterable[Due]]
@@ -103,7 +105,7 @@ class Scheduler:
             due = ()
             if one.name is not None and timers[one.name] != number:
                 continue  # it was set anew since
-            taken = self._take(world, one)
+            taken = self._take(world, one, fails=one.failure_rate > 0 and random() < one.failure_rate)
             if taken is not None:
                 action, after = taken
                 now, due = time, self._due_after(world, action)
@@ -112,9 +114,9 @@ class Scheduler:
                 if self.experiment.is_over(world):
                     return moments
 
-    def _take(self, world: World, due: Due) -> tuple[Action, World] | None:
+    def _take(self, world: World, due: Due, *, fails: bool) -> tuple[Action, World] | None:
         """Take what is due in a state, or what happens otherwise; neither need be enabled."""
-        for action in (due.action, due.otherwise):
+        for action in (due.otherwise,) if fails else (due.action, due.otherwise):
             stepped = action and self._system.step(world, action)
             if action and stepped:
                 after, beyond = stepped

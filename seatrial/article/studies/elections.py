@@ -14,7 +14,7 @@ from attrs import frozen
 
 from seatrial.article.studies.clock import MS, SECOND, Due, Experiment, Moments, Span
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.raft_time import RaftClock, around, slowest, spans_of
+from seatrial.article.studies.raft_time import THIRD, RaftClock, around, slowest, spans_of
 from seatrial.article.studies.study import Row, Study
 from seatrial.core.system import World
 from seatrial.model.raft.events import Crash, ElectionTimeout
@@ -58,11 +58,12 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 
     The settings: `servers`; `timeouts`, spans in microseconds; `apart`, how many more microseconds each
     server's are than those of the one before; `broadcast`, microseconds from sending requests to all others
-    until they all have answered, and `request`, those that one is on its way, both on average; `logs_differ`.
+    until they all have answered, and `request`, those that one is on its way, both on average; `logs_differ`;
+    `vary`, the fraction of its mean by which a transit time varies.
     """
     group = led_group(settings["servers"], protocol, logs_differ=settings["logs_differ"])
     broadcast, request = settings["broadcast"], settings["request"]
-    if slowest(around(request), (0, 0), len(group.followers)) > broadcast:
+    if slowest(around(request, settings["vary"]), (0, 0), len(group.followers)) > broadcast:
         raise ValueError(
             f"invalid --request: {request / MS:g} (expected a part of --broadcast, which is "
             f"{broadcast / MS:g} ms, so that all requests are heard by then)"
@@ -73,7 +74,7 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) -> Experiment:
     low, high = timeouts
     apart, peers = settings["apart"], settings["servers"] - 1
-    request, answer = spans_of(settings["broadcast"], settings["request"], peers)
+    request, answer = spans_of(settings["broadcast"], settings["request"], peers, settings["vary"])
     clock = RaftClock(group.system, timeouts, request, answer, apart=apart)
     crash = clock.action(group.leader, Crash())
     heartbeats = tuple(clock.beat(group.leader, peer, (0, 0)) for peer in group.followers)
@@ -181,6 +182,7 @@ STUDY = Study(
         "apart": 0,
         "broadcast": 15 * MS,
         "request": 15 * MS // 6,
+        "vary": THIRD,
         "logs_differ": True,
     },
     assumptions=(
@@ -192,7 +194,7 @@ STUDY = Study(
         (
             "The broadcast time is that of the paper's §5.6: the mean time until all others have answered a "
             "request. A request and an answer each take up to a third more or less than their mean, drawn "
-            "uniformly. What is sent to a server that is down is lost."
+            "uniformly; --vary changes that share. What is sent to a server that is down is lost."
         ),
     ),
     departures=(

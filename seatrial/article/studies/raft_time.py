@@ -17,6 +17,9 @@ from seatrial.model.raft.events import Crash, ElectionTimeout, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntries, RequestVote, RequestVoteResponse
 from seatrial.model.raft.state import Role, Server, ServerId
 
+THIRD = (1, 3)
+"""The default variation of a transit time around its mean, as numerator and denominator."""
+
 
 @frozen
 class RaftClock:
@@ -24,7 +27,8 @@ class RaftClock:
 
     `timeouts` is the span of an election time-out of the first server, and each server's is `apart` longer
     than that of the one before; `request` how long a request is on its way, `answer` how long its answer,
-    with what the receiver writes before it answers.
+    with what the receiver writes before it answers. With `heartbeat`, each heartbeat is repeated after that
+    interval. Each message is lost with probability `loss_rate`.
     """
 
     system: System
@@ -32,6 +36,8 @@ class RaftClock:
     request: Span
     answer: Span
     apart: int = 0
+    heartbeat: int | None = None
+    loss_rate: Fraction = Fraction(0)
 
     _static: dict[tuple[ProcessId, Event], Action] = field(init=False, eq=False, repr=False)
 
@@ -47,6 +53,8 @@ class RaftClock:
         server: Server = outcome.local
         yield from map(self.transit, outcome.sends)
         yield from self._election_timer(server, before, event, outcome)
+        if self.heartbeat is not None and isinstance(event, SendHeartbeat):
+            yield self.beat(server.id, event.peer, (self.heartbeat, self.heartbeat))
 
     def transit(self, message: Message) -> Due:
         """Return the delivery of a message; where nobody is there to receive it, it is lost."""
@@ -55,6 +63,7 @@ class RaftClock:
             self.about("deliver", message),
             self.request if is_request else self.answer,
             otherwise=self.about("lose", message),
+            failure_rate=float(self.loss_rate),
         )
 
     def beat(self, leader: ServerId, peer: ServerId, wait: Span) -> Due:
@@ -106,25 +115,26 @@ def sets_timer(server: Server, before: Server, event: Event, outcome: Outcome) -
     return any(isinstance(answer, RequestVoteResponse) and answer.vote_granted for answer in answers)
 
 
-def spans_of(broadcast: int, request: int, peers: int) -> tuple[Span, Span]:
-    """Return how long requests and answers take, each up to a third more or less than its mean.
+def spans_of(broadcast: int, request: int, peers: int, vary: tuple[int, int] = THIRD) -> tuple[Span, Span]:
+    """Return how long requests and answers take, each within the fraction `vary` of its mean.
 
     The broadcast time is the paper's (§5.6): on average it takes so long until *all* so many peers have
     answered what was sent to them in parallel. One answer takes less; how long, is found by halving.
     """
-    way, least, most = around(request), 0, broadcast
+    way, least, most = around(request, vary), 0, broadcast
     while least < most:
         answer = (least + most + 1) // 2
-        if slowest(way, around(answer), peers) <= broadcast:
+        if slowest(way, around(answer, vary), peers) <= broadcast:
             least = answer
         else:
             most = answer - 1
-    return way, around(least)
+    return way, around(least, vary)
 
 
-def around(mean: int) -> Span:
-    """Return the span of a time that is up to a third more or less than its mean."""
-    return mean - mean // 3, mean + mean // 3
+def around(mean: int, vary: tuple[int, int] = THIRD) -> Span:
+    """Return the span of a time that is within the fraction `vary` of its mean."""
+    deviation = mean * vary[0] // vary[1]
+    return mean - deviation, mean + deviation
 
 
 def slowest(one: Span, other: Span, of: int) -> Fraction:
