@@ -12,8 +12,14 @@ UNUSED = 30 * 24 * 60 * 60
 
 def cache() -> Path:
     """Return the folder, which may not exist yet; for a user without a home, one that cannot be made."""
+    if chosen := os.environ.get("SEATRIAL_CACHE_DIR"):
+        return Path(os.path.expanduser(chosen)).absolute()  # noqa: PTH111  # Path's raises without a home
+    if parent := os.environ.get("XDG_CACHE_HOME"):  # platformdirs does not read it on every platform
+        return Path(parent, "seatrial").absolute()
+    from platformdirs import user_cache_path  # noqa: PLC0415  # most commands need no cache
+
     try:
-        return Path(os.environ.get("XDG_CACHE_HOME") or Path("~/.cache").expanduser()) / "seatrial"
+        return user_cache_path("seatrial", appauthor=False).expanduser()
     except RuntimeError:
         return Path(os.devnull, "seatrial")
 

@@ -1,23 +1,24 @@
 """Kernels are kept as machine code: for all copies of the sources, made by one process, run without numba."""
 
-import io
 import math
 import os
 import shutil
 import subprocess
 import sys
 from pathlib import Path
-from threading import Thread
 from typing import Any, NamedTuple
 
 import numpy as np
 import pytest
-from llvmlite import binding
-from numba.core import errors
+from filelock import FileLock
 
-from seatrial.checker.search.compiled.kernels import compiler, kept
-from seatrial.checker.search.compiled.kernels.kept import Kernel, part
+from seatrial.checker.search.compiled.kernels import compiler, dispatch, kept
+from seatrial.checker.search.compiled.kernels.dispatch import Kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
+from seatrial.core import platform
+from seatrial.core.errors import WrongUsage
+
+pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
 
 
 class Pair(NamedTuple):
@@ -66,6 +67,9 @@ ARGUMENTS = PAIR, TABLE, np.uint64(100), 0.5
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Keep code in a new folder, and forget what is loaded."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.delenv("SEATRIAL_CACHE_DIR", raising=False)
+    monkeypatch.setenv("SEATRIAL_KERNELS", "native")
+    monkeypatch.setattr(dispatch, "backends", dispatch.Backends)
     monkeypatch.setattr(kept, "HERE", tmp_path / "installed")
     shutil.copytree(Path(kept.__file__).parent, kept.HERE, ignore=shutil.ignore_patterns("__pycache__"))
     kept._folders.cache_clear()
@@ -95,19 +99,19 @@ def test_all_kinds_of_arguments(folder: Path) -> None:
     assert is_made(total, Pair(np.array([1, 2, 3], np.int64), 10), *ARGUMENTS[1:]), "for numbers of 64 bits"
     assert not is_made(total, *ARGUMENTS)
     assert not is_made(loaded(total), *ARGUMENTS), "it is kept"
-    assert len([file for file in folder.glob("total-*") if file.suffix != ".so"]) == 2
-    assert kept.is_kept("total")
-    assert not kept.is_kept("tot")
+    assert len([*folder.glob("total-*")]) == 2
+    assert dispatch.is_kept("total")
+    assert not dispatch.is_kept("tot")
 
 
 def test_what_a_kernel_may_not_do() -> None:
     with pytest.raises(AssertionError, match="arrays without gaps"):
         total(PAIR, TABLE[:, ::2], *ARGUMENTS[2:])
-    with pytest.raises(errors.TypingError, match="empty"):
+    with pytest.raises(WrongUsage, match="TypingError"):
         new_array(3)
-    with pytest.raises(AssertionError, match="may call nothing outside"):
+    with pytest.raises(WrongUsage, match="may call nothing outside"):
         exponent(0.5)
-    with pytest.raises(errors.UnsupportedError, match="raise"):
+    with pytest.raises(WrongUsage, match="UnsupportedError"):
         checks(1)
 
 
@@ -117,28 +121,9 @@ def test_a_damaged_file_is_made_anew(folder: Path) -> None:
     for damage in (lambda whole: whole[:-1], lambda _: b"", lambda whole: whole[:100] + b"?" + whole[101:]):
         for file in files:
             whole = file.read_bytes()
-            file.unlink()  # this process runs what is in it
             file.write_bytes(damage(whole))
         assert is_made(loaded(total), *ARGUMENTS)
         assert not is_made(loaded(total), *ARGUMENTS)
-
-
-def test_without_a_linker(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """LLVM loads the code where there is no linker, and where the system may load none from the folder."""
-    monkeypatch.setenv("PATH", "")
-    assert is_made(loaded(total), *ARGUMENTS)
-    assert not is_made(loaded(total), *ARGUMENTS)
-    (file,) = folder.glob("total-*")
-    kept._keep(file.with_name(f"{file.name}.so"), b"what the system refuses")
-    assert not is_made(loaded(total), *ARGUMENTS)
-
-
-def test_a_processor_that_linux_does_not_tell(monkeypatch: pytest.MonkeyPatch) -> None:
-    told = kept._processor()
-    monkeypatch.setattr(Path, "open", lambda *_, **__: io.BytesIO(b"processor : 0\n"))
-    assert (
-        kept._processor() == (binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()) != told
-    )
 
 
 def test_another_copy_has_the_same_folder(folder: Path, tmp_path: Path) -> None:
@@ -160,25 +145,27 @@ def test_where_nothing_can_be_written(
     assert not is_made(loaded(total), *ARGUMENTS), "it is kept beside the sources"
     shutil.rmtree(kept.HERE / "__pycache__")
     (kept.HERE / "__pycache__").touch()
-    kept._tell.cache_clear()
+    kept.notify_once.cache_clear()
     assert is_made(loaded(total), *ARGUMENTS)
     assert is_made(loaded(total), *ARGUMENTS)
-    assert caplog.text.count("expected a writable ~/.cache") == 1
+    assert caplog.text.count("Set SEATRIAL_CACHE_DIR") == 1
 
 
-def test_one_compiles_and_the_others_wait(folder: Path) -> None:
-    folder.mkdir(parents=True)
-    made: list[bool] = []
-    kinds: list[str] = []
-    kept._read(ARGUMENTS, kinds, [])
-    with kept._alone(folder / f".{total.name_of(tuple(kinds))}.lock"):
-        waiting = Thread(target=lambda: made.append(is_made(loaded(total), *ARGUMENTS)))
-        waiting.start()
-        waiting.join(0.3)
-        assert waiting.is_alive()
-        (folder / "other").mkdir()
-    waiting.join()
-    assert made == [True]
+def test_code_that_appears_while_waiting_for_the_lock_is_used(folder, monkeypatch):
+    assert is_made(loaded(total), *ARGUMENTS)
+    (file,) = folder.glob("total-*")
+    hidden = file.rename(folder / "hidden")
+    monkeypatch.setattr(FileLock, "acquire", lambda _: hidden.rename(file))
+    assert not is_made(loaded(total), *ARGUMENTS)
+
+
+def test_a_lock_that_is_never_released_is_ignored(folder, monkeypatch):
+    assert is_made(loaded(total), *ARGUMENTS)
+    (file,) = folder.glob("total-*")
+    file.unlink()
+    monkeypatch.setattr(kept, "LOCK_TIMEOUT", 0)
+    with FileLock(folder / f".{file.name}.lock"):
+        assert is_made(loaded(total), *ARGUMENTS)
 
 
 @pytest.mark.deep
@@ -187,7 +174,7 @@ def test_what_another_process_compiles(tmp_path: Path) -> None:
     others = "from seatrial.checker.search.compiled.expansion import compile_others; compile_others()"
     cache = os.environ | {"XDG_CACHE_HOME": str(tmp_path)}
     subprocess.run([sys.executable, "-c", others], env=cache, check=True)
-    made = {path.name.partition("-")[0] for path in tmp_path.glob("seatrial/kernels-*/*.so")}
+    made = {path.name.partition("-")[0] for path in tmp_path.glob("seatrial/kernels-*/[!.]*")}
     assert made == {"build", "interleave", "learn", "rehash", "sift", "tally"}
 
 
@@ -219,11 +206,10 @@ from seatrial.checker.search.compiled.kernels.hashing import put_keys
 
 table = zeros(8, uint64)
 put_keys(table, ones(1, uint64))
-print(table.sum(), not {"numba", "llvmlite"}.isdisjoint(sys.modules))
+print(table.sum(), "numba" in sys.modules)
 """
 
 
-@pytest.mark.skipif(not shutil.which("ld"), reason="needs a linker")
 def test_kept_code_needs_no_compiler() -> None:
     ran = [subprocess.run([sys.executable, "-c", FILL_A_SET], capture_output=True, check=True) for _ in "12"]
     assert [one.stdout for one in ran] == [b"1 True\n", b"1 False\n"]

@@ -1,8 +1,9 @@
 """The engines by name: one signature, one answer."""
 
+import os
 import sys
 from collections.abc import Callable, Sequence
-from contextlib import nullcontext
+from contextlib import suppress
 from functools import partial
 from logging import getLogger
 from pathlib import Path
@@ -11,9 +12,10 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from seatrial.checker.search import reference
-from seatrial.checker.search.budget import memory_limit
+from seatrial.checker.search.budget import clock, memory_limit
 from seatrial.checker.search.folder import Folder
 from seatrial.checker.search.verdict import Limits, Result, Tell, untold
+from seatrial.core.cache import cache
 from seatrial.core.errors import WrongUsage
 from seatrial.core.platform import usable_memory
 from seatrial.core.property import Property
@@ -179,7 +181,16 @@ def warm(system: System, properties: Sequence[Property]) -> None:
     ]
     # Not where the user is: Python would take a `queue.py` there for its own.
     here = Path(__file__).parents[3]
-    with Popen(others, cwd=here, stderr=DEVNULL) if are_shared() else nullcontext():  # noqa: S603
+    environment = os.environ | {"SEATRIAL_CACHE_DIR": str(cache()), "SEATRIAL_KERNELS": "native"}
+    helper = None
+    if are_shared():
+        with suppress(OSError):  # then this process compiles them all
+            helper = Popen(others, cwd=here, env=environment, stderr=DEVNULL)  # noqa: S603
+    try:
         is_interrupted = search(system, properties, Limits(depth=1)).interrupted
+    finally:
+        if helper is not None:
+            with clock.paused():
+                helper.wait()
     if is_interrupted:
         raise KeyboardInterrupt

@@ -5,6 +5,7 @@ The kernels never call Python: what the tables lack they write down, and are cal
 
 from seatrial.checker.search.compiled.kernels.build import build
 from seatrial.checker.search.compiled.kernels.calm import calm
+from seatrial.checker.search.compiled.kernels.dispatch import are_shared, is_kept
 from seatrial.checker.search.compiled.kernels.expand import expand
 from seatrial.checker.search.compiled.kernels.hashing import (
     admit,
@@ -14,7 +15,6 @@ from seatrial.checker.search.compiled.kernels.hashing import (
     rehash,
     values_of,
 )
-from seatrial.checker.search.compiled.kernels.kept import are_shared, is_kept
 from seatrial.checker.search.compiled.kernels.paths import nearest
 from seatrial.checker.search.compiled.kernels.settle import actions_of, interleave, offer, sift, strike, tally
 from seatrial.checker.search.compiled.kernels.steps import learn

@@ -4,6 +4,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
 from seatrial.checker.search.compiled.kernels.exchange import (
     CHOICES,
     END,
@@ -17,7 +18,6 @@ from seatrial.checker.search.compiled.kernels.exchange import (
     turn,
 )
 from seatrial.checker.search.compiled.kernels.hashing import place_of, remember
-from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     DISABLED,
     GOLDEN,

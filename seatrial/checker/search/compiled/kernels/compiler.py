@@ -1,12 +1,7 @@
 """From a function to machine code that runs without Python, by numba: see `kept`."""
 
 from collections.abc import Callable
-from contextlib import suppress
 from functools import cache, cached_property
-from importlib import import_module
-from pathlib import Path
-from subprocess import run
-from tempfile import TemporaryDirectory
 from types import FunctionType
 from typing import Any
 
@@ -30,12 +25,11 @@ from numba.core.untyped_passes import (
     ReconstructSSA,
     TranslateByteCode,
 )
-from numba.np import linalg
 
 from seatrial.checker.search.compiled.kernels import instructions, processor
 from seatrial.checker.search.compiled.kernels.arguments import entry_to, kind_of, unpacking
+from seatrial.checker.search.compiled.kernels.dispatch import SELDOM, rebind
 from seatrial.checker.search.compiled.kernels.instructions import widened
-from seatrial.checker.search.compiled.kernels.kept import SELDOM, Kernel
 from seatrial.checker.search.resources import with_large_stack
 
 
@@ -110,25 +104,12 @@ OPTIONS = {
 }
 
 
-def _load_numba() -> None:
-    """Load what numba needs, without the part of scipy for products of matrices: no kernel has one.
-
-    Numba asks for it while `arraymath` is loaded, which takes a third of a second, and again when it is used.
-    """
-    ask, linalg.ensure_blas = linalg.ensure_blas, lambda: None
-    try:
-        import_module("numba.np.arraymath")
-    finally:
-        linalg.ensure_blas = ask
-
-
 @with_large_stack
 def compiled(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
     """Return the object code of a function for arguments like these, with all that it calls.
 
     The code has one entry, called `name`: it takes the address of the words that `Kernel` packs.
     """
-    _load_numba()
     enter, given = _part(function), [*map(kind_of, arguments)]
     unpack = unpacking(given)
     entry = _Function(lambda words: enter(*unpack(words)))
@@ -143,12 +124,7 @@ def _part(function: Callable[..., Any]) -> Any:
 
     Numba compiles a function anew for int32, int64 and each constant that it is called with: here, once.
     """
-    known = function.__globals__
-    names = {name: _within(known[name]) for name in function.__code__.co_names if name in known}
-    names["__name__"] = function.__module__
-    made = FunctionType(function.__code__, names, function.__name__, closure=function.__closure__)
-    made.__qualname__ = function.__name__  # by which numba names the code
-    ready: Any = _Function(made)
+    ready: Any = _Function(rebind(function, _within))
     ask = ready.get_call_template
     ready.get_call_template = lambda given, named: ask([widened(kind) for kind in given], named)
     return ready
@@ -156,8 +132,6 @@ def _part(function: Callable[..., Any]) -> Any:
 
 def _within(value: Any) -> Any:
     """Return a global value of a kernel as other kernels see it."""
-    if isinstance(value, Kernel):
-        return _part(value.function)
     if not isinstance(value, FunctionType):
         return value
     return getattr(instructions, value.__name__) if value.__module__ == processor.__name__ else _part(value)
@@ -187,13 +161,3 @@ def _object_code(library: Any, function: str, name: str, given: list[Any]) -> by
     used = [one.name for one in module.functions if one.is_declaration and not one.name.startswith("llvm.")]
     assert not used, f"{name}: a kernel may call nothing outside, and this calls {', '.join(used)}"
     return bytes(target.emit_object(module))
-
-
-def linked(code: bytes) -> bytes:
-    """Return object code as a shared library; nothing, where no linker makes one."""
-    with TemporaryDirectory() as folder, suppress(OSError):
-        given, made = Path(folder, "kernel.o"), Path(folder, "kernel.so")
-        given.write_bytes(code)
-        run(["ld", "-shared", "-o", made, given], capture_output=True, check=False)  # noqa: S603, S607
-        return made.read_bytes()
-    return b""

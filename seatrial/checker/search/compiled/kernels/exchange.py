@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import part
 from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
-from seatrial.checker.search.compiled.kernels.kept import part
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     DISABLED,

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part, seldom
 from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
-from seatrial.checker.search.compiled.kernels.kept import kernel, part, seldom
 from seatrial.checker.search.compiled.kernels.processor import flat, lowest_bit, scratch
 from seatrial.checker.search.compiled.kernels.program import (
     ASKED,
@@ -317,6 +317,6 @@ def _closely(p, rows, r, aid, in_flight, base, share, watched):
                 remember(watched, key_of(old, new))
         elif not p.taken[used[i]]:
             p.taken[used[i]] = 1  # another worker may write at the same time, but it writes the same
-            p.weights[used[i], 2] &= ~UNTAKEN
+            p.weights[used[i], 2] &= ~np.uint64(UNTAKEN)
     total, second = least_print(p, rows[r], current, removed, sends, count, base)
     return 0, total, second

@@ -4,7 +4,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.kept import kernel, part
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import (
     LINE,
     equal_in_line,

@@ -1,24 +1,18 @@
-"""Kernels: functions in machine code, which the user's cache folder keeps for all copies of these sources.
+"""The native backend: object files, cached for all copies of these sources and loaded by LLVM.
 
-Kept code is a shared library, which the system loads; where there is no linker, an object file, which LLVM
-loads. Numba takes longer to load than most searches take, and a second to compile a kernel: both are needed
-only where there is no code yet for arguments of these kinds. So that the code runs without numba, a kernel
-and its parts make no array but by `scratch`, and raise nothing. It returns an integer or nothing, and takes
-arrays without gaps, numbers, and named tuples of these. No index is negative, and none is checked.
+Importing Numba takes longer than most searches, so it is imported only if an object file is missing.
 """
 
 import os
-import re
 import struct
 import sys
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager, suppress
-from ctypes import CDLL, CFUNCTYPE, c_char_p, c_int64
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
+from ctypes import CFUNCTYPE, c_char_p, c_int64
 from functools import cache
 from hashlib import sha256
 from logging import getLogger
 from pathlib import Path
-from threading import RLock
 from typing import Any
 
 import numpy as np
@@ -26,18 +20,13 @@ import numpy as np
 from seatrial.core.cache import cache as users_cache
 from seatrial.core.cache import note_use
 
-try:
-    import fcntl
-except ImportError:  # Windows: there, two processes may compile the same at once
-    fcntl = None
-
 LOG = getLogger("seatrial")
 
 COMPILING = "compiling the engine's kernels: this takes some seconds, once on this machine"
 
 NOWHERE = (
     "compiling the engine's kernels, which takes some seconds in each run: there is no folder to keep them "
-    "in (expected a writable ~/.cache, or XDG_CACHE_HOME to name another)"
+    "in. Set SEATRIAL_CACHE_DIR to a writable directory"
 )
 
 HERE = Path(__file__).parent
@@ -45,96 +34,59 @@ HERE = Path(__file__).parent
 DIGEST = 32
 """So many bytes at the end of a file tell whether the others are as they were written."""
 
+LOCK_TIMEOUT = 60
+"""Seconds to wait for another process that compiles the same kernel: it may be suspended."""
+
 FUNCTION = CFUNCTYPE(c_int64, c_char_p)
 
-LOADING = RLock()
+Entry = Callable[[tuple[Any, ...], list[Any]], int]
+"""A loaded kernel. It gets its arguments twice: as Python values, and flattened to machine words."""
+
+_MACHINES: list[Any] = []
+"""LLVM's execution engines, which own the memory of the loaded code."""
+
+notify_once = cache(LOG.warning)
 
 
-class Kernel:
-    """A function in machine code that Python calls. It runs without the interpreter's lock."""
+def load(function: Callable[..., Any], kinds: tuple[str, ...], arguments: tuple[Any, ...]) -> Entry:
+    """Load the machine code of a kernel for arguments of these kinds. It runs without the GIL."""
+    name = f"{function.__name__}-{sha256(repr(kinds).encode()).hexdigest()[:16]}"
+    machine = _machine(_code(function, name, arguments))
+    address = machine.get_function_address(name)
+    if not address:
+        raise LookupError(f"LLVM did not find {name} in its object file")
+    _MACHINES.append(machine)
+    code, packing = FUNCTION(address), struct.Struct("".join(kind[0] for kind in kinds if kind[0] != "("))
+    return lambda _, words: code(packing.pack(*words))
 
-    def __init__(self, function: Callable[..., Any]) -> None:
-        self.function = function
-        self._codes: dict[tuple[str, ...], tuple[struct.Struct, Callable[[bytes], int]]] = {}
-        self._machines: list[Any] = []
 
-    def __call__(self, *arguments: Any) -> int:
-        kinds: list[str] = []
-        words: list[Any] = []
-        _read(arguments, kinds, words)
-        key = tuple(kinds)
-        if key not in self._codes:
-            with LOADING:
-                self._codes[key] = self._load(key, arguments)
-        packing, code = self._codes[key]
-        return code(packing.pack(*words))
-
-    def name_of(self, kinds: tuple[str, ...]) -> str:
-        """Return the name of the code for arguments of these kinds."""
-        return f"{self.function.__name__}-{sha256(repr(kinds).encode()).hexdigest()[:16]}"
-
-    def _load(self, kinds: tuple[str, ...], arguments: tuple[Any, ...]) -> Any:
-        name = self.name_of(kinds)
-        packing = struct.Struct("".join(kind[0] for kind in kinds if kind[0] != "("))
-        library = _library(name)
-        if library is None:
-            code = self._code(name, arguments)
-            library = _library(name)
-        if library is not None:
-            return packing, FUNCTION((name, library))
-        machine = _machine(code)
-        self._machines.append(machine)  # with it, the code would go
-        return packing, FUNCTION(machine.get_function_address(name))
-
-    def _code(self, name: str, arguments: tuple[Any, ...]) -> bytes:
-        """Return the code for such arguments, compiled if it is not kept."""
-        found = next(filter(None, (_whole(folder / name) for folder in _folders())), None)
-        if found is not None:
-            return found
-        # Only here, as numba takes half a second to load.
-        from seatrial.checker.search.compiled.kernels.compiler import compiled, linked  # noqa: PLC0415
-
-        folder = _writable()
-        _tell(COMPILING if folder else NOWHERE)
-        if folder is None:
-            return compiled(self.function, name, arguments)
-        with _alone(folder / f".{name}.lock"):
-            found = _whole(folder / name)
-            if found is None:
-                found = compiled(self.function, name, arguments)
-                _keep(folder / name, found)
-                if library := linked(found):
-                    _keep(folder / f"{name}.so", library)
+def _code(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
+    """Return the object code of a kernel, compiling it if it is not cached."""
+    found = next(filter(None, (_whole(folder / name) for folder in _folders())), None)
+    if found is not None:
         return found
+    from filelock import FileLock  # noqa: PLC0415  # both are slow to import
 
+    from seatrial.checker.search.compiled.kernels.compiler import compiled  # noqa: PLC0415
 
-def _read(values: Iterable[Any], kinds: list[str], words: list[Any]) -> None:
-    """Append the kind of each value, and the word that code gets for it: of an array, where Python has it."""
-    for value in values:
-        if type(value) is np.ndarray:
-            assert value.flags.c_contiguous, "a kernel takes arrays without gaps"
-            kinds.append(f"P{value.dtype.char}{value.ndim}")
-            words.append(id(value))
-        elif isinstance(value, tuple):
-            kinds.append(f"({type(value).__name__}")
-            _read(value, kinds, words)
-        else:
-            kinds.append("d" if isinstance(value, float) else "Q" if isinstance(value, np.uint64) else "q")
-            words.append(value)
-
-
-def _library(name: str) -> CDLL | None:
-    """Return the code of a kernel, loaded by the system; None: it is not kept like that."""
-    for path in (folder / f"{name}.so" for folder in _folders()):
-        if _whole(path):
-            with suppress(OSError):  # what is in this folder may not be run
-                return CDLL(str(path))
-    return None
+    directory = writable_directory()
+    notify_once(COMPILING if directory else NOWHERE)
+    if directory is None:
+        return compiled(function, name, arguments)
+    with ExitStack() as stack:
+        # The lock only avoids duplicate work, so a file system without locks can do without it.
+        with suppress(OSError, NotImplementedError):
+            stack.enter_context(FileLock(directory / f".{name}.lock", timeout=LOCK_TIMEOUT))
+        found = _whole(directory / name)
+        if found is None:
+            found = compiled(function, name, arguments)
+            _keep(directory / name, found)
+    return found
 
 
 def _machine(code: bytes) -> Any:
     """Return the code of an object file, loaded by LLVM."""
-    from llvmlite import binding  # noqa: PLC0415  # it takes as long to load as all kernels do
+    from llvmlite import binding  # noqa: PLC0415  # other backends must work without it
 
     binding.initialize_native_target()
     binding.initialize_native_asmprinter()
@@ -145,28 +97,27 @@ def _machine(code: bytes) -> Any:
     return machine
 
 
+def source_digest() -> str:
+    """Return a hash of the source of all kernels."""
+    return sha256(b"".join(source.read_bytes() for source in sorted(HERE.glob("*.py")))).hexdigest()[:16]
+
+
 @cache
 def _folders() -> tuple[Path, ...]:
-    """Return where the code of just these sources, for this Python and processor, may be kept."""
-    sources = [source.read_bytes() for source in sorted(HERE.glob("*.py"))]
-    key = sha256(repr((sources, sys.version, np.__version__, _processor())).encode()).hexdigest()[:16]
+    """Return the cache directories for these sources, libraries and processor; none if LLVM is unusable."""
+    try:
+        from llvmlite import __version__, binding  # noqa: PLC0415  # as above
+
+        target = __version__, binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
+    except Exception:  # noqa: BLE001  # `load` meets the same error, and it is reported there
+        return ()
+    key = sha256(repr((source_digest(), sys.version, np.__version__, target)).encode()).hexdigest()[:16]
     folders = tuple(parent / f"kernels-{key}" for parent in (users_cache(), HERE / "__pycache__"))
     note_use(folders[0])
     return folders
 
 
-def _processor() -> object:
-    """Return what the code depends on of the processor that it is compiled for."""
-    with suppress(OSError), Path("/proc/cpuinfo").open("rb", buffering=0) as told:
-        first = told.read(4096)  # the others are like it
-        if found := re.findall(rb"^(?:cpu family|model|flags|CPU \w+|Features)\s*:.*", first, re.MULTILINE):
-            return found
-    from llvmlite import binding  # noqa: PLC0415  # as above
-
-    return binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
-
-
-def _writable() -> Path | None:
+def writable_directory() -> Path | None:
     """Return the first folder that code can be written to; None: there is none."""
     for folder in _folders():
         with suppress(OSError):
@@ -194,41 +145,6 @@ def _keep(path: Path, code: bytes) -> None:
         new.replace(path)
 
 
-@contextmanager
-def _alone(path: Path) -> Iterator[None]:
-    """Let one process compile a kernel, and the others wait for what it keeps."""
-    with path.open("wb") as lock:
-        if fcntl is not None:
-            fcntl.flock(lock, fcntl.LOCK_EX)
-        yield
-
-
-_tell = cache(LOG.warning)
-"""Once is enough."""
-
-
-kernel = Kernel
-
-
-def part(function: Callable[..., Any]) -> Any:
-    """Mark a function that only kernels call: it is compiled with each of them."""
-    return function
-
-
-SELDOM = "seldom_"
-
-
-def seldom(function: Callable[..., Any]) -> Any:
-    """Mark a part that is seldom called: it stays apart, so that a loop which does not call it is as fast."""
-    function.__name__ = SELDOM + function.__name__
-    return function
-
-
-def is_kept(name: str) -> bool:
+def is_cached(name: str) -> bool:
     """Return whether there is code of a kernel: else it takes seconds to compile."""
     return any(True for folder in _folders() for _ in folder.glob(f"{name}-*"))
-
-
-def are_shared() -> bool:
-    """Return whether other processes get what one compiles."""
-    return _writable() is not None

@@ -1,6 +1,6 @@
 """Shortest paths in a graph, breadth first, in machine code."""
 
-from seatrial.checker.search.compiled.kernels.kept import kernel
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
 
 
 @kernel

@@ -1,9 +1,11 @@
-"""What machine code can do and Python has no word for; only kernels call it.
+"""Primitives that only kernels call.
 
-`instructions` says how each is compiled: apart, as that needs numba.
+These are the portable definitions. The native backend replaces them with those of `instructions`.
 """
 
 from typing import Any
+
+import numpy as np
 
 LINE = 8
 """So many numbers of 64 bits come from the memory together."""
@@ -14,14 +16,24 @@ def equal_in_line(array, place, key) -> Any:
 
     The first has the lowest bit.
     """
+    bits = 0
+    for offset in range(LINE):
+        if array[place + offset] == key:
+            bits |= 1 << offset
+    return np.uint64(bits)
 
 
 def flat(table) -> Any:
     """Return all rows of a table as one, without a copy."""
+    return table.ravel()
 
 
 def lowest_bit(bits) -> Any:
     """Return the place of the lowest bit that is set, from 0; 64 if none is."""
+    index = 0
+    while index < 64 and not bits >> np.uint64(index) & np.uint64(1):
+        index += 1
+    return index
 
 
 def prefetch(array, place) -> Any:
@@ -30,3 +42,4 @@ def prefetch(array, place) -> Any:
 
 def scratch(length, dtype) -> Any:
     """Return an array on the stack, with anything in it; `limits` keeps it below 2 MB."""
+    return np.empty(length, dtype)

@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
 from seatrial.checker.search.compiled.kernels.hashing import AHEAD, ask_for, look_up
-from seatrial.checker.search.compiled.kernels.kept import kernel, part
 
 
 class Steps(NamedTuple):

@@ -2,8 +2,8 @@
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
 from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
-from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.program import (
     ALL_MARKS,
     DISABLED,

@@ -5,8 +5,8 @@ A walk is drawn from its seed alone, so that any run can be walked again.
 
 import numpy as np
 
+from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
 from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
-from seatrial.checker.search.compiled.kernels.kept import kernel, part
 from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,

@@ -1,0 +1,128 @@
+"""If kernels cannot be compiled or loaded, another backend gives the same result after one warning."""
+
+import re
+import sys
+from functools import cache
+
+import numpy as np
+import pytest
+from console import ROOT, assert_refused, ended, started, typed
+
+from seatrial.checker.search.compiled import kernels
+from seatrial.checker.search.compiled.kernels import dispatch, kept
+from seatrial.core import platform
+
+pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
+
+KERNELS = {name: value for name, value in vars(kernels).items() if isinstance(value, dispatch.Kernel)}
+
+COMMANDS = {
+    "holds": "check raft --servers 2",
+    "violated": "check raft --mutant quorum-half --servers 2",
+    "workers": "check raft --servers 2 --workers 2 --symmetry",
+    "checkpoint": "check raft --servers 2 --checkpoint checkpoint",
+    "liveness": "check raft-partial",
+    "simulate": "simulate raft --servers 2 --runs 10 --steps 30",
+    "play": "play raft --servers 2 --requests 0 -o page.html",
+}
+
+
+@pytest.fixture
+def restart(monkeypatch):
+    """Return a function that forgets loaded kernels and failed backends, as a new process does."""
+
+    def forget():
+        monkeypatch.delenv(dispatch.VARIABLE, raising=False)
+        monkeypatch.setattr(dispatch, "backends", cache(dispatch.Backends))
+        for kernel in KERNELS.values():
+            monkeypatch.setattr(kernel, "_entries", {})
+
+    return forget
+
+
+def fail(*_):
+    raise RuntimeError("incompatible object format\nsecond line")
+
+
+def break_numba(monkeypatch):
+    monkeypatch.setitem(sys.modules, f"{kernels.__name__}.portable", None)
+
+
+def without_measurements(value):
+    if isinstance(value, list):
+        return [*map(without_measurements, value)]
+    if isinstance(value, dict):
+        keys = [key for key in value if not re.search("second|memory|bytes", key)]
+        return {key: without_measurements(value[key]) for key in keys}
+    return value
+
+
+@pytest.fixture
+def run(capsys, monkeypatch, tmp_path_factory):
+    """Return a function that runs a command in a new directory and returns its result and its warnings."""
+
+    def result_of(name):
+        directory = tmp_path_factory.mktemp(name)
+        monkeypatch.chdir(directory)
+        ran = typed(capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"]))
+        assert ran.code not in {1, 2}, ran.err
+        output = (directory / "page.html").read_bytes() if name == "play" else without_measurements(ran.json)
+        return (ran.code, output), re.findall(r"warning: .*", ran.err)
+
+    return result_of
+
+
+@pytest.mark.parametrize("name", COMMANDS)
+@pytest.mark.parametrize("backend", ["python", pytest.param("numba", marks=pytest.mark.deep)])
+def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
+    expected, _ = run(name)
+    restart()
+    monkeypatch.setattr(kept, "_machine", fail)
+    if backend == "python":
+        break_numba(monkeypatch)
+    actual, (warning,) = run(name)
+    assert expected == actual
+    assert "(RuntimeError: incompatible object format)" in warning
+    assert backend == dispatch.backends().remaining[0]
+
+
+@pytest.mark.parametrize(
+    ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "calm")]
+)
+def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart, monkeypatch):
+    expected, _ = run(name)
+    restart()
+    code = kept._code
+    monkeypatch.setattr(kept, "_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args))
+    break_numba(monkeypatch)
+    actual, warnings = run(name)
+    assert (expected, 1) == (actual, len(warnings))
+
+
+def test_llvm_cannot_be_imported(tmp_path, run):
+    (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
+    words = [*COMMANDS["violated"].split(), "--format", "json"]
+    ran = ended(started(*words, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
+    assert run("violated")[0] == (ran.code, without_measurements(ran.json))
+    assert ran.err.count("seatrial: ") == ran.err.count("cannot load the shared library") == 1
+
+
+def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
+    restart()
+    monkeypatch.setattr(platform, "WINDOWS", True)
+    monkeypatch.setattr(kept, "load", fail)
+    table = np.zeros(8, np.uint64)
+    kernels.put_keys(table, np.array([2**64 - 1], np.uint64))
+    assert table.sum() == 2**64 - 1
+    assert dispatch.backends().remaining[0] == "numba"
+    assert "warning:" not in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("selected", "message"), [("gpu", "Use one of native, numba, python"), ("native", "to allow a fallback")]
+)
+def test_an_unusable_selection_is_refused(selected, message, restart, monkeypatch, capsys):
+    restart()
+    monkeypatch.setenv(dispatch.VARIABLE, selected)
+    monkeypatch.setattr(kept, "load", fail)
+    assert_refused(typed(capsys, *COMMANDS["holds"].split()), message)
