@@ -9,6 +9,7 @@ from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from seatrial.core import platform
 from seatrial.core.cache import cache, note_use
 from seatrial.core.errors import WrongUsage
 
@@ -38,14 +39,14 @@ def etcd(version: str | None = None) -> tuple[str, ...]:
     module, tag = fitting[0]
     sources = {path.name: path.read_text("utf-8") for path in sorted(SOURCES.glob("*.go"))}
     key = sha256(repr((module, version, sources)).encode()).hexdigest()[:12]
-    program = cache() / f"etcd-{version}-{key}{'.exe' if os.name == 'nt' else ''}"
+    program = cache() / f"etcd-{version}-{key}{'.exe' if platform.WINDOWS else ''}"
     if not program.exists():
         try:
             _build(module, version, tag, sources, program)
         except OSError as error:
             where = f"{program.parent}: {error.strerror}"
             raise WrongUsage(
-                f"no driver can be kept in {where}; XDG_CACHE_HOME names another folder"
+                f"no driver can be kept in {where}; set SEATRIAL_CACHE_DIR to a writable directory"
             ) from error
     note_use(program)
     return (str(program),)
@@ -64,7 +65,11 @@ def _build(module: str, version: str, tag: str, sources: dict[str, str], program
         for arguments in (["get", f"{module}@{version}"], ["build", "-tags", tag, "-o", "driver", "."]):
             _go(arguments, folder, what)
         # In one step: another process that builds the same at this moment does the same.
-        (Path(folder) / "driver").replace(program)
+        try:
+            (Path(folder) / "driver").replace(program)
+        except PermissionError:  # Windows cannot replace the other process's driver while it runs
+            if not program.exists():
+                raise
 
 
 def _go(arguments: list[str], folder: str, what: str) -> None:
@@ -74,7 +79,8 @@ def _go(arguments: list[str], folder: str, what: str) -> None:
         cwd=folder,
         env=os.environ | own,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
+        errors="replace",
         check=False,
     )
     if run.returncode:

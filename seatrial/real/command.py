@@ -1,13 +1,12 @@
 """The command ``seatrial driver``, for drivers of one's own and for those of etcd's Raft library."""
 
-import shlex
 from collections.abc import Sequence
 
 import click
 
 from seatrial.real.build import NEWEST, etcd
 from seatrial.real.conformance import Nonconformity, conformity
-from seatrial.real.driver import words_of
+from seatrial.real.driver import join_command, words_of
 
 VIOLATED = 12
 
@@ -38,4 +37,4 @@ def build(versions: Sequence[str]) -> None:
     The first use of a version does the same; afterwards, neither Go nor the network is needed.
     """
     for version in versions or (NEWEST,):
-        click.echo(shlex.join(etcd(version)))
+        click.echo(join_command(etcd(version)))

@@ -16,7 +16,7 @@ GO = """#!/bin/sh
 echo "$@" >> "$NOTES"
 case $1 in
     get) case $2 in *v3.9.9) printf "not found:\\n\\tno such version\\n" >&2; exit 1 ;; esac ;;
-    build) cat *.go > driver; sleep 0.3 ;;
+    build) cat *.go > driver ;;
 esac
 """
 
@@ -30,6 +30,7 @@ def notes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     go.chmod(0o755)
     monkeypatch.setenv("PATH", f"{go.parent}{os.pathsep}{os.environ['PATH']}")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.delenv("SEATRIAL_CACHE_DIR", raising=False)
     monkeypatch.setenv("NOTES", str(tmp_path / "notes"))
     return tmp_path / "notes"
 
@@ -54,6 +55,13 @@ def test_the_command_names_what_it_built(notes: Path) -> None:
     assert notes.read_text("utf-8").count("build") == 2
 
 
+def test_a_windows_driver_is_an_exe(notes, monkeypatch):
+    monkeypatch.setattr("seatrial.core.platform.WINDOWS", True)
+    (program,) = etcd()
+    assert program.endswith(".exe")
+    assert Path(program).is_file()
+
+
 def test_two_processes_at_once(notes: Path) -> None:
     """Both may build, and each finds a whole program: the last to end leaves its own."""
     command = [sys.executable, "-c", "from seatrial.real.build import etcd; print(*etcd())"]
@@ -74,7 +82,7 @@ def test_what_cannot_be_built(notes: Path, monkeypatch: pytest.MonkeyPatch) -> N
         etcd("3.7")
     monkeypatch.setenv("XDG_CACHE_HOME", str(notes))  # a file
     with pytest.raises(
-        WrongUsage, match=r"no driver can be kept in .*: Not a directory; XDG_CACHE_HOME names another"
+        WrongUsage, match=r"no driver can be kept in .*: Not a directory; set SEATRIAL_CACHE_DIR"
     ):
         etcd()
     monkeypatch.setenv("XDG_CACHE_HOME", str(notes.parent / "cache"))

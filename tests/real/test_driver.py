@@ -1,19 +1,19 @@
 """What becomes of a driver that fails: one sentence, with the question and what came back."""
 
 import sys
-import time
+from unittest.mock import patch
 
 import pytest
 
 from seatrial.core.errors import WrongUsage
-from seatrial.real.driver import Program, words_of
+from seatrial.real.driver import Program, join_command, words_of
 
 LOOK = {"state": "", "peers": 3, "do": "look"}
 
 ANSWERING = "import json, sys\nfor line in sys.stdin:\n    q = json.loads(line)\n    "
 
 
-def driver(program: str, patience: float = 30) -> Program:
+def driver(program: str, patience: float = 3600) -> Program:
     return Program([sys.executable, "-u", "-c", program], patience)
 
 
@@ -24,7 +24,7 @@ def driver(program: str, patience: float = 30) -> Program:
         ("1 / 0", "ended without an answer: ZeroDivisionError: division by zero"),
         ("print('hello')", "answered hello (expected one line with a JSON object)"),
         (ANSWERING + "print()", "answered an empty line (expected one line"),
-        (ANSWERING + "print('{}\\n{}')", "answered {} {} (expected one line"),
+        (ANSWERING + "sys.stdout.write('{}\\n{}\\n')", "answered {} {} (expected one line"),
         (ANSWERING + "print('{\"state\": 7}')", 'answered {"state": 7} (expected state and view, not, panic'),
         (ANSWERING + 'print(\'{"error": "who?"}\')', "answered with an error: who?"),
     ],
@@ -38,20 +38,50 @@ def test_a_driver_that_fails(program: str, said: str) -> None:
 
 def test_a_driver_that_says_more() -> None:
     """A second line would be taken for the next answer."""
-    program = driver(ANSWERING + "print('{\"not\": true}'); print('{\"not\": true}')", patience=5)
+    program = driver(ANSWERING + "print('{\"not\": true}')")
+    program.ask(LOOK)
+    program._stdin.write(b"{}\n")  # provokes an extra line
+    program._output.put(program._output.get())  # waits until it has arrived
+    with pytest.raises(WrongUsage, match="without a question"):
+        program.ask(LOOK)
 
-    def go_on() -> None:
-        for _ in range(20):  # how soon it is seen depends on what else the machine does
+
+def test_a_driver_that_has_exited_fails_every_question():
+    program = driver("pass")
+    for _ in range(3):
+        with pytest.raises(WrongUsage, match="ended without an answer"):
             program.ask(LOOK)
-            time.sleep(0.1)
 
-    with pytest.raises(WrongUsage, match=r"without a question|expected one line with"):
-        go_on()
+
+def test_an_interrupted_question_does_not_answer_the_next():
+    program = driver(ANSWERING + "print(json.dumps({'panic': q['do']}))")
+    with patch.object(program, "_read", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
+        program.ask(LOOK)
+    assert program.ask({**LOOK, "do": "campaign"}) == {"panic": "campaign"}
+
+
+def test_a_long_answer_with_a_windows_line_ending():
+    program = driver(ANSWERING + r"print(json.dumps({'about': 'x' * 300_000}), end='\r\n')")
+    assert program.about() == program.about() == "x" * 300_000
+
+
+@pytest.mark.parametrize(
+    ("command", "words"),
+    [
+        (r".\build\driver.exe --fast", [r".\build\driver.exe", "--fast"]),
+        (r'"C:\Program Files\python.exe" c#\node.py', [r"C:\Program Files\python.exe", r"c#\node.py"]),
+        (r"py 'my models\node.py'", ["py", r"my models\node.py"]),
+        (r"C:\Users\O'Neil\driver.exe", [r"C:\Users\O'Neil\driver.exe"]),
+    ],
+)
+def test_windows_commands_keep_their_backslashes(command, words, monkeypatch):
+    monkeypatch.setattr("seatrial.core.platform.WINDOWS", True)
+    assert words == words_of(command) == words_of(join_command(words))
 
 
 def test_a_driver_that_hangs() -> None:
     with pytest.raises(WrongUsage, match=r"gave no answer within 0\.2 s; the question was"):
-        driver("import time; time.sleep(60)", patience=0.2).ask(LOOK)
+        driver("import time; time.sleep(3600)", patience=0.2).ask(LOOK)
 
 
 def test_a_driver_that_is_not_there() -> None:
@@ -70,7 +100,7 @@ def test_a_command_that_is_none(command: str, said: str) -> None:
 
 
 def test_a_driver_that_is_not_deterministic() -> None:
-    program = driver(ANSWERING + "print(json.dumps({'panic': str(id(q)) + str(__import__('time').time())}))")
+    program = driver(ANSWERING + "print(json.dumps({'panic': __import__('uuid').uuid4().hex}))")
     program.ask(LOOK)
     with pytest.raises(
         WrongUsage, match=r"is not deterministic: 'panic' was .*, and then .*; the question was"
