@@ -1,7 +1,8 @@
 # make trial   a tour: fuzz with pytest, check small clusters, cite a trace, prove a lemma
 # make test    the tests; both set everything up on a fresh machine, in .venv; then .venv/bin/pytest works, too
+# make browser install Playwright, so that make test also tries the pages in Chromium
 # make lint    ruff and mypy
-# make deep    a long fuzz, every control, every hunt by both engines, 1,500 random systems: longer than make test
+# make deep    a long fuzz, every control, every hunt by both engines, random systems, the oldest and newest dependencies
 # make bench   seatrial beside other model checkers, where they are installed: 35 minutes
 # make gallery a small site of the traces in seatrial/traces/, in build/gallery
 # make site    these pages as a web site, with the gallery and a page to play on, in build/site
@@ -12,30 +13,36 @@
 PYTHON ?= python3
 BIN := .venv/bin
 READY := .venv/ready
+INSTALL := PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable
 
 # The tests start many programs: without its byte code kept, each would compile all sources anew.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test lint deep bench docs site gallery hints traces clean
+.PHONY: trial test drivers browser lint deep bench docs site gallery hints traces clean
 
 trial: $(READY)
 	@$(BIN)/python examples/tour.py
 
 # Where there is no Go or no network, the tests on real code are skipped, and say why.
-test: $(READY)
+drivers: $(READY)
 	@$(BIN)/seatrial driver build v3.7.0 v3.6.0 v3.5.0 v0.5.0-alpha.5 >/dev/null || true
+
+test: drivers
 	$(BIN)/python -m pytest -n 2
+
+browser: $(READY)
+	$(INSTALL) '.[browser]'
 
 lint: $(READY)
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/mypy
 
-deep: $(READY)
-	PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable '.[cluster]'
+deep: drivers
+	$(INSTALL) '.[cluster,deep]'
 	$(BIN)/python -m pytest -n 2 --hypothesis-profile=deep tests/search \
 		-k "keeps_its_properties or any_system or trying_everything"
-	$(BIN)/python -m pytest -n 2 -m deep
+	$(BIN)/python -m pytest -n 2 -m deep --durations=20
 
 bench: $(READY)
 	$(BIN)/python benchmarks/peers.py --write
@@ -45,7 +52,7 @@ docs: $(READY)
 
 # SOURCES=https://… is where links to the code lead.
 site: $(READY)
-	PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable '.[site]'
+	$(INSTALL) '.[site]'
 	$(BIN)/python docs/generator/site.py $(SOURCES)
 	$(BIN)/seatrial play raft --mutant vote-twice -o build/pages/vote-twice.html
 	$(BIN)/seatrial gallery build/pages/gallery
@@ -73,5 +80,5 @@ $(READY): pyproject.toml constraints.txt
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
 		{ echo "seatrial needs Python 3.11 or newer; name one with: make PYTHON=python3.12 $(MAKECMDGOALS)" >&2; exit 2; }
 	$(PYTHON) -m venv --clear .venv
-	PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable '.[test]'
+	$(INSTALL) '.[test]'
 	@touch $@

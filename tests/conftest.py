@@ -6,6 +6,7 @@ Hypothesis has three profiles, by ``--hypothesis-profile`` or ``HYPOTHESIS_PROFI
 
 import os
 import signal
+import time
 from collections.abc import Iterator
 from typing import Any
 
@@ -14,6 +15,11 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
 from seatrial.article.settle import Court
+from seatrial.checker.search import budget
+from seatrial.core import platform
+
+# Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
+os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
 
 COMMON = {
     # How long one example takes depends on what else the machine does; no test is about that.
@@ -53,6 +59,24 @@ class Dealing(LoadGroupScheduling):
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Dealing:
     """Return what deals the tests."""
     return Dealing(config, log)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_default_deadlines() -> Iterator[None]:
+    """Keep the product's default time limits, all five seconds or more, from expiring on a busy machine.
+
+    Shorter limits are left alone, and so are all limits in a test that injects its own clock.
+    """
+    earliest = budget._earliest
+
+    def postponed(seconds):
+        if seconds is None or seconds < 5 or budget.monotonic is not time.monotonic:
+            return earliest(seconds)
+        return min(earliest(None), budget._Deadline(budget.clock.now() + seconds + 3600, seconds))
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(budget, "_earliest", postponed)
+        yield
 
 
 @pytest.fixture(scope="session")

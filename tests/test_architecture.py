@@ -44,8 +44,8 @@ IMPURE_FUNCTIONS = {
 }
 """What reaches outside, changes a value, or differs from one run of Python to the next."""
 
-IMPORTED_AS = {"attrs": {"attr", "attrs"}, "numba": {"numba", "llvmlite"}, "z3-solver": {"z3"}}
-"""The libraries whose packages have other names, or bring one that is written to directly."""
+IMPORTED_AS = {"attrs": {"attr", "attrs"}, "z3-solver": {"z3"}}
+"""The libraries whose packages have other names."""
 
 Broken = dict[str, list[str]]
 
@@ -129,6 +129,44 @@ def test_libraries() -> None:
     )
     unknown = broken((path, packages_of(path) - known) for path in FILES)
     assert {"seatrial/checker/search/cluster/on_ray.py": ["ray"]} == unknown
+
+
+PLATFORM_SPECIFIC = re.compile(
+    r"(fcntl|grp|msvcrt|platform|psutil|pty|pwd|resource|select|termios|tty|winreg)(\.\w+)?"
+    r"|sys\.(platform|getwindowsversion)"
+    r"|os\.(name|uname|sysconf|fork|register_at_fork|kill(pg)?|gete?[ug]id|setsid|nice|getloadavg|statvfs"
+    r"|fdatasync|pread|pwrite|mkfifo|sched_\w+|posix_\w+|O_(TMPFILE|DIRECTORY|NOFOLLOW|NONBLOCK|BINARY))"
+    r"|signal\.(alarm|pause|[gs]etitimer|ITIMER_\w+|pthread_\w+|SIG(?!INT|TERM|_)\w+)"
+    r"|time\.(clock_\w+|pthread_\w+)|/(proc|sys|dev|tmp)(/.*)?"
+)
+
+
+def platform_specific(tree: ast.Module) -> set[str]:
+    """Return the imports, attributes and paths of a module that are not the same on every platform."""
+    names = set(imports_of(tree))
+    for node in ast.walk(tree):
+        match node:
+            case ast.Attribute(value=ast.Name(id="os" | "signal" | "sys" | "time" as module)):
+                names.add(f"{module}.{node.attr}")
+            case ast.Constant(value=str(text)) if text.startswith("/"):
+                names.add(text)
+    return set(filter(PLATFORM_SPECIFIC.fullmatch, names))
+
+
+def test_platform_code_is_seen() -> None:
+    tree = ast.parse("import fcntl; from os import sysconf; signal.SIGALRM, signal.SIGINT, f'/proc/{pid}'")
+    assert platform_specific(tree) == {"fcntl", "os.sysconf", "signal.SIGALRM", "/proc/"}
+
+
+def test_platform_code_is_in_one_module() -> None:
+    others = [path for path in FILES if path != "seatrial/core/platform.py"]
+    assert {} == broken((path, platform_specific(tree_of(path))) for path in others)
+
+
+def test_only_kernels_import_the_compiler() -> None:
+    """Anywhere else, a broken Numba would have no fallback."""
+    others = [path for path in FILES if "/kernels/" not in path]
+    assert {} == broken((path, packages_of(path) & {"numba", "llvmlite"}) for path in others)
 
 
 def test_models_only_compute() -> None:

@@ -21,6 +21,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 from narratives import NAMES, TRACES, narrative_at, replay_of, replay_of_run, runs, told, trace_of
+from prerequisites import missing
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render import FORMS, dot, markdown, mermaid, phrases
@@ -280,7 +281,7 @@ def test_dot_parses_with_its_own_tool(name: str) -> None:
     """Graphviz reads the graph, with as many nodes and edges as there are."""
     tool = shutil.which("dot")
     if tool is None:
-        pytest.skip("dot, of Graphviz, is not installed: apt-get install graphviz")
+        missing("dot, of Graphviz, is not installed: apt-get install graphviz")
     source = trace_dot(narrative_at(name))
     ran = subprocess.run([tool, "-Tplain"], input=source, capture_output=True, text=True, check=True)
     assert ran.stderr == ""

@@ -52,8 +52,8 @@ def started(*words: object, **environment: str) -> "subprocess.Popen[bytes]":
     )
 
 
-def ended(process: "subprocess.Popen[bytes]", seconds: float = 60) -> Ran:
-    """Wait for a program to end."""
+def ended(process: "subprocess.Popen[bytes]", seconds: float = 1800) -> Ran:
+    """Wait for a program to end. The timeout only stops one that hangs."""
     out, err = process.communicate(timeout=seconds)
     return Ran(process.returncode, out.decode(), err.decode())
 
