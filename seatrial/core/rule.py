@@ -12,6 +12,8 @@ from typing import Any, TypeVar
 
 from attrs import frozen
 
+from seatrial.core.annotations import signature
+
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
 
@@ -135,7 +137,7 @@ def mutants_in(*modules: ModuleType) -> tuple[Mutant, ...]:
 def _check_arguments(protocol: type, rule: str) -> None:
     """Raise TypeError if an overriding rule does not take the arguments of the rule."""
     wrong, right, *_ = (vars(one)[rule] for one in protocol.__mro__ if rule in vars(one))
-    expected = inspect.signature(right).parameters
+    expected = signature(right).parameters
     names = ", ".join(expected)
     is_method = callable(wrong) or isinstance(wrong, staticmethod | classmethod)
     if not is_method:
@@ -145,10 +147,10 @@ def _check_arguments(protocol: type, rule: str) -> None:
         named = {name: None for name, one in expected.items() if one.kind is one.KEYWORD_ONLY}
         # As it is asked: a static method or one of the class takes no rules.
         asked = wrong.__get__(object(), protocol) if hasattr(wrong, "__get__") else wrong
-        inspect.signature(asked).bind(*positional, **named)
+        signature(asked).bind(*positional, **named)
     except TypeError:
         taken = getattr(wrong, "__func__", wrong)
-        takes = ", ".join(map(str, inspect.signature(taken).parameters.values()))
+        takes = ", ".join(map(str, signature(taken).parameters.values()))
         raise TypeError(
             f"{protocol.__name__}.{rule} takes ({takes}); expected the arguments of the rule: ({names})"
         ) from None

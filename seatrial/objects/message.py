@@ -3,13 +3,14 @@
 import dis
 from collections.abc import Callable, Mapping
 from functools import cache, partial
-from inspect import Signature, signature, unwrap
+from inspect import Signature, unwrap
 from itertools import pairwise
 from types import FunctionType
 from typing import Any, Never
 
 from attrs import frozen
 
+from seatrial.core.annotations import signature
 from seatrial.core.encoding import words
 from seatrial.core.errors import Mistake, expected
 from seatrial.core.process import Message, ProcessId

@@ -18,6 +18,7 @@ from typing import (
     get_type_hints,
 )
 
+from seatrial.core.annotations import class_annotations
 from seatrial.core.errors import Mistake, WrongUsage, expected
 from seatrial.objects.thread import DONE, make_thread
 from seatrial.objects.values import At, Named
@@ -122,6 +123,7 @@ class Place(Named):
 
     def __init_subclass__(cls) -> None:
         super().__init_subclass__()
+        cls.__annotations__ = class_annotations(cls)  # a plain dict, to which fields are added
         make_thread(cls)
         said, known = cls.__annotations__, getattr(cls, "__dataclass_fields__", {})
         for name, value in list(vars(cls).items()):

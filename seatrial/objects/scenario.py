@@ -1,12 +1,12 @@
 """A scenario of objects: a function that returns a system, and what is said of it."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from inspect import signature
 from typing import Any, TypeVar, overload
 
 from attrs import field, frozen
 
 from seatrial.core import system as core
+from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.encoding import Json
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.core.liveness import LivenessProperty, When
@@ -172,11 +172,7 @@ class _Asked(Asked):
         return _made(self.written, self.parameters, values)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
-        known = {
-            name
-            for base in protocol.__mro__[1:]
-            for name in (*vars(base), *getattr(base, "__annotations__", ()))
-        }
+        known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]
         changed = [name for name in own if name in known]
         if not changed:
