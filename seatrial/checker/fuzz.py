@@ -25,9 +25,10 @@ from seatrial.checker.check import check_never, idle_in, kinds_of, look_for
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.shrink import shrink
 from seatrial.checker.search.state_machine import Run, Violated, machine_of
-from seatrial.checker.trace.file import importing, make_trace, modules_of, written
+from seatrial.checker.trace.file import make_trace, written
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
@@ -196,7 +197,8 @@ def _tell(case: Case, violated: Violated, folder: Path) -> None:
         trace, case.scenario, case.system, violated.violation.actions, trace.finding, len(trace.actions)
     )
     shown = render_trace(trace, case.scenario, narrate(again))
-    violated.__notes__ = [f"\n{shown}\n\nTo replay it{where}: seatrial replay {path}{importing(modules)}"]
+    command = f"seatrial replay {path}{trust_options(case.name, case.mutant)}"
+    violated.__notes__ = [f"\n{shown}\n\nTo replay it{where}: {command}"]
 
 
 def _of_kind(kind: type[E], failure: BaseException) -> Iterator[E]:

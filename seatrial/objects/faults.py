@@ -5,6 +5,7 @@ from itertools import combinations, product
 
 from attrs import evolve, frozen
 
+from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import ENVIRONMENT, Carry, Cut, Environment, Heal, Partition, Reunite, Spend
 from seatrial.core.process import Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
@@ -97,8 +98,17 @@ def _cuts(processes: Sequence[ProcessId]) -> list[ActionKind]:
     return kinds
 
 
+MAX_PARTITIONED = 16
+"""Each way to split the processes in two is an action, so every process doubles their number."""
+
+
 def _partitions(processes: Sequence[ProcessId]) -> list[ActionKind]:
     """Return every way to cut processes into two groups, and that these reach each other again."""
+    if len(processes) > MAX_PARTITIONED:
+        raise WrongUsage(
+            f"partitions support at most {MAX_PARTITIONED} processes, but the system has {len(processes):,}; "
+            "use fewer processes, or cuts instead"
+        )
     first, *others = processes
     actions = []
     for size in range(len(others)):

@@ -93,14 +93,13 @@ def test_arguments_of_check(named: Any, said: str) -> None:
 def test_names_without_their_module(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    """Who names a scenario or a mutant without its module is told the whole name."""
+    """A module with one scenario needs no name; a mutant without its module gets a hint."""
     (tmp_path / "lonely_lock.py").write_text(
         "from seatrial.examples.lease_lock import lease_lock as my_lock\n", encoding="utf-8"
     )
     monkeypatch.chdir(tmp_path)
     for name in ("lonely_lock", "lonely_lock.py"):
-        complaint = typed(capsys, "check", name).err
-        assert "lonely_lock is a module here (expected lonely_lock:my_lock)" in complaint
+        assert "HOLDS" in typed(capsys, "check", name).out
     said = "there is no mutant of lease-lock 'Trusting'; did you mean seatrial.examples.lease_lock:Trusting?"
     assert said in " ".join(typed(capsys, "check", LOCK, "--mutant", "Trusting").err.split())
 

@@ -9,11 +9,12 @@ import click
 from seatrial.checker.check import check as run_check
 from seatrial.checker.cli.errors import suspecting
 from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.limits import LimitedCommand
 from seatrial.checker.cli.options import (
     COUNT,
+    MEMORY,
     SECONDS,
     WORKERS,
-    ScenarioCommand,
     case_options,
     never_option,
     report_options,
@@ -30,7 +31,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 
 
-@click.command(cls=ScenarioCommand)
+@click.command(cls=LimitedCommand)
 @case_options
 @click.option("--deadlock", is_flag=True, help="also look for states in which no action is enabled")
 @click.option("--max-states", type=COUNT, metavar="N", help="stop after N distinct states")
@@ -38,12 +39,17 @@ from seatrial.core.errors import WrongUsage
 @click.option("--max-depth", type=COUNT, metavar="N", help="visit only states within N actions of the start")
 @click.option(
     "--max-memory",
-    type=COUNT,
-    metavar="MIB",
-    help="stop when the program uses this much memory; with --checkpoint, have files for the rest",
+    type=MEMORY,
+    help="stop when the program uses this much memory [up to 75% of usable memory]; "
+    "with --checkpoint, have files for the rest",
 )
 @folder_options
-@click.option("--engine", type=click.Choice(ENGINES), default=ENGINES[0], help="which engine searches")
+@click.option(
+    "--engine",
+    type=click.Choice(ENGINES, case_sensitive=False),
+    default=ENGINES[0],
+    help="which engine searches",
+)
 @click.option(
     "--symmetry", is_flag=True, help="count states that differ only in interchangeable names as one"
 )

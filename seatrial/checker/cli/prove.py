@@ -5,7 +5,7 @@ from pathlib import Path
 
 import click
 
-from seatrial.checker.cli.options import FORMATS, PROBABILITY, report_options, trace_modules
+from seatrial.checker.cli.options import FORMATS, PROBABILITY, report_options, trace_drivers, trace_modules
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import progress_of, words_of_search
 from seatrial.checker.proof.induction import Answer, prove_induction
@@ -48,9 +48,16 @@ from seatrial.core.lemma import Induction, Lemma
     help="say from which step on this run of a mutant leaves the proof",
 )
 @trace_modules
+@trace_drivers
 @report_options(FORMATS)
 def prove(
-    name: str | None, mutant: str | None, trace: Path | None, form: str | None, output: Path | None
+    name: str | None,
+    mutant: str | None,
+    trace: Path | None,
+    form: str | None,
+    output: Path | None,
+    *,
+    drivers: tuple[str, ...],
 ) -> int:
     """Prove NAME, a lemma or a protocol, or all that there are; or show the counterexample.
 
@@ -70,7 +77,11 @@ def prove(
         raise WrongUsage("--mutant and --trace: a trace names its mutant (expected one of them)")
     if mutant or trace:
         induction = _induction(name)
-        judged = judge_run(induction, replay(trace)) if trace else judge_mutant(induction, str(mutant))
+        judged = (
+            judge_run(induction, replay(trace, driver=drivers))
+            if trace
+            else judge_mutant(induction, str(mutant))
+        )
         publish(judged_json(judged), lambda _: render_judged(judged), form, output)
         return exit_code(is_wrong=judged.departure is not None, is_open=True)
     asked = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)

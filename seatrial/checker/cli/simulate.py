@@ -8,14 +8,15 @@ import click
 
 from seatrial.checker.cli.errors import suspecting
 from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.limits import LimitedCommand
 from seatrial.checker.cli.options import (
     LATE,
+    MEMORY,
     RUNS,
     SECONDS,
     SEED,
     STEPS,
     WEIGHT,
-    ScenarioCommand,
     case_options,
     never_option,
     report_options,
@@ -27,7 +28,7 @@ from seatrial.checker.search.folder import OpenFolder
 STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
 
 
-@click.command(cls=ScenarioCommand)
+@click.command(cls=LimitedCommand)
 @click.option("--runs", type=RUNS, default=10_000, metavar="N", help="number of runs [10000]")
 @click.option(
     "--steps", type=STEPS, default=200, metavar="N", help="maximum number of actions in a run [200]"
@@ -35,7 +36,7 @@ STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
 @click.option("--seed", type=SEED, default=0, metavar="N", help="seed of the random numbers [0]")
 @click.option(
     "--strategy",
-    type=click.Choice(STRATEGIES),
+    type=click.Choice(STRATEGIES, case_sensitive=False),
     default=STRATEGIES[0],
     help="kinds [default]: every kind of action is equally likely; uniform: every enabled action is; "
     "swarm: as uniform, but each run leaves out some kinds; calm: no run, only the search that follows",
@@ -51,6 +52,11 @@ STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
     "--weight", "weights", type=WEIGHT, multiple=True, help="make a kind of action X times as likely"
 )
 @click.option("--time-limit", type=SECONDS, help="stop after this many seconds")
+@click.option(
+    "--max-memory",
+    type=MEMORY,
+    help="stop when the program uses this much memory [up to 75% of usable memory]",
+)
 @folder_options
 @never_option
 @case_options
@@ -65,6 +71,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     late: int,
     weights: tuple[tuple[str, float], ...],
     time_limit: float | None,
+    max_memory: int | None,
     never: tuple[str, ...],
     mutant: str | None,
     stated: str | None,
@@ -88,7 +95,15 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     plan = Plan(0 if is_calm else runs, steps, seed, drawn, dict(weights), time_limit, late)
     with progress_line(words_of_walks) as tell, suspecting(scenario, mutant):
         report = run_simulation(
-            scenario, given, plan, mutant=mutant, property=stated, tell=tell, never=never, folder=folder
+            scenario,
+            given,
+            plan,
+            mutant=mutant,
+            property=stated,
+            tell=tell,
+            never=never,
+            folder=folder,
+            memory=max_memory and max_memory * 2**20,
         )
     publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)
     return report.exit_code

@@ -52,6 +52,9 @@ ROOM = 64
 AT_ONCE = 1 << 15
 """So many states, tasks left and pieces of news at most between two looks at the clock."""
 
+ROWS_PER_CALL = 64
+"""A kernel cannot be interrupted, so it gets a level in slices. Their size does not affect the result."""
+
 
 @cache
 def _without_names(value: Any) -> Hashable:
@@ -158,11 +161,16 @@ class _Search:
         self.known.take()
         self.known.make_room(len(self.made.pending))
         again, count = np.zeros((AT_ONCE, TASK), np.int64), np.zeros(2, np.int64)
-        left = kernels.calm(
-            self.tables.program, self.exchange, self.looks, self.levels[-1], self.cursor, self.tasks,
-            self.late, len(self.levels), self.news_a_step,
-            again, self.known.arrays, self.made.arrays, self.news.arrays, count,
-        )  # fmt: skip
+        left, end, level = 0, int(self.cursor[0]), self.levels[-1]
+        while True:
+            end = min(end + ROWS_PER_CALL, len(level))
+            left += kernels.calm(
+                self.tables.program, self.exchange, self.looks, level[:end], self.cursor, self.tasks,
+                self.late, len(self.levels), self.news_a_step,
+                again[left:], self.known.arrays, self.made.arrays, self.news.arrays, count,
+            )  # fmt: skip
+            if self.cursor[0] < end or end == len(level):
+                break
         self.tasks = np.concatenate([again[:left], self.tasks[count[0] :]])
         self.steps += int(count[1])
         missing = again[:left][again[:left, LOCAL] >= 0]

@@ -272,7 +272,8 @@ class Exploration(Expansion):
 
     def _batch(self) -> int:
         in_time = self._rows_per_second * max(MIN_BATCH_SECONDS, self.budget.seconds_left / 2)
-        in_memory = MAX_BATCH_CELLS // (self.steps_a_row * (len(self.system.processes) + FIRST_WIDTH))
+        cells = min(MAX_BATCH_CELLS, self.budget.memory // 64)  # at 4 bytes each, a sixteenth of the limit
+        in_memory = cells // (self.steps_a_row * (len(self.system.processes) + FIRST_WIDTH))
         rows = max(1, int(min(ROWS * len(self.crew.workers), in_time, in_memory)))
         if memory := self.limits.memory or self.store.memory:
             rows = min(rows, max(FEWEST_ROWS, memory // BYTES_A_STEP // self.steps_a_row))

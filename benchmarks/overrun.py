@@ -1,0 +1,87 @@
+"""Measure how closely commands keep their time and memory limits.
+
+    python benchmarks/overrun.py [--seconds 1 10] [--only TEXT]
+
+Times cover the whole process, from start to exit. The exit code is 1 if a command overruns its time limit by
+more than 10% or one second, whichever is larger, or its memory limit by more than 10%.
+"""
+
+import argparse
+import subprocess
+import sys
+from contextlib import suppress
+from pathlib import Path
+from time import monotonic, sleep
+
+import psutil
+
+TIMED = (
+    "check runaway:endless_property",
+    "check runaway:endless_property --engine reference",
+    "check runaway:endless_goal",
+    "check runaway:endless_construction",
+    "check runaway:slow",
+    "check runaway:slow --engine reference",
+    "check runaway:counters",
+    "check runaway:counters --engine reference",
+    "check runaway:counters --count 1000",
+    "check runaway:liveness",
+    "check raft --servers 5 --requests 1000",
+    "check raft --deepen",
+    "simulate runaway:slow",
+    "simulate raft --servers 5 --terms 3 --entries 2 --in-flight none --strategy calm",
+)
+REFUSED = ("check runaway:counters --count 100000", "check raft --requests 100000")
+GROWING = ("check runaway:counters", "check runaway:counters --count 1000", "check runaway:liveness")
+MEMORY_MIB = 1000
+
+
+def measure(command: str, timeout: float) -> tuple[int, float, float]:
+    """Run a command; return its exit code, its duration in seconds and its peak memory in MiB."""
+    began, peak = monotonic(), 0
+    process = psutil.Popen(
+        [sys.executable, "-m", "seatrial", *command.split()],
+        cwd=Path(__file__).parent,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+    )
+    while process.poll() is None:
+        with suppress(psutil.NoSuchProcess):
+            peak = max(peak, process.memory_info().rss)
+            if monotonic() - began > timeout:
+                process.kill()
+        sleep(0.01)
+    return process.returncode, monotonic() - began, peak / 2**20
+
+
+def main() -> int:
+    """Print one table row per command."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seconds", type=float, nargs="*", default=[1, 10], help="the time limits to try")
+    parser.add_argument("--only", default="", help="run only the commands that contain this text")
+    options = parser.parse_args()
+    for command in ("check raft-learner", "check raft --terms 3", "simulate raft --runs 1"):
+        measure(command, 300)  # compile the kernels, which time limits exclude
+    cases = [
+        *(
+            (f"{command} --time-limit {seconds:g}", {0, 20}, seconds + max(1, seconds / 10))
+            for seconds in options.seconds
+            for command in TIMED
+        ),
+        *((command, {2}, 2) for command in REFUSED),
+        *((f"{command} --max-memory {MEMORY_MIB}", {20}, 300) for command in GROWING),
+    ]
+    misses = 0
+    print("| command | exit code | seconds | peak MiB | target |\n|---|--:|--:|--:|---|")
+    for command, codes, allowed in cases:
+        if options.only in command:
+            code, seconds, peak = measure(command, allowed + 20)
+            fits = "--max-memory" not in command or peak <= 1.1 * MEMORY_MIB
+            met = code in codes and seconds <= allowed and fits
+            misses += not met
+            print(f"| `{command}` | {code} | {seconds:.2f} | {peak:.0f} | {'met' if met else 'MISSED'} |")
+    return int(misses > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
