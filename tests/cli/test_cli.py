@@ -143,7 +143,7 @@ def test_list_of_nothing(run: Run, name: str, said: str) -> None:
 def test_version(run: Run) -> None:
     """The version is the one in the project's description, or that of a checkout."""
     assert re.fullmatch(
-        r"seatrial, version (0\.1\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (0\.2\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 
@@ -768,8 +768,8 @@ def test_own_mutant_that_cannot_be_asked(
     ("rule", "said"),
     [
         (
-            "def vote_quorum(self): return 1 // 0",
-            "ZeroDivisionError: integer division or modulo by zero (bad_raft.py",
+            "def vote_quorum(self): return 1 / 0",
+            "ZeroDivisionError: division by zero (bad_raft.py",
         ),
     ],
 )

@@ -9,13 +9,13 @@ win2    as win, but with resource, so that its absence hides nothing else
 win3    as win, and seatrial takes its Windows branches
 """
 
+import asyncio  # noqa: F401  # the standard library must initialize for the real platform
 import io
 import json
 import os
 import select
 import shlex
 import signal
-import subprocess  # noqa: F401  # it must see the real platform
 import sys
 from contextlib import redirect_stdout
 

@@ -7,7 +7,7 @@ from math import ceil
 
 # A comma only separates thousands: "1,5" is refused, because it could mean 1.5 or 15.
 _NUMBER = r"(?:[1-9]\d{0,2}(?:,\d{3})+(?:\.\d*)?|\d+(?:_\d+)*(?:\.\d*)?|\.\d+)(?:e[+-]?\d{1,2})?"
-_TERM = re.compile(rf"\s*({_NUMBER})\s*([a-z]*)\s*", re.IGNORECASE)
+_PART = re.compile(rf"\s*({_NUMBER})\s*([a-z]*)\s*", re.IGNORECASE)
 
 _COUNTS = {"": 1, "k": 10**3, "m": 10**6, "g": 10**9}
 _SECONDS: Mapping[str, int | Fraction] = {
@@ -37,9 +37,9 @@ def parse_integer(text: str) -> int:
 
 def parse_seconds(text: str) -> float:
     """Parse ``90``, ``90s``, ``1.5m`` or ``1h30m`` into seconds."""
-    terms = list(_TERM.finditer(text))
-    if len(terms) > 1 and all(term[2] for term in terms) and not _TERM.sub("", text):
-        return float(sum(_quantity(term[0], _SECONDS) for term in terms))
+    parts = list(_PART.finditer(text))
+    if len(parts) > 1 and all(part[2] for part in parts) and not _PART.sub("", text):
+        return float(sum(_quantity(part[0], _SECONDS) for part in parts))
     return float(_quantity(text, _SECONDS))
 
 
@@ -49,7 +49,7 @@ def parse_mebibytes(text: str) -> int:
 
 
 def _quantity(text: str, units: Mapping[str, int | Fraction]) -> Fraction:
-    match = _TERM.fullmatch(text.removeprefix("+"))
+    match = _PART.fullmatch(text.removeprefix("+"))
     if match is None or match[2].lower() not in units:
         raise ValueError(text)
     return Fraction(match[1].replace(",", "")) * units[match[2].lower()]

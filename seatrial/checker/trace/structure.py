@@ -69,4 +69,7 @@ def _tuple(kind: Any) -> Callable[[Json, Any], tuple[Any, ...]]:
 
 def _said(error: BaseException, kind: type | None) -> str:
     """Return what is wrong in cattrs' words."""
-    return "expected an object" if isinstance(error, AttributeError) else format_exception(error, kind)
+    if isinstance(error, AttributeError):
+        return "expected an object"
+    # Since Python 3.14 every union has the name "Union", which cattrs prefers to its members.
+    return format_exception(error, kind).replace("expected Union", f"expected {kind}")
