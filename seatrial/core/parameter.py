@@ -17,6 +17,9 @@ T = TypeVar("T")
 Values = Mapping[str, Any]
 """The values of the parameters before this one, by name."""
 
+MAX_SIZE = 10_000
+"""The largest value of a built-in parameter that determines how many actions a model has."""
+
 TAKEN = frozenset({
     "checkpoint", "cluster", "coverage", "deadlock", "deepen", "engine", "format", "help", "lang", "late",
     "max-depth", "max-memory", "max-states", "mutant", "never", "no-deepen", "no-fairness", "output",

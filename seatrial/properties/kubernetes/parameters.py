@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import NameSet, Parameter
+from seatrial.core.parameter import MAX_SIZE, NameSet, Parameter
 from seatrial.core.property import Property
 from seatrial.core.rule import Mutant, mutants_in
 from seatrial.core.scenario import Hunt, Scenario
@@ -67,6 +67,8 @@ MOST = {
     "nodes": 3,
     "pods": 3,
     "containers": 3,
+    "control-planes": 256,
+    **dict.fromkeys(("revisions", "returns", "crashes", "requests"), MAX_SIZE),
 }
 
 NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {

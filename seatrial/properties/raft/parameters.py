@@ -5,7 +5,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import MAX_SIZE, Parameter
 from seatrial.core.process import exceeded
 from seatrial.core.system import System
 from seatrial.model.raft.group import RaftBounds, raft_group
@@ -14,16 +14,13 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 
-MAX_REQUESTS = 1000
-"""Each request adds an action for every server."""
-
 RAFT_PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 0)", 2),
     Parameter("entries", "entries in the longest log", 1),
     Parameter("batch", "entries that one AppendEntries carries at most", 1, least=1),
     Parameter("down", "servers that have crashed before the run begins", 0, most=7),
-    Parameter("requests", "requests that clients make", 2),
+    Parameter("requests", "requests that clients make", 2, most=MAX_SIZE),
     Parameter("crashes", "crashes; a crashed server can restart at no cost", 0),
     Parameter("losses", "messages lost", 0),
     Parameter("duplicates", "messages that arrive twice", 0),
@@ -90,8 +87,6 @@ def invalid(parameters: Mapping[str, Any], name: str, expected: str) -> str:
 def object_to_raft(parameters: Mapping[str, Any]) -> str | None:
     """Return what is wrong with the combined parameters of a Raft group."""
     servers, in_flight = parameters["servers"], parameters["in-flight"]
-    if parameters.get("requests", 0) > MAX_REQUESTS:
-        return invalid(parameters, "requests", f"at most {MAX_REQUESTS:,}: each adds an action per server")
     if parameters["down"] > servers:
         return invalid(parameters, "down", f"at most {servers}, the number of servers")
     if in_flight is not None and in_flight < servers - 1:
