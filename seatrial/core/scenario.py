@@ -77,6 +77,10 @@ class Description:
         """Return what matters of a local state."""
         return None
 
+    def export(self, value: Any) -> Any:
+        """Return a local state or a message's payload as the Python value that other tools get, as in ITF."""
+        return value
+
     def figure(self, local: Any) -> Figure | None:  # noqa: ARG002  # as above
         """Return how a process is drawn on a page; None: its summary is written."""
         return None

@@ -1,6 +1,7 @@
 """A scenario of objects: a function that returns a system, and what is said of it."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from types import SimpleNamespace
 from typing import Any, TypeVar, overload
 
 from attrs import field, frozen
@@ -17,9 +18,10 @@ from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as Asked
 from seatrial.objects.actions import compiled
 from seatrial.objects.faults import Surroundings
-from seatrial.objects.message import only_messages
+from seatrial.objects.message import Call, only_messages
 from seatrial.objects.process import MUTANT, NOTHING, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
+from seatrial.objects.snapshot import Thawer
 from seatrial.objects.statement import Says, Statement
 from seatrial.objects.system import State, System
 
@@ -189,6 +191,18 @@ class Told(Description):
 
     def fields(self, local: Any) -> Fields | None:
         return local.shown() if isinstance(local, State) else None
+
+    def export(self, value: Any) -> Any:
+        thaw = Thawer(str).thaw  # one for all fields, in order: they may share objects
+        if isinstance(value, Call):
+            arguments = SimpleNamespace(**{name: thaw(argument) for name, argument in value.arguments})
+            order = {} if value.number is None else {"number": value.number}
+            return SimpleNamespace(method=value.method, arguments=arguments, **order)
+        if isinstance(value, State):
+            fields = {name: thaw(getattr(value, name)) for name in value.names_}
+            stopped = {"is_stopped": value.is_stopped_} if value.system_.faults["stops"] else {}
+            return SimpleNamespace(**{name: fields[name] for name, _ in value.shown()}, **stopped)
+        return value
 
     def is_down(self, local: Any) -> bool:
         return isinstance(local, State) and local.is_stopped_

@@ -5,33 +5,32 @@ every machine.
 """
 
 from collections import Counter
-from enum import Enum
+from collections.abc import Sequence
 from typing import Any
 
-import attrs
-
 from seatrial.checker.render import phrases
+from seatrial.checker.render.itf_values import Encoder, has_duplicates
 from seatrial.checker.trace.replay import Replay
-from seatrial.core.encoding import Json
+from seatrial.core.encoding import Json, fields_of
+from seatrial.core.process import Message
+from seatrial.core.scenario import Description
 
 MESSAGES = "messages"
-
-UNIT = "U_OF_UNIT"
-"""The value of a variant that says no more than its tag, as Apalache writes it."""
+ACTION = "mbt::actionTaken"
 
 
 def trace_itf(again: Replay) -> Json:
     """Return a replayed trace as an ITF object."""
     trace, system = again.trace, again.system
-    variables = [*map(str, system.processes), MESSAGES]
+    variables, description = _variables(system.processes), again.scenario.description
     states, world = [], system.initial()
     for number, action in enumerate([None, *again.run]):
         if action is not None:
             world = system.step(world, action)[0]  # type: ignore[index]  # it was replayed
-        values = [*map(itf, world.locals), _bag(world.messages)]
+        values = [*(_encode(local, description) for local in world.locals), _bag(world.messages, description)]
         meta: dict[str, Json] = {"index": number}
         state = {"#meta": meta, **dict(zip(variables, values, strict=True))}
-        state["mbt::actionTaken"] = "init" if action is None else action.kind
+        state[ACTION] = "init" if action is None else action.kind
         states.append(state)
     told: dict[str, Json] = {
         "#meta": {
@@ -41,7 +40,7 @@ def trace_itf(again: Replay) -> Json:
             "status": _status(again),
             "description": f"{trace.id}: {_description(again)}",
         },
-        "vars": [*variables, "mbt::actionTaken"],
+        "vars": [*variables, ACTION],
         "states": states,
     }
     return told if trace.loop is None or again.finding is None else {**told, "loop": trace.loop}
@@ -61,29 +60,45 @@ def _status(again: Replay) -> str:
     return "ok" if again.finding is None or again.is_witness else "violation"
 
 
-def itf(value: Any) -> Json:  # noqa: PLR0911  # a case a line
-    """Return a frozen value of a model as ITF has it."""
-    if isinstance(value, bool | str):
-        return value if isinstance(value, bool) else str(value)
-    if isinstance(value, int):
-        return {"#bigint": str(value)}
-    if value is None:
-        return {"tag": "Nothing", "value": UNIT}
-    if isinstance(value, Enum):
-        return {"tag": value.name, "value": UNIT}
-    if attrs.has(type(value)):
-        return {
-            field.name: itf(getattr(value, field.name)) for field in attrs.fields(type(value)) if field.eq
-        }
-    if isinstance(value, frozenset):
-        return {"#set": sorted((itf(item) for item in value), key=repr)}
-    if isinstance(value, tuple):
-        return [itf(item) for item in value]
-    raise TypeError(
-        f"a model's values are frozen records, tuples, sets, texts and numbers, not {type(value)}"
-    )
+def _variables(processes: Sequence[str]) -> list[str]:
+    """Name a variable for each process and one for the network. Only reserved names are changed."""
+    taken = {*processes, ACTION}
+
+    def unused(name: str) -> str:
+        while name in taken:
+            name += "_"
+        taken.add(name)
+        return name
+
+    names = [
+        unused(f"process_{name}") if name == ACTION or name.startswith("#") else str(name)
+        for name in processes
+    ]
+    return [*names, unused(MESSAGES)]
 
 
-def _bag(messages: tuple[Any, ...]) -> Json:
+def _encode(value: Any, description: Description, *, tags_records: bool = False) -> Json:
+    """Encode a local state or a payload."""
+    exported = description.export(value)
+    return Encoder(has_lists=exported is not value, tags_records=tags_records).encode(exported)
+
+
+def _bag(messages: Sequence[Message], description: Description) -> Json:
     """Return the messages in flight as a map to how many of each there are."""
-    return {"#map": [[itf(message), itf(count)] for message, count in Counter(messages).items()]}
+    counts = Counter(messages)
+    keys = [_message(message, description) for message in counts]
+    if has_duplicates(keys):
+        keys = [_message(message, description, tags_records=True) for message in counts]
+    # Messages that are still alike differ in nothing that ITF can express, such as the aliases in them.
+    totals = Counter[str]()
+    for key, count in zip(keys, counts.values(), strict=True):
+        totals[repr(key)] += count
+    by_text = {repr(key): key for key in keys}
+    return {"#map": [[by_text[text], Encoder().encode(count)] for text, count in totals.items()]}
+
+
+def _message(message: Message, description: Description, *, tags_records: bool = False) -> Json:
+    payload = _encode(message.payload, description, tags_records=tags_records)
+    record = {"source": str(message.source), "destination": str(message.destination), "payload": payload}
+    kind = type(description.export(message.payload))
+    return record if fields_of(kind) is None else {**record, "kind": kind.__name__}
