@@ -9,15 +9,11 @@ A few mistakes need so large a group that neither can be exhausted (`Hunt.late`)
 mutant, and the control is *not exhausted*: it is never said to hold.
 """
 
-from base64 import b85decode, b85encode
-from collections.abc import Iterable, Mapping, Sequence
-from io import BytesIO
-from pickle import Pickler, Unpickler
-from typing import Any
+from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
-from seatrial.checker.case import Case, make_case
+from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import Engine
@@ -69,6 +65,11 @@ class Exhibit:
     def liveness(self) -> LivenessProperty | None:
         """The liveness property that the mutant violates, if it is one: then only a lasso shows it."""
         return next((one for one in self.scenario.liveness if one.name == self.hunt.killed_by), None)
+
+    @property
+    def control_key(self) -> object:
+        """A key that is equal for mutants with the same control."""
+        return (self.found_as, *self.parameters.items(), self.liveness and self.liveness.name)
 
     def as_json(self) -> dict[str, Json]:
         """Return what is known of a mutant before any hunt."""
@@ -196,7 +197,7 @@ def hunt(exhibit: Exhibit, limits: Limits = LIMITS, tell: Tell = untold) -> Hunt
     result = report.result
     if result.verdict is not Verdict.INCOMPLETE or result.interrupted or exhibit.liveness is not None:
         return Hunted(exhibit, report)
-    walked = walk(exhibit, Plan(seconds=limits.seconds), tell)
+    walked = walk(exhibit, Plan(seconds=limits.seconds), tell, limits.memory)
     return Hunted(exhibit, report, None if walked.trace is None else walked)
 
 
@@ -204,6 +205,7 @@ def walk(
     exhibit: Exhibit,
     plan: Plan = Plan(),
     tell: Tell = untold,
+    memory: int | None = None,
 ) -> SimulationReport:
     """Look for a mutant by random walks, weighted as its hunt says; or by the calm search that it needs."""
     plan = evolve(plan, weights=exhibit.hunt.weights)
@@ -214,6 +216,7 @@ def walk(
         mutant=exhibit.name,
         property=exhibit.hunt.killed_by,
         tell=tell,
+        memory=memory,
     )
 
 
@@ -230,7 +233,7 @@ class Controls:
         Of its liveness properties only the one that the mutant violates, if it is one, is held against it.
         """
         liveness = () if exhibit.liveness is None else (exhibit.liveness,)
-        key = (exhibit.found_as, *exhibit.parameters.items(), *(one.name for one in liveness))
+        key = exhibit.control_key
         if key in self.known:
             return self.known[key]
         case = evolve(make_case(exhibit.found_as, exhibit.hunt.parameters), liveness=liveness)
@@ -238,34 +241,6 @@ class Controls:
         if not result.interrupted:
             self.known[key] = result
         return result
-
-
-class _Packer(Pickler):
-    """Names what comes from the catalogue: exhibits, and the systems that were searched."""
-
-    def persistent_id(self, obj: object) -> object:
-        if isinstance(obj, Exhibit):
-            return obj.name
-        return (obj.name, dict(obj.parameters), obj.mutant) if isinstance(obj, Case) else None
-
-
-class _Unpacker(Unpickler):
-    def persistent_load(self, pid: Any) -> Exhibit | Case:
-        return find_exhibit(pid) if isinstance(pid, str) else make_case(*pid)
-
-
-def pack(hunted: Sequence[Hunted], controls: Controls) -> str:
-    """Return what was hunted and searched so far as a text, for `unpack`."""
-    written = BytesIO()
-    _Packer(written).dump((hunted, controls.known))
-    return b85encode(written.getvalue()).decode()
-
-
-def unpack(text: str, controls: Controls) -> list[Hunted]:
-    """Return what was hunted, and let the controls know what was searched."""
-    hunted: list[Hunted]
-    hunted, controls.known = _Unpacker(BytesIO(b85decode(text))).load()
-    return hunted
 
 
 def exit_code(hunted: Iterable[Hunted]) -> int:

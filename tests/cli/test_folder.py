@@ -3,18 +3,17 @@
 import re
 import resource
 import shutil
+import subprocess
+import sys
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from random import Random
-from subprocess import TimeoutExpired
-from time import sleep
 
 import manifest
 import pytest
-from console import Ran, assert_refused, ended, started, typed
+from console import ROOT, Ran, assert_refused, typed
+from filelock import FileLock
 
-import seatrial.examples.lease_lock
 from seatrial.checker.cli import zoo as zoo_command
 from seatrial.checker.cli.folder import left_after
 from seatrial.checker.search import folder
@@ -24,9 +23,6 @@ Run = Callable[..., Ran]
 
 SMALL = ("check", "raft", "--requests", 0)
 """A search that is soon over; exit code 14, as nothing is committed."""
-
-LARGE = "raft-faults"
-"""A scenario that is searched for some seconds."""
 
 
 @pytest.fixture
@@ -49,35 +45,46 @@ def assert_as_ever(found: Ran) -> None:
     assert {name: expected[name] for name in names} == {name: found.json[name] for name in names}
 
 
+DYING = """
+import itertools, os, sys
+from seatrial.__main__ import main
+from seatrial.checker.search.folder import Folder
+
+Folder.is_due = True
+calls, last = itertools.count(1), int(sys.argv.pop(1))
+os.fsync = lambda _: next(calls) == last and os._exit(99)
+main()
+"""
+
+
+def is_killed(syncs: int, *words: object) -> bool:
+    """Run a command that checkpoints after each batch and dies at its n-th fsync; return whether it did."""
+    command = [sys.executable, "-c", DYING, *map(str, (syncs, *words))]
+    process = subprocess.run(command, cwd=ROOT, capture_output=True, check=False)
+    assert process.returncode in {0, 99}, process.stderr
+    return process.returncode == 99
+
+
 def test_goes_on_after_a_kill(tmp_path: Path, run: Run) -> None:
-    """A program that was killed after a checkpoint loses nothing but time, and counts nothing twice."""
-    path = tmp_path / "run"
-    process = started("check", LARGE, "--checkpoint", path)
-    while not (path / folder.MARK).is_file() or folder.read_mark(path)["mark"] is None:
-        assert process.poll() is None, "it was to be killed before its end"
-        sleep(0.01)
-    process.kill()
-    ended(process)
-    assert_as_ever(run("check", LARGE, "--resume", path, "--format", "json"))
+    """A program that was killed within a checkpoint loses nothing but time, and counts nothing twice."""
+    assert is_killed(150, "check", "raft", "--checkpoint", tmp_path)
+    assert folder.read_mark(tmp_path)["told"]["transitions"] > 0
+    assert_as_ever(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
 @pytest.mark.deep
-def test_goes_on_after_many_kills(tmp_path: Path) -> None:
-    """It does not matter at which of fifty moments it is killed."""
-    path, random, kills = tmp_path / "run", Random(1), 0  # noqa: S311  # it is for a test
-    while True:
-        option = "--resume" if path.exists() else "--checkpoint"
-        process = started("check", LARGE, option, path, "--format", "json")
-        try:
-            found = ended(process, random.uniform(0.5, 6) if kills < 50 else 600)
-        except TimeoutExpired:
-            process.kill()
-            ended(process)
-            kills += 1
-            continue
-        assert_as_ever(found)
-        if kills >= 50:
+@pytest.mark.parametrize("is_upgrade", [False, True])
+def test_goes_on_after_many_kills(tmp_path: Path, run: Run, *, is_upgrade: bool) -> None:
+    """It can be killed at any write, even while it rebuilds the checkpoint of an earlier release."""
+    if is_upgrade:
+        shutil.copytree(ROOT / "tests/compatibility/checkpoints/raft", tmp_path, dirs_exist_ok=True)
+    else:
+        assert is_killed(1, "check", "raft", "--checkpoint", tmp_path)
+    for syncs in range(1, 40):
+        if not is_killed(syncs, "check", "raft", "--resume", tmp_path):
             break
+    assert syncs > 20
+    assert_as_ever(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
 @pytest.mark.parametrize(
@@ -95,31 +102,10 @@ def test_goes_on_with_the_same_run_only(kept: Path, run: Run, words: tuple[objec
     assert_refused(run(*SMALL, *words, "--resume", kept), said)
 
 
-def test_goes_on_with_the_same_version_only(kept: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Another version may number states in another way."""
-    monkeypatch.setattr(folder, "version", lambda: "9.9")
-    assert_refused(run(*SMALL, "--resume", kept), "another version of seatrial", 'and not "9.9"')
-
-
 def test_goes_on_with_the_same_model_only(kept: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Who has changed a rule since then is told so."""
     monkeypatch.setattr(Raft, "vote_quorum", lambda *_: 1)
-    assert_refused(run(*SMALL, "--resume", kept), "the model does not answer as it did when the run was kept")
-
-
-def test_goes_on_with_the_same_properties_only(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, run: Run
-) -> None:
-    """A property that was changed was not asked in the states that are kept; a comment changes nothing."""
-    shutil.copy(seatrial.examples.lease_lock.__file__, tmp_path / "my_lease.py")
-    monkeypatch.syspath_prepend(tmp_path)
-    command = ("check", "my_lease:lease_lock", "--max-states", 1000)
-    assert run(*command, "--checkpoint", tmp_path / "run").code == 20
-    module, text = tmp_path / "my_lease.py", (tmp_path / "my_lease.py").read_text(encoding="utf-8")
-    module.write_text(f"{text}# A comment\n", encoding="utf-8")
-    assert "the same command, with --resume" in run(*command, "--resume", tmp_path / "run").err
-    module.write_text(text.replace("sorted(store.writes)", "[]"), encoding="utf-8")
-    assert_refused(run(*command, "--resume", tmp_path / "run"), "another source code")
+    assert_refused(run(*SMALL, "--resume", kept), "the model's behaviour has changed")
 
 
 def _flip(path: Path) -> None:
@@ -159,8 +145,9 @@ def test_a_folder_is_for_one_run(kept: Path, run: Run, tmp_path: Path) -> None:
         assert_refused(run(*SMALL, "--resume", path), "expected the folder of a run")
     assert_refused(run(*SMALL, "--resume", kept, "--checkpoint", kept), "expected no --checkpoint")
     assert_refused(run("status", tmp_path), "has no run that can be read")
-    with (kept / folder.LOCK).open("a") as lock:
-        assert folder._is_free(lock.fileno())
+    assert_refused(run("simulate", "raft", "--resume", kept), 'another command: "check"')
+    with FileLock(kept / folder.LOCK):
+        assert "running" == run("status", kept, "--format", "json").json["state"]
         assert_refused(run(*SMALL, "--resume", kept), "is in use by another run")
 
 

@@ -9,10 +9,12 @@ from typing import Any
 
 import manifest
 import pytest
+from checkpoint_tools import load_tickets, released
 from engines import built, comparable
 from test_engines_agree import SEARCHES, SMALL
 
 from seatrial.checker.case import stated_in
+from seatrial.checker.check import check
 from seatrial.checker.search.cluster import head
 from seatrial.checker.search.cluster import node as nodes_of
 from seatrial.checker.search.cluster.machines import Lost
@@ -126,6 +128,24 @@ def test_kills_of_the_head(tmp_path: Path) -> None:
             mine.close()
         assert expected == found
     assert turn == 5
+
+
+def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Nodes rebuild a released checkpoint, follow a renaming, and record what their properties saw."""
+    monkeypatch.setattr(Engine, "_machines", lambda _, problem: Here(problem))
+    path, cluster = released("cluster", tmp_path), Engine(cluster="here")
+    resume = partial(check, "tickets:office", folder=partial(Folder, path, resumes=True))
+    load_tickets(tmp_path, monkeypatch)
+    assert 9 == resume(engine=cluster, limits=Limits(depth=9)).result.depth
+    with pytest.raises(WrongUsage, match="Add --cluster"):
+        resume()
+    load_tickets(tmp_path, monkeypatch, {"not set(a.tickets) & set(b.tickets)": "a.tickets != [1]"})
+    with pytest.raises(WrongUsage, match="now violates tickets-are-unique"):
+        resume(engine=cluster)
+    load_tickets(tmp_path, monkeypatch, {"Client": "Customer"})
+    for _ in range(2):
+        assert comparable(check("tickets:office").result) == comparable(resume(engine=cluster).result)
+    assert (path / "data-1" / "node-0").is_dir()
 
 
 def test_losses_without_end() -> None:

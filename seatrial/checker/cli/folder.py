@@ -12,12 +12,16 @@ import click
 from seatrial.checker.cli.options import FORMATS, Command, Output
 from seatrial.checker.cli.screen import dump, say
 from seatrial.checker.render.text.lines import paragraph
-from seatrial.checker.search.folder import MARK, SOURCE_CODE, Folder, is_running, read_mark
+from seatrial.checker.search.folder import MARK, Folder, is_running, printable, read_mark
+from seatrial.checker.search.records import Status
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
 MOST_LEVELS = 40
 """So many levels are shown, the last ones."""
+
+MOST_FORECAST = 1_000_000
+"""Levels that shrink so slowly that more than these would follow give no estimate."""
 
 
 def folder_options(command: Command) -> Command:
@@ -56,21 +60,21 @@ def status(folder: Path, form: str) -> None:
         "state": "running" if is_running(folder) else "not running",
         "seconds_ago": round(time() - (folder / MARK).stat().st_mtime),
         "run": kept["of"],
-        **kept["told"],
+        **{name: value for name, value in kept["told"].items() if name in Status.__annotations__},
     }
     levels = told.get("levels", [])
     if levels and "verdict" not in told:
         told["states_left"] = left_after([size for size in levels if size][:-1])
-    say(dump(told) if form == "json" else "\n".join(_lines(**told)))
+    say(dump(told) if form == "json" else "\n".join(map(printable, _lines(**told))))
 
 
 def _lines(
     state: str, seconds_ago: int, run: Mapping[str, Json], verdict: str | None = None, **told: Any
 ) -> Iterator[str]:
     yield f"{verdict or state}; the last checkpoint is {seconds_ago:,} s old"
-    shown = [f"{name} {value}" for name, value in run.items() if value and name != SOURCE_CODE]
+    shown = [f"{name} {value}" for name, value in run.items() if value and name != "source code"]
     yield from paragraph(", ".join(shown), "  ")
-    if "levels" not in told:
+    if not any(told.get("levels", ())) or not {"seconds", "transitions"} <= told.keys():
         yield from paragraph(", ".join(f"{name} {value}" for name, value in told.items()), "  ")
         return
     sizes, seconds = [size for size in told["levels"] if size], told["seconds"]
@@ -93,8 +97,10 @@ def left_after(levels: Sequence[int]) -> int | None:
     first, middle, last = map(log, levels[-7::3])
     rate, change = (last - middle) / 3, min(0.0, (last - 2 * middle + first) / 9)
     size, more = float(levels[-1]), 0.0
-    while size >= 1:
+    for _ in range(MOST_FORECAST):
+        if size < 1:
+            return int(more)
         rate += change
         size *= exp(rate)
         more += size
-    return int(more)
+    return None

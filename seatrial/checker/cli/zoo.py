@@ -9,7 +9,7 @@ import click
 from attrs import evolve
 
 from seatrial.checker.cli.folder import folder_options
-from seatrial.checker.cli.options import COUNT, RUNS, SECONDS, SEED, report_options
+from seatrial.checker.cli.options import MEMORY, RUNS, SECONDS, SEED, report_options
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import progress_of, words_of_search, words_of_walks
 from seatrial.checker.render import FORMS
@@ -28,10 +28,10 @@ from seatrial.checker.zoo import (
     exit_code,
     find_exhibit,
     hunt,
-    pack,
-    unpack,
     walk,
 )
+from seatrial.checker.zoo_checkpoint import ZooCheckpoint
+from seatrial.core.catalogue import scenario_name
 from seatrial.core.errors import WrongUsage
 
 MIB = 2**20
@@ -49,7 +49,7 @@ MIB = 2**20
 )
 @click.option(
     "--by",
-    type=click.Choice(["search", "simulation"]),
+    type=click.Choice(["search", "simulation"], case_sensitive=False),
     default="search",
     help="search: breadth first, for the shortest run [default]; simulation: random runs",
 )
@@ -62,7 +62,7 @@ MIB = 2**20
 )
 @click.option(
     "--max-memory",
-    type=COUNT,
+    type=MEMORY,
     default=(LIMITS.memory or 0) // MIB,
     metavar="MIB",
     help="stop a search when the program uses this much memory [6144]",
@@ -107,12 +107,13 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
         )
     if folder is not None and (mutant is not None or by == "simulation"):
         raise WrongUsage("a folder keeps what was found of all mutants (expected no --checkpoint with one)")
+    scenario = scenario and scenario_name(scenario)
     chosen = exhibits(scenario) if mutant is None else (find_exhibit(mutant, scenario),)
     if not chosen:
         raise WrongUsage(f"the zoo has no mutant of {scenario} (see seatrial zoo)")
     if by == "simulation":
         plan = Plan(runs or Plan().runs, seed=seed or 0, seconds=time_limit, late=None)
-        return _walk(chosen, plan, form, output, mutant)
+        return _walk(chosen, plan, form, output, mutant, memory=max_memory * MIB)
     limits = Limits(seconds=time_limit, memory=max_memory * MIB)
     of = {"command": "zoo", "mutants of": scenario, "controls": controlled}
     with nullcontext() if folder is None else closing(folder(of)) as mine:
@@ -130,20 +131,20 @@ def _hunt(
     controlled: bool,
 ) -> int:
     controls, hunted = Controls(limits), list[Hunted]()
-    if folder is not None and folder.mark is not None:
-        hunted = unpack(folder.mark, controls)
+    checkpoint = None if folder is None else ZooCheckpoint(folder, chosen)
     with progress_of(len(chosen), words_of_search) as progress:
-        for number, exhibit in enumerate(chosen[len(hunted) :], start=len(hunted) + 1):
+        for number, exhibit in enumerate(chosen, start=1):
             name = exhibit.name if exhibit.is_exhausted else f"{exhibit.name}, which may take minutes"
-            found = hunt(exhibit, limits, progress(number, name))
+            stored = None if checkpoint is None else checkpoint.restore(exhibit, controls)
+            found = stored or hunt(exhibit, limits, progress(number, name))
             if controlled and not found.interrupted:
                 tell = progress(number, f"{exhibit.name}, control")
                 found = evolve(found, control=controls.of(exhibit, tell))
             hunted.append(found)
             if found.interrupted:
                 break
-            if folder is not None:
-                folder.write(pack(hunted, controls), {"done": number, "of": len(chosen)})
+            if checkpoint is not None:
+                checkpoint.add(found)
     if mutant is None:
         publish(zoo_json(hunted), lambda _: render_zoo(hunted), form, output)
     else:
@@ -153,7 +154,13 @@ def _hunt(
 
 
 def _walk(
-    chosen: Sequence[Exhibit], plan: Plan, form: str | None, output: Path | None, mutant: str | None
+    chosen: Sequence[Exhibit],
+    plan: Plan,
+    form: str | None,
+    output: Path | None,
+    mutant: str | None,
+    *,
+    memory: int,
 ) -> int:
     """Look for mutants by random runs; those that violate a liveness property only are none to find so."""
     walked, left = list[Walked](), [one for one in chosen if one.liveness is not None]
@@ -165,7 +172,7 @@ def _walk(
     with progress_of(len(chosen), words_of_walks) as progress:
         for number, exhibit in enumerate(chosen, start=1):
             if exhibit not in left:
-                walked.append((exhibit, walk(exhibit, plan, progress(number, exhibit.name))))
+                walked.append((exhibit, walk(exhibit, plan, progress(number, exhibit.name), memory)))
                 if walked[-1][1].simulation.interrupted:
                     break
     if mutant is None:

@@ -1,36 +1,58 @@
-"""A folder in which a long run keeps how far it is, so that it can go on after whatever ended it."""
+"""The checkpoint directory of a long run: its lock, its format, and atomic updates.
 
-import ast
+``checkpoint.json`` has the ``format``, the options that the run is ``of``, the progress ``told`` to
+``seatrial status``, and the ``mark`` from which the command resumes. Names in it are only compared with the
+user's, never resolved. Whether the model still behaves the same is for the command to verify.
+
+The data files of a search belong to a *generation*. Generation 0 is the directory itself. A search that must
+be rebuilt writes the next one, ``data-1`` and so on, which replaces the previous one once it is verified.
+"""
+
 import json
 import os
-import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping
+import re
+import shutil
+import stat
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from hashlib import blake2b
-from io import FileIO
+from logging import getLogger
 from pathlib import Path
-from sysconfig import get_paths
-from time import monotonic
+from time import monotonic, sleep
 from typing import Any
 
+from seatrial.checker.search.records import Header, InvalidRecordError, parse
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.files import read_text
+from seatrial.core.platform import sync_directory
 
-try:
-    import fcntl
-except ImportError:  # Windows: there, two runs in one folder are not noticed
-    fcntl = None  # type: ignore[assignment]
+FORMAT = 2
+"""The format that is written. Format 1, of seatrial 0.1, has no ``format`` key."""
 
 MARK = "checkpoint.json"
 LOCK = "lock"
 
-SOURCE_CODE = "source code"
+VERSION = "version of seatrial"
+
+DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|numbers|(rows|node|data)-[0-9]+")
+"""The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
 
 DEAREST = 50
 """A checkpoint comes after so many times what the last one took: so all of them take 2 % of the time."""
 
 OFTEN = 2.0
 """Seconds between two checkpoints at least."""
+
+NOTICEABLE = 5.0
+"""Seconds of repeated work above which the user is warned."""
+
+
+class DamagedCheckpointError(WrongUsage):
+    """A checkpoint is not as it was written."""
+
+    def __init__(self, message: str) -> None:
+        super().__init__(printable(message))
 
 
 def version() -> str:
@@ -43,31 +65,9 @@ def version() -> str:
         return "(a checkout that is not installed)"
 
 
-def source_code(names: Iterable[object]) -> str:
-    """Return a digest of what a run's models and properties are written in: a changed one is another run.
-
-    That is seatrial, and the modules of these names (``my_module:lease``), with those of yours that they use;
-    there, comments do not count.
-    """
-    seatrial, digest = Path(__file__).parents[2], blake2b(digest_size=6)
-    for file in sorted(seatrial.rglob("*.py")):
-        if not {"cli", "locale", "render"} & {*file.relative_to(seatrial).parts}:
-            digest.update(file.read_bytes())
-    libraries, files = [*map(Path, get_paths().values()), seatrial], set[Path]()
-    modules = [name.partition(":")[0] for name in names if isinstance(name, str) and ":" in name]
-    while modules:
-        module = sys.modules.get(modules.pop())
-        file = Path(getattr(module, "__file__", None) or "")
-        if file.suffix == ".py" and file not in files and not any(map(file.is_relative_to, libraries)):
-            files.add(file)
-            used = (
-                getattr(one, "__module__", None) or getattr(one, "__name__", None)
-                for one in vars(module).values()
-            )
-            modules += [name for name in used if isinstance(name, str)]
-    for file in sorted(files):
-        digest.update(ast.dump(ast.parse(file.read_bytes())).encode())
-    return digest.hexdigest()
+def printable(text: str) -> str:
+    """Escape the control characters in text from a checkpoint, so that a terminal does not act on them."""
+    return "".join(char if char.isprintable() else ascii(char)[1:-1] for char in text)
 
 
 class Part:
@@ -80,10 +80,6 @@ class Part:
         self.path, self.mark, self._open = path, mark, ExitStack()
         with self.writing():
             path.mkdir(exist_ok=True)
-
-    def open(self, name: str) -> FileIO:
-        """Open a file for reading and writing, at its end, until the folder is closed."""
-        return self._open.enter_context(FileIO(self.path / name, "a+"))
 
     def close(self) -> None:
         """Let another run have the folder."""
@@ -102,7 +98,16 @@ class Part:
 
     def damaged(self, why: str) -> WrongUsage:
         """Return the error that something in the folder is not as it was written."""
-        return WrongUsage(f"{self.path} is damaged: {why} (expected it as the run has left it)")
+        return DamagedCheckpointError(
+            f"{self.path} is damaged: {why}. Restore it from a copy, or start again."
+        )
+
+    def parse(self, value: Json, schema: Any) -> Any:
+        """Validate a part of the mark against a schema. Raises WrongUsage if it does not match."""
+        try:
+            return parse(value, schema)
+        except InvalidRecordError as error:
+            raise self.damaged(str(error)) from error
 
     @property
     def is_due(self) -> bool:
@@ -111,54 +116,77 @@ class Part:
 
     def write(self, mark: Any, told: Mapping[str, Json], began: float | None = None) -> None:  # noqa: ARG002  # as below
         """Replace the mark, once all that it speaks of is on the disk."""
-        _sync(self.path)
+        sync_directory(self.path)
         self.mark = mark
 
 
 class Folder(Part):
-    """A folder that belongs to one run, told by what it is `of`: the scenario, its parameters, and so on.
+    """The checkpoint directory of one run, identified by the options that it is `of`.
 
-    The mark is there whole or not at all, whenever the program is killed.
+    `root` is the directory that the user named, and `path` that of the current generation. The mark is
+    replaced atomically, whenever the program is killed.
     """
 
     def __init__(self, path: Path, of: Mapping[str, Json], *, resumes: bool, often: float = OFTEN) -> None:
-        if resumes and not (path / LOCK).exists():
+        if resumes and not any(os.path.lexists(path / name) for name in (MARK, LOCK)):
             raise WrongUsage(f"invalid --resume: {path} (expected the folder of a run)")
         super().__init__(path)
-        self._of = {"version of seatrial": version(), SOURCE_CODE: source_code(of.values()), **of}
+        self.root, self.format = path, FORMAT
+        self.progress: Mapping[str, Json] = {}
+        """What ``seatrial status`` showed when the directory was opened."""
+        self.options = dict(of)
+        self._version = self._written_by = version()
         self._often, self._due = often, monotonic() + often
-        with self.writing():
-            lock = self.open(LOCK)
+        self._generation, self._is_rebuilding, self._is_tidy = 0, False, False
         try:
-            self._take(lock.fileno(), "--resume" if resumes else "--checkpoint")
-        except WrongUsage:
+            with self.writing():
+                self._acquire("--resume" if resumes else "--checkpoint")
+        except BaseException:
             self.close()
             raise
 
-    def _take(self, lock: int, option: str) -> None:
-        """Take what is in the folder, if it is this run's."""
-        if not _is_free(lock):
+    def _acquire(self, option: str) -> None:
+        """Lock the directory, and load its checkpoint if it has one."""
+        if not self._is_empty():  # before locking, which would create a file in an unrelated directory
+            if option == "--checkpoint":
+                raise WrongUsage(
+                    f"invalid --checkpoint: {self.root} (expected an empty folder, or --resume to go on)"
+                )
+            read_mark(self.root)
+        _refuse_links(self.root)
+        try:
+            self._open.enter_context(_locked(self.root))
+        except TimeoutError:
             raise WrongUsage(
-                f"invalid {option}: {self.path} is in use by another run (expected one at a time)"
-            )
-        if {one.name for one in self.path.iterdir()} <= {LOCK, f"{MARK}.new"}:
+                f"invalid {option}: {self.root} is in use by another run (expected one at a time)"
+            ) from None
+        if self._is_empty():
             self.write(None, {})
             return
-        if option == "--checkpoint":
-            raise WrongUsage(
-                f"invalid --checkpoint: {self.path} (expected an empty folder, or --resume to go on)"
-            )
-        kept = read_mark(self.path)
-        for name, mine in self._of.items():
-            if kept["of"].get(name) != mine:
-                was, now = (
-                    "none" if value is None else json.dumps(value) for value in (kept["of"].get(name), mine)
-                )
+        header = read_mark(self.root)
+        self._compare_options(header["of"])
+        self.mark, self.progress, self.format = header["mark"], header["told"], header.get("format", 1)
+        self._written_by = str(header["of"].get(VERSION))
+        self._select(header.get("generation", 0))
+
+    def _is_empty(self) -> bool:
+        return {entry.name for entry in self.root.iterdir()} <= {LOCK, f"{MARK}.new"}
+
+    def _compare_options(self, stored: Mapping[str, Json]) -> None:
+        """Refuse another command line. Options that only one version has are ignored here."""
+        options = [("command", _command_of(stored), _command_of(self.options))]
+        options += [(name, stored[name], given) for name, given in self.options.items() if name in stored]
+        for name, old, given in options:
+            if old != given:
+                was, now = ("none" if value is None else json.dumps(value) for value in (old, given))
                 raise WrongUsage(
-                    f"invalid --resume: {self.path} has a run with another {name}: {was}, and not {now} "
-                    "(expected the command and the code that it was begun with)"
+                    f"invalid --resume: {self.root} has a run with another {name}: {was}, and not {now}. "
+                    "Repeat the command that started it."
                 )
-        self.mark = kept["mark"]
+
+    def _select(self, generation: int) -> None:
+        self._generation = generation
+        self.path = self.root / f"data-{generation}" if generation else self.root
 
     @property
     def is_due(self) -> bool:
@@ -171,66 +199,185 @@ class Folder(Part):
         `began` is when the checkpoint was begun, by `monotonic`: what takes long comes seldom.
         """
         began = began or monotonic()
-        with self.writing():
-            new = self.path / f"{MARK}.new"
-            with new.open("w", encoding="utf-8") as file:
-                kept = {"of": self._of, "told": {**told}, "mark": mark}
-                json.dump({**kept, "digest": _digest(kept)}, file)
-                file.flush()
-                os.fsync(file.fileno())
-            new.replace(self.path / MARK)
         super().write(mark, told)
+        header = {
+            "format": FORMAT,
+            "generation": self._generation,
+            "of": {VERSION: self._version, **self.options},
+            "told": {**told},
+            "mark": mark,
+        }
+        with self.writing():
+            _write_header(self.path if self._is_rebuilding else self.root, header)
+            if not self._is_rebuilding and not self._is_tidy:
+                self._is_tidy = True
+                self._delete_other_generations()
         self._due = monotonic() + max(self._often, DEAREST * (monotonic() - began))
 
     def end(self, verdict: str) -> None:
-        """Write down what came out of the run."""
-        kept = read_mark(self.path)  # the run may have changed since what it gave for the mark
-        self.write(kept["mark"], {**kept["told"], "verdict": verdict})
+        """Record the verdict for ``seatrial status``, unless the run ended before its rebuild did."""
+        if not self._is_rebuilding:
+            header = read_mark(self.root)  # the run may have changed since what it gave for the mark
+            with self.writing():
+                _write_header(self.root, {**header, "told": {**header["told"], "verdict": verdict}})
+
+    # Resuming with other code
+
+    def announce_repeat(self, seconds: float) -> None:
+        """Warn that stored work, which took so many seconds, is repeated."""
+        if seconds >= NOTICEABLE:
+            getLogger("seatrial").warning(
+                "%s was written by different code: repeating its work once (about %.0f s) to verify it",
+                self.root,
+                seconds,
+            )
+
+    def begin_rebuild(self) -> None:
+        """Switch to the next generation. The mark is that of an unfinished rebuild, if there is one."""
+        self._select(self._generation + 1)
+        self._is_rebuilding = True
+        if (self.path / MARK).exists():
+            header = read_mark(self.path)
+            self.mark, self.format = header["mark"], header.get("format", 1)
+        else:
+            self.restart_rebuild()
+
+    def restart_rebuild(self) -> None:
+        """Empty the generation that is being rebuilt."""
+        self.mark, self.format = None, FORMAT
+        with self.writing():
+            _delete(self.path)
+            self.path.mkdir()
+
+    def finish_rebuild(self) -> None:
+        """Let the next `write` replace the original checkpoint."""
+        self._is_rebuilding = False
+
+    def refuse(self, why: str) -> WrongUsage:
+        """Discard any rebuild, and return the error for a model whose behaviour has changed."""
+        if self._is_rebuilding:
+            shutil.rmtree(self.path, ignore_errors=True)
+        return WrongUsage(
+            printable(
+                f"cannot resume {self.root}: the model's behaviour has changed: {why}. The directory is "
+                f"unchanged. Resume it with the original model and seatrial {self._written_by}, or start "
+                "again with --checkpoint and a new directory."
+            )
+        )
+
+    def _delete_other_generations(self) -> None:
+        if self._generation:
+            (self.path / MARK).unlink(missing_ok=True)
+        for entry in [*self.root.iterdir()]:
+            is_other = entry != self.path if self._generation else entry.name.startswith("data-")
+            if is_other and DATA_FILE.fullmatch(entry.name):
+                _delete(entry)
 
 
 OpenFolder = Callable[[Mapping[str, Json]], Folder]
 """Opens the folder of a run, given what that is of."""
 
 
+def _command_of(options: Mapping[str, Json]) -> str:
+    """Identify the command by options that only it has."""
+    if "mutants of" in options:
+        return "zoo"
+    return "check" if {"symmetry", "deadlock"} <= options.keys() else "simulate"
+
+
 def read_mark(path: Path) -> Any:
-    """Return what a run has written last: what it is ``of``, what is ``told`` of it, and its ``mark``."""
+    """Read the `Header` of a checkpoint directory. Raises WrongUsage if it is missing, damaged or too new."""
     try:
-        kept = json.loads((path / MARK).read_text(encoding="utf-8"))
-        is_whole = kept.pop("digest") == _digest(kept)
-    except (OSError, ValueError, KeyError, AttributeError, TypeError):
-        is_whole = False
-    if not is_whole:
-        raise WrongUsage(f"{path} has no run that can be read (expected {MARK} as a run has left it)")
-    return kept
+        _refuse_link(path / MARK)
+        header = json.loads(read_text(path / MARK))
+        _refuse_newer(path, header.get("format", 1))
+        if header.pop("digest") == _digest(header):
+            return parse(header, Header)
+        why = "does not match its checksum"
+    except OSError as error:
+        why = f"cannot be opened ({error.strerror})"
+    except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+        why = "is not a valid checkpoint"
+    raise WrongUsage(
+        f"{path} has no run that can be read: {MARK} {why}. Give an unedited directory from --checkpoint."
+    )
 
 
-def _digest(kept: Mapping[str, Any]) -> str:
-    """Return what tells whether a mark is as it was written: a wrong figure in it would be reported."""
-    return blake2b(json.dumps(kept).encode(), digest_size=8).hexdigest()
+def _refuse_newer(path: Path, stored: int) -> None:
+    if stored > FORMAT:
+        raise WrongUsage(
+            f"{path} has checkpoint format {stored}, and seatrial {version()} reads formats up to {FORMAT}. "
+            "Upgrade seatrial."
+        )
+
+
+def _digest(header: Mapping[str, Any]) -> str:
+    """Return the checksum of a header. It detects accidents, not forgery."""
+    return blake2b(json.dumps(header, sort_keys="format" in header).encode(), digest_size=8).hexdigest()
+
+
+def _write_header(directory: Path, header: Mapping[str, Json]) -> None:
+    new = directory / f"{MARK}.new"
+    with new.open("w", encoding="utf-8") as file:
+        json.dump({**header, "digest": _digest(header)}, file)
+        file.flush()
+        os.fsync(file.fileno())
+    # Windows cannot replace a file while `seatrial status` or a virus scanner has it open.
+    for pause in (0.01, 0.05, 0.25, 1.0, 4.0):
+        with suppress(PermissionError):
+            new.replace(directory / MARK)
+            break
+        sleep(pause)
+    else:
+        new.replace(directory / MARK)
+    sync_directory(directory)
+
+
+def _delete(path: Path) -> None:
+    if path.is_dir():
+        shutil.rmtree(path)
+    else:
+        path.unlink(missing_ok=True)
+
+
+def _refuse_links(directory: Path) -> None:
+    """Apply `_refuse_link` to everything in a directory that a run may open."""
+    pending = [directory]
+    while pending:
+        for entry in pending.pop().iterdir():
+            name = entry.name.casefold()  # as on macOS and Windows
+            if name in {MARK, f"{MARK}.new", LOCK} or DATA_FILE.fullmatch(name):
+                with suppress(FileNotFoundError):  # deleted by a run that holds the lock
+                    _refuse_link(entry)
+                pending += [entry] if entry.is_dir() else []
+
+
+def _refuse_link(path: Path) -> None:
+    """Raise WrongUsage for a link, junction, pipe or device: it would lead outside the checkpoint."""
+    found = path.lstat()
+    if stat.S_ISDIR(found.st_mode):
+        is_plain = path.resolve().parent == path.parent.resolve()
+    else:
+        is_plain = stat.S_ISREG(found.st_mode) and found.st_nlink <= 1
+    if not is_plain:
+        raise WrongUsage(f"{path} is a link or a special file. Replace it with a plain copy.")
 
 
 def is_running(path: Path) -> bool:
     """Return whether a run is writing to a folder now."""
-    with suppress(OSError), (path / LOCK).open("a") as lock:
-        return not _is_free(lock.fileno())
-    return False
-
-
-def _is_free(lock: int) -> bool:
-    """Take a lock unless another process has it; it is free again when the file is closed."""
     try:
-        if fcntl is not None:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except OSError:
-        return False
-    return True
+        _refuse_link(path / LOCK)
+        with _locked(path):
+            return False
+    except OSError as error:
+        return isinstance(error, TimeoutError)
 
 
-def _sync(folder: Path) -> None:
-    """Let the names in a folder reach the disk, where a system can do that."""
-    with suppress(OSError):
-        number = os.open(folder, os.O_RDONLY)
-        try:
-            os.fsync(number)
-        finally:
-            os.close(number)
+@contextmanager
+def _locked(directory: Path) -> Iterator[None]:
+    """Hold the lock of a directory. Raises TimeoutError if another run has it."""
+    from filelock import FileLock  # noqa: PLC0415  # slow to import
+
+    # Wait briefly: `seatrial status` takes the lock for a moment.
+    with FileLock(directory / LOCK, timeout=0.2, thread_local=False):
+        yield

@@ -48,6 +48,8 @@ LOSSES = 3
 class Head(Member, Exploration):
     """The search that leads the others, and knows the result."""
 
+    has_nodes = True
+
     def __init__(
         self,
         problem: Problem,
@@ -90,7 +92,8 @@ class Head(Member, Exploration):
 
     def _advance(self, level: Level, after: Level, done: int) -> None:
         if not self._is_shared:
-            if done or level.size < LARGE:
+            # Nodes cannot stop within a level, where a rebuild may have to be compared.
+            if done or level.size < LARGE or (self.baseline and self.baseline.done):
                 super()._advance(level, after, done)
                 return
             self._share_out(level)
@@ -101,7 +104,7 @@ class Head(Member, Exploration):
         self._add_up(shares)
         after.size = self._found[-1][-1]
         if not after.size or self.watch.violated:
-            digest = self.tables.digest(of_reactions=False)
+            digest = self.tables.digest()
             self._on_nodes(self.depth + 1, lambda: self._on_all("compare", digest))
 
     def _share_out(self, level: Level) -> None:
@@ -148,9 +151,9 @@ class Head(Member, Exploration):
             parts = [(str(path / f"node-{node}"), mark) for node, mark in enumerate(marks)]
         self._machines.start(self.pieces, parts)
         self.ask = self._machines.ask
+        self._on_all("prepare", self.tables.numbered.aliases, self.tables.digest())
         for node, begun in enumerate(() if self._marks else self._begun):
             self._machines.call(node, "begin", *begun)
-        self._on_all("compare", self.tables.digest(of_reactions=False))
         self._at = self._kept_at
         del self._found[self._at - self._first + 1 :], self._held[self._at - self._first :]
 
@@ -214,6 +217,8 @@ class Head(Member, Exploration):
             self.watch.witnesses = {**share.witnesses, **self.watch.witnesses}
             self.inspector.asked |= share.asked
             self._left.append(share.plain)
+            if self.watch.journal is not None:
+                self.watch.journal.extend(share.arguments)
         self._combinations = sum(share.combinations for share in shares)
 
     def _catch_up(self) -> None:
@@ -275,14 +280,27 @@ class Head(Member, Exploration):
         level, after, done = super()._resume()
         self.pieces = [*self.store.questions()]
         self.ask = Questions(self.pieces).ask
-        shared = self.store.kept["search"].get("shared")
+        shared = self.store.kept and self.store.kept["search"].get("shared")
         if shared:
             self._first, self._found, self._held, self._marks, self._combinations = shared
+            self._check_shares(level)
             self._kept_at = self.depth
             if level.size:
                 self._machines.open(len(self._marks))
                 self._is_shared = True
         return level, after, done
+
+    def _check_shares(self, level: Level) -> None:
+        """Raise WrongUsage unless the stored offsets match the nodes' rows: the kernels check no index."""
+        assert isinstance(self.store, Disk)
+        sizes = [stored["size"] for mark in self._marks for stored in mark["levels"][-1:]]
+        if (
+            {len(offsets) for offsets in (*self._found, *self._held)} != {len(self._marks) + 1}
+            or self._found[-1:] != [[0, *accumulate(sizes)]]
+            or sum(sizes) != level.size
+            or (level.size and not len(self._found) - 1 == len(self._held) == self.depth - self._first)
+        ):
+            raise self.store.folder.damaged("the shares of the nodes do not match")
 
     def _result(self, violation: Violation | None) -> Result:
         result = super()._result(violation)

@@ -1,5 +1,6 @@
 """A node: one process of several that search together."""
 
+from array import array
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any
@@ -9,6 +10,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.search.compiled.arrays import Array, unknown_in
 from seatrial.checker.search.compiled.expansion import Expansion
+from seatrial.checker.search.compiled.fingerprints import Numbers
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.disk import ALL, Disk
@@ -93,6 +95,8 @@ class Share:
     asked: frozenset[str]
     plain: Array
     """What only this node asked the model: pairs of a local state and an event."""
+    arguments: Sequence[int]
+    """The journal of its `Watch`, for the checkpoint of the head."""
 
 
 class Member(Expansion):
@@ -122,20 +126,25 @@ class Node(Member):
         store = Store() if part is None else Disk(part, ALL)
         super().__init__(problem.system, problem.properties, store, 1, symmetric=problem.symmetric)
         self.ask, self.pieces, self._part = ask, [], part
-        first = self.system.initial()
-        self.tables.row_of(first, len(first.locals) + len(first.messages))
         self._number, self._nodes, self._begin_at = number, nodes, 0
         self.crew.workers[0].recent = np.zeros((BUCKETS, REMEMBERED), np.uint64)
         self._candidates = Candidates()
         self._mine: list[Offer] = []
         self._plain = [NO_QUESTION]
-        self._held = Level(len(first.locals))
-        self._found = self.store.levels()[-1] if self.store.kept else self._held
+        self._held = self._found = Level(len(self.system.processes))
+
+    def prepare(self, aliases: Mapping[Numbers, Numbers], digest: str) -> None:
+        """Build the same tables as the head, which has these aliases and this digest; load stored rows."""
+        self.tables.numbered.add_aliases(aliases)
+        self.tables.row_of(self.system.initial(), len(self.system.processes))
+        self.compare(digest)
+        if isinstance(self.store, Disk) and self.store.kept:
+            self._found = self.store.restore_level(self.store.kept["levels"][-1], self.tables)
 
     def compare(self, digest: str) -> None:
         """Raise WrongUsage unless the tables are those of the head, whose digest this is."""
         self._learn(NO_QUESTION)
-        if self.tables.digest(of_reactions=False) != digest:
+        if self.tables.digest() != digest:
             raise WrongUsage(
                 "invalid --cluster: the model answers otherwise there (expected the same seatrial, Python "
                 "and model on all machines, and a model that always answers the same question alike)"
@@ -176,6 +185,7 @@ class Node(Member):
     def stay(self, begin: int) -> None:
         """Have the rows that were found here, of which the first is row `begin` of the level."""
         self._learn(NO_QUESTION)
+        self.watch.journal = array("i") if self.store.keeps else None
         self._begin_at, self._held = begin, self._found
         self._found = self._level(self._held.width)
         self.transitions, self.bounds, self.orbits, self.stuck = 0, 0, 0, None
@@ -226,6 +236,7 @@ class Node(Member):
             self.watch.witnesses,
             frozenset(self.inspector.asked),
             np.concatenate(self._plain),
+            self.watch.journal or (),
         )
 
     def first_bad(self) -> Step | None:

@@ -7,7 +7,9 @@ return from one to another. Another transport, MPI say, is another `Machines`.
 import os
 import re
 import socket
+import sys
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from time import monotonic, sleep
 from typing import Any, cast
@@ -18,6 +20,7 @@ from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.folder import Part
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.modules import as_typed, load_module
 
 # Ray writes on the screen how workers ended, between the lines of a report; it reads this when it is loaded.
 os.environ.setdefault("RAY_DEDUP_LOGS_SKIP_REGEX", ".")
@@ -52,11 +55,20 @@ class Actor:
         return found[0] if parts == 1 else found
 
 
+def _make_after_loading(files: Sequence[str], make: Callable[[], Problem]) -> Problem:
+    """Load the modules that the user named by path. A machine without such a file imports it by name."""
+    for file in files:
+        if Path(file).is_file():
+            load_module(file, file)
+    return make()
+
+
 class OnRay:
     """The machines of a cluster of Ray, with a node for each free core; each can `make` the problem."""
 
     def __init__(self, address: str, make: Callable[[], Problem]) -> None:
-        self._address, self._make = address, make
+        files = [str(sys.modules[name].__file__) for name in [*sys.modules] if as_typed(name) != name]
+        self._address, self._make = address, partial(_make_after_loading, files, make)
         self._actors, self._questions = list[Any](), cast("Any", None)
         self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
         self.nodes = 0

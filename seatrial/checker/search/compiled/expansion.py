@@ -38,10 +38,9 @@ class Expansion:
     def __init__(
         self, system: System, properties: Sequence[Property], store: Store, workers: int, *, symmetric: bool
     ) -> None:
-        self.system, self.store, self.origins = system, store, store.origins
-        self.inspector = Inspector(properties)
-        self.tables = Tables(system, properties, renamings(system, symmetric=symmetric))
-        self.watch = Watch(self.tables, self.inspector)
+        self.system, self.store = system, store
+        self._properties, self._renamings = properties, renamings(system, symmetric=symmetric)
+        self.reset()
         self.crew = Crew(workers, len(system.processes), len(self.tables.views))
         self.transitions, self.bounds, self.orbits = 0, 0, 0
         self.taken: Array = np.zeros(0, np.int64)
@@ -49,6 +48,14 @@ class Expansion:
         """In how many of the states that were expanded there is each local state."""
         self.steps_a_row = STEPS_A_ROW
         self.stuck: int | None = None
+
+    def reset(self) -> None:
+        """Start with empty tables, before any row is expanded."""
+        self.origins = self.store.origins
+        self.inspector = Inspector(self._properties)
+        self.tables = Tables(self.system, self._properties, self._renamings)
+        self.watch = Watch(self.tables, self.inspector)
+        self.store.attach(self.tables, self.watch)
 
     def _call_model(self, function: Callable[[], None]) -> None:
         """Call a function that runs the model or its properties. A search overrides this to limit it."""

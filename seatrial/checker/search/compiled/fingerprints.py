@@ -7,7 +7,8 @@ A successor's costs a few additions; the order of messages does not matter, and 
 """
 
 import json
-from collections.abc import Hashable, Iterable
+from array import array
+from collections.abc import Hashable, Iterable, Iterator, Mapping
 from hashlib import blake2b
 from struct import unpack
 from typing import Any
@@ -18,26 +19,68 @@ from seatrial.core.errors import WrongUsage
 BITS = 64 + 12
 """Of what tells a state: its fingerprint, and its bucket."""
 
+Numbers = tuple[int, int]
+"""What a value adds to the fingerprint of a state, and to the sum that gives its bucket."""
+
 
 class Numbered:
     """Numbers of values by their content: 64 bits of BLAKE2b over a text, the first of them never 0.
 
     The text of each part is remembered: most values differ from others in one of their parts.
+
+    The text has class names in it. So that stored fingerprints survive a renaming, a resumed search `adopt`s
+    the numbers that the stored one wrote to its `journal`.
     """
 
     def __init__(self) -> None:
         self._values: dict[int, object] = {}
         self._texts = _Texts()
+        self.journal: array[int] | None = None
+        """If set, receives both numbers of each new value."""
+        self.aliases: dict[Numbers, Numbers] = {}
+        """Adopted numbers, by the numbers of the value's text, where the two differ."""
+        self._reserved: set[Numbers] = set()
+        self._seen: set[int] = set()
+        self._stored: Iterator[Numbers] = iter(())
+
+    def adopt(self, stored: Iterable[Numbers]) -> None:
+        """Give the next new values these numbers, in order."""
+        self._stored = iter(stored)
+
+    def add_aliases(self, aliases: Mapping[Numbers, Numbers]) -> None:
+        """Use other numbers for some values."""
+        self.aliases.update(aliases)
+        self._reserved.update(aliases.values())
 
     def number_of(self, *values: Hashable) -> int:
-        """Return the number of some frozen values."""
-        return self.numbers_of(*values)[0]
+        """Return a number of some frozen values that is never stored."""
+        return _hash(self._texts.of(values))[0]
 
-    def numbers_of(self, *values: Hashable) -> tuple[int, int]:
+    def numbers_of(self, *values: Hashable) -> Numbers:
         """Return two numbers of some frozen values that do not depend on each other."""
-        text = self._texts.of(values)
-        first, second = unpack("<QQ", blake2b(text.encode(), digest_size=16).digest())
-        return first or 1, second
+        own = _hash(self._texts.of(values))
+        if self.journal is not None and own[0] not in self._seen:
+            self._seen.add(own[0])
+            stored = next(self._stored, None)
+            if stored is None:
+                self.journal.extend(self._resolve(own))
+            elif stored != own:
+                self.add_aliases({own: stored})
+        return self._resolve(own) if self.aliases else own
+
+    def _resolve(self, numbers: Numbers) -> Numbers:
+        if numbers in self.aliases:
+            return self.aliases[numbers]
+        while numbers in self._reserved:  # a new value has the text that an adopted one used to have
+            numbers = _hash(f"#{numbers}")
+        return numbers
+
+    def vocabulary(self, initial: Iterable[Hashable]) -> str:
+        """Digest the `initial` local states and all class names, field names and strings met so far.
+
+        While it is unchanged, nothing was renamed: other numbers mean other values.
+        """
+        return str(_hash(repr((self._texts.of(initial), sorted(self._texts.names))))[0])
 
     def check(self, number: int, value: object) -> None:
         """Raise WrongUsage if another value has this number: both look the same when written down."""
@@ -49,13 +92,22 @@ class Numbered:
             )
 
 
+def _hash(text: str) -> Numbers:
+    first, second = unpack("<QQ", blake2b(text.encode(), digest_size=16).digest())
+    return first or 1, second
+
+
 class _Texts(dict[tuple[type, Any], str]):
     """The text of each value that was seen, by its class and itself."""
+
+    def __init__(self) -> None:
+        self.names: set[tuple[str, ...]] = set()
 
     def __missing__(self, key: tuple[type, Any]) -> str:
         kind, value = key
         names = fields_of(kind)
         if names is not None:
+            self.names.add((kind.__name__, *names))
             text = f"{kind.__name__}({self.of([getattr(value, name) for name in names])})"
         elif isinstance(value, frozenset):
             text = f"{{{','.join(sorted([self[type(one), one] for one in value]))}}}"
@@ -63,6 +115,8 @@ class _Texts(dict[tuple[type, Any], str]):
             text = f"[{self.of(value)}]"
         else:
             text = json.dumps(encode(value), sort_keys=True)
+            if kind not in {int, float, bool}:
+                self.names.add((text,))
         self[key] = text
         return text
 

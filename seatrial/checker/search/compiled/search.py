@@ -13,6 +13,7 @@ from functools import partial
 from math import inf
 from sys import maxsize
 from time import monotonic
+from typing import TYPE_CHECKING
 
 import numpy as np
 from attrs import evolve
@@ -47,9 +48,11 @@ from seatrial.checker.search.verdict import (
     verdict_of,
 )
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
+
+if TYPE_CHECKING:
+    from seatrial.checker.search.compiled.store.resume import Baseline
 
 ENGINE = "compiled"
 
@@ -90,6 +93,9 @@ class Exploration(Expansion):
     """One search, and what it knows in the end. With `keeps_rows`, that is all states, in `levels`."""
 
     keeps_rows = False
+    has_nodes = False
+    baseline: "Baseline | None" = None
+    """The stored search that this one is rebuilding, until it has caught up."""
 
     def __init__(  # noqa: PLR0917  # what `search` is called with
         self,
@@ -132,14 +138,14 @@ class Exploration(Expansion):
         try:
             if self.watch.violated:
                 violation = self.inspector.violation_of(self.system, ())
-            while level.size and not violation and not self._is_over(level, after):
+            while level.size and not violation and not self._is_over(level, after, done):
                 self._advance(level, after, done)
                 violation = self._violation(level, after)
                 self.depth += bool(after.size)
                 if self.keeps_rows:
                     self.levels.append(level)
                 level, after, done = after, self._level(after.width), 0
-            self._is_over(level, after)
+            self._is_over(level, after, done)
         except KeyboardInterrupt:
             self.stopped_by, self.interrupted = "the search was interrupted", True
             with suppress(*STOPPED):
@@ -152,6 +158,8 @@ class Exploration(Expansion):
             violation = violation or self._salvage(level, after)
         finally:
             self.crew.close()
+        if self.baseline:
+            self.baseline.check_properties()
         return self._result(violation)
 
     def _call_model(self, function: Callable[[], None]) -> None:
@@ -179,25 +187,25 @@ class Exploration(Expansion):
 
     def _resume(self) -> tuple[Level, Level, int]:
         """Return what `_begin` does, as it was when the search was kept."""
-        kept, first = self.store.kept["search"], self.system.initial()
-        self.tables.row_of(first, len(first.locals) + len(first.messages))
-        for missing in self.store.questions():
-            if (missing.max(axis=0) >= (len(self.tables.locals), len(self.tables.events))).any():
-                break  # it is about what does not come about any more
-            self.tables.fill(missing)
-        if self.tables.digest() != kept["digest"]:
-            raise WrongUsage(
-                "the model does not answer as it did when the run was kept (expected the same model, which "
-                "returns the same whenever it is asked the same)"
-            )
-        self.transitions, self.depth, self.bounds, self.orbits, self.stuck = kept["counts"]
-        self.taken, self.is_closed = np.array(kept["taken"], np.int64), kept["is_closed"]
-        self.seconds_before = kept["seconds"]
-        self.watch.witnesses.update(kept["witnesses"])
-        self.inspector.asked.update(kept["asked"])
-        self.watch.combinations_before = kept["combinations"]
-        *self.levels, level, after = self.store.levels()
-        return level, after, kept["done"]
+        from seatrial.checker.search.compiled.store.resume import resume  # noqa: PLC0415  # seldom needed
+
+        restored = resume(self)
+        if restored is None:
+            return self._begin()
+        self.is_closed = self.symmetric and self.tables.is_symmetric(self.system.initial())
+        return restored
+
+    def _compare_with_baseline(self, level: Level, after: Level, done: int) -> None:
+        """Check a rebuild against the stored search, and replace that once the rebuild has caught up."""
+        if self.baseline and not self.watch.violated and self.baseline.is_reached(level, done):
+            self._settle(level, after)
+            self.baseline.finish()
+            self.baseline = None
+            self._keep(level, after, done)
+
+    def digest(self) -> str:
+        """Return a text that must be unchanged for a stored search to be trusted."""
+        return self.tables.behaviour_digest() + ("+rows" if self.keeps_rows else "")
 
     def _keep(self, level: Level, after: Level, done: int) -> None:
         """Let the store write down how far the search is; what violates a property is soon found again."""
@@ -218,26 +226,27 @@ class Exploration(Expansion):
 
     def _known(self) -> dict[str, Json]:
         """Return what `_resume` needs to know, besides what the store has."""
+        numbered = self.tables.numbered
         return {
-            "digest": self.tables.digest(),
+            "digest": self.digest(),
+            "vocabulary": "" if numbered.aliases else numbered.vocabulary(self.system.initial_locals),
             "counts": [self.transitions, self.depth, self.bounds, self.orbits, self.stuck],
             "taken": self.counted().tolist(),
-            "is_closed": self.is_closed,
             "seconds": self.seconds_before + monotonic() - self.began,
             "witnesses": dict(self.watch.witnesses),
             "asked": sorted(self.inspector.asked),
-            "combinations": self.watch.combinations,
         }
 
-    def _is_over(self, level: Level, after: Level) -> bool:
+    def _is_over(self, level: Level, after: Level, done: int) -> bool:
         """Return whether the search ends between two levels, though there are more."""
         if self.stopped_by is None:
+            self._compare_with_baseline(level, after, done)
             if self.until in self.watch.witnesses:
                 self.stopped_by = f"{self.until} was reached"
             elif not self.watch.violated:
                 self.stopped_by = Limits(depth=self.limits.depth).reached(0, self.depth)
             if self.stopped_by or not level.size:
-                self._keep(level, after, 0)
+                self._keep(level, after, done)
         return self.stopped_by is not None
 
     def _advance(self, level: Level, after: Level, done: int) -> None:
@@ -246,6 +255,7 @@ class Exploration(Expansion):
         for first, _, used in level.blocks(done):
             begin = max(0, done - first)
             while begin < used:
+                self._compare_with_baseline(level, after, first + begin)
                 is_over = self._limit_reached(level.size - first - begin, after.size)
                 is_kept = is_over or self.store.is_due
                 if is_kept or self.store.is_full:
@@ -255,6 +265,8 @@ class Exploration(Expansion):
                 if is_over:
                     return
                 end, began = min(used, begin + self._batch()), clock.now()
+                if self.baseline and self.baseline.depth == self.depth:
+                    end = min(end, self.baseline.done - first)
                 with held_back():
                     self._expand(level, after, first, begin, end)
                     is_settled = self.store.offer(self.crew, first)

@@ -13,6 +13,7 @@ from seatrial.checker.search.compiled.arrays import Array, Growing, KeyMap
 from seatrial.checker.search.compiled.fingerprints import Numbered
 from seatrial.checker.search.compiled.kernels.program import (
     BUCKET_SHIFT,
+    CONSUMED,
     COPIES_BIT,
     DISABLED,
     FIRST,
@@ -25,6 +26,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     NO_MESSAGE,
     OFFER,
     OTHER,
+    PACE,
     PASSED,
     PATIENT,
     PLAIN,
@@ -86,8 +88,9 @@ class Tables:
         self._exceeded: list[int | None] = []  # of each local state the bounds that it is beyond, once known
         self._sent: dict[tuple[tuple[Message, ...], Event], tuple[int, int]] = {}
         self._most_sends = 0
-        self._numbered = Numbered()
-        self._number_of = cache(self._numbered.number_of)
+        self._answers = blake2b()  # of every question and its outcome, in order
+        self.numbered = Numbered()
+        self._number_of = cache(self.numbered.number_of)
         self._map = KeyMap(np.int32)
         self.in_order: list[int] = []  # the numbers of the messages, in the order of the messages
         self._ranks: Array = np.zeros(1, np.int32)
@@ -190,15 +193,28 @@ class Tables:
         sums += numbers.sum(axis=1, dtype=np.uint64)
         return sums
 
-    def digest(self, *, of_reactions: bool = True) -> str:
-        """Return a text that is the same if all values have the same numbers, and all reactions are so."""
-        sizes = {"local_numbers": len(self.locals), "message_numbers": len(self.messages)}
-        if of_reactions:
-            sizes |= {name: self._grown[name].size for name in ("sent", "outcomes")}
-        told = blake2b(repr(self.bounds).encode(), digest_size=16)
-        for name, size in sizes.items():
-            told.update(np.ascontiguousarray(getattr(self.program, name)[:size]).data)
-        return told.hexdigest()
+    def digest(self) -> str:
+        """Return a text that is the same if all values and bounds have the same numbers."""
+        return _digest(repr(self.bounds), map(self._used, ("local_numbers", "message_numbers")))
+
+    def behaviour_digest(self) -> str:
+        """Digest all that decides which steps the kernels take and what they show to the properties.
+
+        A checkpoint is trusted if this is unchanged, so it must cover every such input of `Program`. It
+        covers no name.
+        """
+        program = self.program
+        whole = ("local_numbers", "message_numbers", "about", "outcomes", "sent", "steps_watched", "faces")
+        arrays = [*map(self._used, whole), program.kinds, np.array(self.in_order, np.int64)]
+        arrays += [self._used("actions")[:, [FIRST, LAST, CONSUMED, PACE]], self._used("parts")[:, :2]]
+        for view in self._used("views").T:  # which local states look alike
+            _, first, inverse = np.unique(view, return_index=True, return_inverse=True)
+            arrays.append(first[inverse])
+        network = bool(program.bag), program.capacity, program.copies
+        return _digest(repr((program.processes, network, self._answers.hexdigest())), arrays)
+
+    def _used(self, name: str) -> Array:
+        return self._grown[name].array[: self._grown[name].size]
 
     def is_plain(self, local: int, event: int) -> bool:
         """Return whether a reaction gives nothing a number: all that it leads to has one."""
@@ -218,6 +234,7 @@ class Tables:
         keys = np.array(sorted({*(missing[:, 0] << 32 | missing[:, 1]).tolist()}), np.int64)
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._ask(local_states.tolist(), events.tolist()), np.int32)
+        self._answers.update(keys.tobytes() + outcomes.tobytes())
         check_bounds(len(self.bounds))
         check_sends(self._most_sends, self.most_parts)
         columns = self._grown["slots"].array[events]
@@ -284,9 +301,9 @@ class Tables:
         prints = [
             number
             for names in self.renamings
-            for number in self._numbered.numbers_of(names.process(process), names.of(local))
+            for number in self.numbered.numbers_of(names.process(process), names.of(local))
         ]
-        self._numbered.check(prints[0], (process, local))
+        self.numbered.check(prints[0], (process, local))
         for name, value in {
             "local_numbers": prints,
             "steps_watched": isinstance(local, self._steps),
@@ -325,10 +342,10 @@ class Tables:
         prints = [
             each
             for names in self.renamings
-            for first, second in (self._numbered.numbers_of(names.of(message)),)
+            for first, second in (self.numbered.numbers_of(names.of(message)),)
             for each in (first, second % 2**32 | 1 << 32 + number % MARKS)
         ]
-        self._numbered.check(prints[0], message)
+        self.numbered.check(prints[0], message)
         self._grown["message_numbers"].append(prints)
         made = [(about(message), pace) for about, pace in self._abouts]
         aids = [-1 if action is None else self._number_action(action, pace) for action, pace in made]
@@ -452,6 +469,14 @@ class Tables:
             | COPIES_BIT * bool(network.bag and network.copies),
             **grown,
         )
+
+
+def _digest(text: str, arrays: Iterable[Array]) -> str:
+    digest = blake2b(text.encode(), digest_size=16)
+    for array in arrays:
+        digest.update(repr(array.shape).encode())
+        digest.update(array.tobytes())
+    return digest.hexdigest()
 
 
 def _alike(properties: Iterable[Property]) -> list[tuple[Property, ...]]:

@@ -8,7 +8,6 @@ same whatever the machine.
 from collections.abc import Sequence
 from functools import partial
 from time import monotonic
-from typing import Any
 
 import numpy as np
 
@@ -47,8 +46,10 @@ from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.folder import Folder
 from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.checker.search.records import SimulationMark
 from seatrial.checker.search.resources import held_back
 from seatrial.checker.search.simulation import Plan, Simulation, Strategy, usual_weights
+from seatrial.checker.search.source import source_digest
 from seatrial.checker.search.verdict import Limits, Progress, Tell, untold
 from seatrial.core.encoding import Json
 from seatrial.core.property import Property
@@ -120,19 +121,52 @@ class _Walker:
         weights = [(plan.weights.get(name, 1.0), seldom.get(name, 1.0), whole) for name in names]
         self.weights: Array = np.array(weights, np.float64).reshape(-1, 3)
         self.runs_before, self.reached_before, self.seconds_before = 0, dict.fromkeys(self.bit, 0), 0.0
+        self.source = "" if folder is None else source_digest(folder.options.values())
+        self.baseline: SimulationMark | None = None
+        """Runs stored by other source code. They are walked again, and must give the same counts."""
         if folder is not None and folder.mark is not None:
-            self._resume(folder.mark)
+            self._resume(folder)
 
-    def _resume(self, kept: Any) -> None:
+    def _resume(self, folder: Folder) -> None:
+        kept = folder.parse(folder.mark, SimulationMark)
+        if not self._is_current(kept):
+            self.baseline, runs = kept, kept["runs"]
+            folder.announce_repeat(kept["seconds"])
+            folder.begin_rebuild()
+            kept = folder.mark and folder.parse(folder.mark, SimulationMark)
+            if not kept or not self._is_current(kept) or kept["runs"] >= runs:
+                return
         self.state[RUN] = self.runs_before = kept["runs"]
         self.kinds[:] = kept["kinds"]
         self.reached_before, self.seconds_before = kept["reached"], kept["seconds"]
         self.inspector.asked.update(kept["asked"])
 
+    def _is_current(self, kept: SimulationMark) -> bool:
+        stored = kept.get("source"), len(kept["kinds"]), kept["reached"].keys()
+        return stored == (self.source, len(self.kinds), self.bit.keys())
+
+    def _compare_with_baseline(self) -> None:
+        """Raise WrongUsage if the stored runs now go differently; accept them once all are repeated."""
+        stored, folder, runs = self.baseline, self.folder, int(self.state[RUN])
+        if stored is None or folder is None:
+            return
+        if self.failure is not None:
+            raise folder.refuse(f"run {self.failure[0] + 1:,}, which had passed, now violates a property")
+        if runs < stored["runs"]:
+            return
+        if [*filter(None, stored["kinds"])] != [*filter(None, self.kinds.tolist())]:
+            raise folder.refuse(f"its transitions or bounds give other steps in the first {runs:,} runs")
+        if (stored["reached"], {*stored["asked"]}) != (self._reached(runs), self.inspector.asked):
+            raise folder.refuse(f"its properties give other answers in the first {runs:,} runs")
+        self.baseline = None
+        folder.finish_rebuild()
+        self._keep(folder)
+
     def _keep(self, folder: Folder) -> None:
         """Write down how many runs are walked, and what came of them."""
         seconds, runs = self.seconds_before + monotonic() - self.began, int(self.state[RUN])
         kept: dict[str, Json] = {
+            "source": self.source,
             "runs": runs,
             "kinds": self.kinds.tolist(),
             "reached": dict(self._reached(runs)),
@@ -152,10 +186,13 @@ class _Walker:
     def run(self, budget: Budget) -> Simulation:
         plan, state, stopped_by, interrupted = self.plan, self.state, None, False
         at_once, seconds = 1, 0.0
+        self._compare_with_baseline()
         try:
             while state[RUN] < plan.runs and self.failure is None and stopped_by is None:
+                last = min(plan.runs, self.baseline["runs"]) if self.baseline else plan.runs
                 with held_back():
-                    budget.call(partial(self._walk, min(plan.runs, int(state[RUN]) + at_once)))
+                    budget.call(partial(self._walk, min(last, int(state[RUN]) + at_once)))
+                self._compare_with_baseline()
                 took, seconds = monotonic() - self.began - seconds, monotonic() - self.began
                 at_once = max(1, int(at_once * min(2.0, LOOK_UP_EVERY / took if took > 0 else 2.0)))
                 self.tell(Progress(int(state[RUN]), int(state[TAKEN]), plan.steps, plan.runs, seconds))

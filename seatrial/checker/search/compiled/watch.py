@@ -9,7 +9,8 @@ then what the new state does.
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import Any
+from itertools import islice
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -21,6 +22,12 @@ from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import World
+
+if TYPE_CHECKING:
+    from array import array
+
+LOCAL, MESSAGE, PAIR, STEP, ALL = range(5)
+"""The kinds of entry in the journal. Checkpoints store these numbers."""
 
 SEEN, LOOKED_AT = 1, 2
 """What a mark says: the kernels leave the first."""
@@ -43,13 +50,13 @@ class Watch:
         self.bad_pairs: set[int] = set()
         self.bad_alls: set[tuple[int, int]] = set()
         self.bad_steps: set[tuple[int, int]] = set()
-        self.combinations_before = 0
-        """Those that a run had looked at before it was resumed; some may come again."""
+        self.journal: array[int] | None = None
+        """If set, receives the kind and the numbers of each argument that the properties are evaluated on."""
 
     @property
     def combinations(self) -> int:
         """How many combinations of local states properties over all processes were asked about."""
-        return self.combinations_before + len(self._known_alls)
+        return len(self._known_alls)
 
     def note(self, said: Observations) -> bool:
         """Keep what was said; return whether something is violated."""
@@ -71,40 +78,82 @@ class Watch:
     def look(self, workers: Sequence[Worker]) -> None:
         """Look at everything that is new since the last time."""
         self._look_at_marks()
-        tables, inspector = self._tables, self._inspector
         for worker in workers:
             for key in unknown_in(worker.pairs.take()[0].tolist(), self._known_pairs):
-                a, b = both(key)
-                if self._is_bad(inspector.of_pair, tables.faces[a], tables.faces[b]):
-                    self.bad_pairs.add(key)
+                self._look_at_pair(*both(key))
         for worker in workers:
             keys, rows = worker.alls.take()
             for key, (view, *numbers) in zip(keys.tolist(), rows.tolist(), strict=True):
-                if not unknown_in([key], self._known_alls):
-                    continue
-                local_states = [tables.locals[one] for one in numbers]
-                if self._is_bad(partial(self._of_all, view), tables.system.processes, *local_states):
-                    self.bad_alls.add((view, key))
+                self._look_at_all(key, view, numbers)
         for worker in workers:
             for key in unknown_in(worker.watched.take()[0].tolist(), self._known_steps):
                 self._look_at_step(*both(key))
 
+    def replay(self, entries: Iterator[int]) -> None:
+        """Evaluate the properties on every argument in a stored journal, without recording it again."""
+        tables, journal, self.journal = self._tables, self.journal, None
+        for kind in entries:
+            first = next(entries)
+            if kind == LOCAL:
+                tables.program.local_seen[first] = LOOKED_AT
+                self._look_at_local(first)
+            elif kind == MESSAGE:
+                tables.program.message_seen[first] = LOOKED_AT
+                self._look_at_message(first)
+            elif kind == ALL:
+                numbers = [*islice(entries, len(tables.system.processes))]
+                self._look_at_all(int(tables.view_keys(first, np.array([numbers]))[0]), first, numbers)
+            else:
+                known = self._known_pairs if kind == PAIR else self._known_steps
+                look = self._look_at_pair if kind == PAIR else self._look_at_step
+                second = next(entries)
+                if unknown_in([_key(first, second)], known):
+                    look(first, second)
+        self.journal = journal
+
+    def _record(self, *entry: int) -> None:
+        if self.journal is not None:
+            self.journal.extend(entry)
+
     def _look_at_marks(self) -> None:
-        tables, inspector = self._tables, self._inspector
+        tables = self._tables
         marks = (tables.program.local_seen, tables.program.message_seen, tables.program.taken)
         of_locals, of_messages, of_outcomes = (np.flatnonzero(mark == SEEN).tolist() for mark in marks)
         for mark, new in zip(marks, (of_locals, of_messages, of_outcomes), strict=True):
             mark[new] = LOOKED_AT
         for number in of_locals:
-            if self._is_bad(inspector.of_one, tables.locals[number]):
-                self.bad_locals.add(number)
+            self._look_at_local(number)
         for number in of_messages:
-            if self._is_bad(inspector.of_message, tables.messages[number]):
-                self.bad_messages.add(number)
+            self._look_at_message(number)
         for key in unknown_in(dict.fromkeys(tables.watched_steps(of_outcomes)), self._known_steps):
             self._look_at_step(*both(key))
 
+    def _look_at_local(self, number: int) -> None:
+        self._record(LOCAL, number)
+        if self._is_bad(self._inspector.of_one, self._tables.locals[number]):
+            self.bad_locals.add(number)
+
+    def _look_at_message(self, number: int) -> None:
+        self._record(MESSAGE, number)
+        if self._is_bad(self._inspector.of_message, self._tables.messages[number]):
+            self.bad_messages.add(number)
+
+    def _look_at_pair(self, a: int, b: int) -> None:
+        self._record(PAIR, a, b)
+        if self._is_bad(self._inspector.of_pair, self._tables.faces[a], self._tables.faces[b]):
+            self.bad_pairs.add(_key(a, b))
+
+    def _look_at_all(self, key: int, view: int, numbers: Sequence[int]) -> None:
+        if key in self._known_alls:
+            return
+        self._known_alls.add(key)
+        self._record(ALL, view, *numbers)
+        local_states = [self._tables.locals[number] for number in numbers]
+        if self._is_bad(partial(self._of_all, view), self._tables.system.processes, *local_states):
+            self.bad_alls.add((view, key))
+
     def _look_at_step(self, before: int, after: int) -> None:
+        self._record(STEP, before, after)
         old, new = self._tables.locals[before], self._tables.locals[after]
         if self._is_bad(self._inspector.of_local_step, old, new):
             self.bad_steps.add((before, after))
@@ -189,3 +238,8 @@ class Watch:
                 if any(one.is_violation for one in said):
                     return place
         return None
+
+
+def _key(first: int, second: int) -> int:
+    """Return the key that `both` splits into these numbers."""
+    return (first << 32 | second) + 1

@@ -5,7 +5,11 @@ until the fingerprints that are in files only have been read past all of them.
 """
 
 import os
+import re
+from array import array
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import chain
 from time import monotonic
 from typing import Any
 
@@ -13,13 +17,19 @@ import numpy as np
 import numpy.typing as npt
 
 from seatrial.checker.search.compiled.arrays import Array
+from seatrial.checker.search.compiled.fingerprints import Numbers
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE
+from seatrial.checker.search.compiled.limits import MOST_CANDIDATES, check_width
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level, Origins
 from seatrial.checker.search.compiled.store.memory import NONE, Store
+from seatrial.checker.search.compiled.tables import Tables
+from seatrial.checker.search.compiled.watch import Watch
 from seatrial.checker.search.compiled.worker import Crew
 from seatrial.checker.search.folder import Part
-from seatrial.checker.search.resources import resident_bytes
+from seatrial.checker.search.records import StoreMark
 from seatrial.core.encoding import Json
+from seatrial.core.platform import resident_bytes
 
 ALL = 2**62
 """Bytes of memory that nothing comes up to: all fingerprints may be there."""
@@ -37,11 +47,14 @@ FOR_VISITED, FOR_ROWS = 0.75, 0.05
 """Shares of the memory that may be used: until then the visited set grows; each of two levels keeps so much
 of its rows. The rest is for candidates."""
 
+ROWS_FILE = re.compile("rows-[0-9]{1,19}")
+
 
 class Log:
     """A column in a file of its own. Nothing in it is ever written over: what a mark speaks of stays.
 
     `kept` is its mark: how many numbers there are, and their sum, by which it is known that they are whole.
+    The file is open only during a read or a write, since Windows cannot delete an open file.
     """
 
     def __init__(self, folder: Part, name: str, dtype: npt.DTypeLike, kept: Iterable[int] = (0, 0)) -> None:
@@ -50,10 +63,6 @@ class Log:
         self.size, self._total = kept
         self._written = self.size
         self._waiting: list[Array] = []
-        with folder.writing():
-            self._file = folder.open(name)
-            if self._file.seek(0, os.SEEK_END) > self.size * self._dtype.itemsize:
-                self._file.truncate(self.size * self._dtype.itemsize)
         if self._total != sum(_sum(some) for some in self.pieces(0)) % 2**64:
             raise folder.damaged(f"{name} is not what was written")
 
@@ -64,24 +73,39 @@ class Log:
         if self.size - self._written > AT_ONCE:
             self._write()
 
-    def _write(self) -> None:
+    def _write(self, *, sync: bool = False) -> None:
         """Write what waits: a few large pieces take half the time of many small ones."""
         numbers = np.concatenate([np.empty(0, self._dtype), *self._waiting])
-        rest = memoryview(numbers.data).cast("B") if len(numbers) else b""
-        with self._folder.writing():
-            while rest:
-                rest = rest[self._file.write(rest) :]
+        with self._folder.writing(), self._path.open("ab") as file:
+            if file.tell() > self._written * self._dtype.itemsize:  # a killed run wrote beyond its mark
+                file.truncate(self._written * self._dtype.itemsize)
+            file.write(numbers.data)
+            if sync:
+                file.flush()
+                os.fsync(file.fileno())
         self._waiting, self._written = [], self.size
         self._total = (self._total + _sum(numbers)) % 2**64
 
     def read(self, begin: int, end: int) -> Array:
         """Return some of the numbers."""
+        if end > self.size:
+            raise self._folder.damaged(f"{self.name} is too short")
         if end > self._written:
             self._write()
-        found = np.fromfile(self._path, self._dtype, end - begin, offset=begin * self._dtype.itemsize)
+        found = np.empty(0, self._dtype)
+        try:
+            with suppress(FileNotFoundError):
+                found = np.fromfile(self._path, self._dtype, end - begin, offset=begin * self._dtype.itemsize)
+        except OSError as error:
+            raise self._folder.damaged(f"{self.name} cannot be read ({error.strerror})") from error
         if len(found) < end - begin:
             raise self._folder.damaged(f"{self.name} is too short")
         return found
+
+    def starts_like(self, other: "Log", count: int) -> bool:
+        """Return whether the first `count` numbers of both logs are equal."""
+        ranges = ((at, min(count, at + PIECE)) for at in range(0, count, PIECE))
+        return all(np.array_equal(self.read(*span), other.read(*span)) for span in ranges)
 
     def pieces(self, begin: int) -> Iterator[Array]:
         """Yield all numbers from a place on."""
@@ -90,15 +114,8 @@ class Log:
 
     def sync(self) -> tuple[int, int]:
         """Let all reach the disk, and return the mark."""
-        self._write()
-        with self._folder.writing():
-            os.fsync(self._file.fileno())
+        self._write(sync=True)
         return self.size, self._total
-
-    def remove(self) -> None:
-        """Delete the file."""
-        self._file.close()
-        self._path.unlink(missing_ok=True)
 
 
 def _sum(numbers: Array) -> int:
@@ -112,21 +129,29 @@ class Disk(Store):
     memory: int
 
     def __init__(self, folder: Part, memory: int) -> None:
-        super().__init__()
         self.folder, self.memory = folder, memory
-        self.kept: Any = folder.mark
+        self.load()
+
+    def load(self) -> None:
+        """Start from the directory's mark, without changing any file. Raises WrongUsage if one is damaged."""
+        super().__init__()
+        folder = self.folder
+        self.kept: Any = None if folder.mark is None else folder.parse(folder.mark, StoreMark)
         self._logs: dict[str, Log] = {}
         self._prints, self._buckets = self._log("prints", np.uint64), self._log("buckets", np.uint16)
         self._asked = self._log("questions", np.int64)
-        self.origins = Origins(self._log("parents", np.uint32), self._log("ordinals", np.uint16))
+        self._numbers, self._arguments = self._log("numbers", np.uint64), self._log("arguments", np.int32)
+        self._journals: list[tuple[Log, array[int]]] = []
+        self.parents = self._log("parents", np.uint32)
+        self.origins = Origins(self.parents, self._log("ordinals", np.uint16))
         if self.kept is not None:
             self.origins.starts = [*self.kept["starts"]]
-            for path in folder.path.glob("rows-*"):
-                if path.name not in self.kept["logs"]:
-                    path.unlink()  # the run was killed before it could
+            names = [level["name"] for level in self.kept["levels"]]
+            if not names or not all(map(ROWS_FILE.fullmatch, names)):
+                raise folder.damaged("a level has an invalid file name")
+            if self._prints.size != self._buckets.size:
+                raise folder.damaged("prints and buckets differ in length")
         self._rows = self._log(self.kept["levels"][-1]["name"] if self.kept else "rows-0", np.int32)
-        self._over: list[Log] = []
-        """Rows that no level needs any more, but the last mark still speaks of."""
         self._candidates: Candidates | None = None
         self._in_memory = 0
         self._see_to_room(0)
@@ -150,7 +175,10 @@ class Disk(Store):
             raise self.folder.damaged("a state is in it twice")
 
     def _pieces(self, begin: int) -> Iterator[tuple[Array, Array]]:
-        return zip(self._prints.pieces(begin), self._buckets.pieces(begin), strict=True)
+        for prints, buckets in zip(self._prints.pieces(begin), self._buckets.pieces(begin), strict=True):
+            if buckets.max() >= BUCKETS:  # the kernels check no index
+                raise self.folder.damaged("a bucket is out of range")
+            yield prints, buckets
 
     def _has_room(self, more: int) -> bool:
         """Return whether the visited set may take more; from when it may not on, there are candidates."""
@@ -219,15 +247,48 @@ class Disk(Store):
     def questions(self) -> Iterator[Array]:
         said, at = np.concatenate([np.empty(0, np.int64), *self._asked.pieces(0)]), 0
         while at < len(said):
+            if not 0 < said[at] < len(said) - at:
+                raise self.folder.damaged("questions has an invalid length")
             keys = said[at + 1 : at + 1 + int(said[at])]
             yield np.stack([keys >> 32, keys & 0xFFFFFFFF], axis=1)
             at += 1 + len(keys)
 
-    def levels(self) -> list[Level]:
-        return [
-            Level.at(mark, self._log(mark["name"], np.int32), self._most_blocks(mark["width"]))
-            for mark in self.kept["levels"]
-        ]
+    def attach(self, tables: Tables, watch: Watch) -> None:
+        tables.numbered.journal, watch.journal = array("Q"), array("i")
+        self._journals = [(self._numbers, tables.numbered.journal), (self._arguments, watch.journal)]
+
+    def checksum(self) -> tuple[int, int]:
+        """Return the number and the sum of the fingerprints, neither of which depends on their order."""
+        return self._prints.sync()
+
+    def numbers(self) -> list[Numbers]:
+        """Return the stored journal of `Numbered`."""
+        numbers = self._numbers.read(0, self._numbers.size).tolist()
+        return [*zip(numbers[::2], numbers[1::2], strict=False)]
+
+    def arguments(self) -> Iterator[int]:
+        """Yield the stored journal of `Watch`."""
+        return chain.from_iterable(piece.tolist() for piece in self._arguments.pieces(0))
+
+    def restore_level(self, mark: Any, tables: Tables, done: int = 0) -> Level:
+        """Return a stored level, of which the first `done` rows are no longer needed.
+
+        Raises WrongUsage unless every row is a well-formed state: the kernels check no index.
+        """
+        processes, width = len(tables.system.processes), mark["width"]
+        widths = [stored for _, stored in mark["blocks"]]
+        if (
+            not processes < width <= processes + MOST_CANDIDATES
+            or len(widths) != -(-mark["size"] // CHUNK)
+            or max(widths, default=0) > width
+            or not all(widths[done // CHUNK :])
+        ):
+            raise self.folder.damaged(f"a level in {mark['name']} has an invalid shape")
+        check_width(tables.system, width - processes)
+        level = Level.at(mark, self._log(mark["name"], np.int32), self._most_blocks(width))
+        if not all(_are_states(block[:used], tables) for _, block, used in level.blocks() if used):
+            raise self.folder.damaged(f"{mark['name']} has a row that is not a state")
+        return level
 
     @property
     def is_due(self) -> bool:
@@ -236,12 +297,33 @@ class Disk(Store):
     def keep(self, levels: Sequence[Level], search: Mapping[str, Json], told: Mapping[str, Json]) -> None:
         """Write down how far the search is, with those levels that it still needs."""
         began = monotonic()
-        for log in self._over:
-            log.remove()
+        for log, journal in self._journals:
+            log.append(np.array(journal, journal.typecode))
+            del journal[:]
         marks = [level.mark() for level in levels]
-        needed = {mark["name"] for mark in marks}
-        over = [name for name in self._logs if name.startswith("rows-") and name not in needed]
-        self._over = [self._logs.pop(name) for name in over]
+        needed = {self._rows.name, *(mark["name"] for mark in marks)}
+        self._logs = {
+            name: log for name, log in self._logs.items() if name in needed or not ROWS_FILE.fullmatch(name)
+        }
+        needed.update(self.folder.mark["logs"] if self.folder.mark else ())  # valid until it is replaced
+        for path in [*self.folder.path.iterdir()]:
+            if ROWS_FILE.fullmatch(path.name) and path.name not in needed:
+                with suppress(OSError):  # the next checkpoint tries again
+                    path.unlink()
         logs = {name: log.sync() for name, log in self._logs.items()}
         kept = {"logs": logs, "starts": [*self.origins.starts], "levels": marks}
         self.folder.write({**kept, "search": dict(search)}, told, began)
+
+
+def _are_states(rows: Array, tables: Tables) -> bool:
+    """Return whether each row has known local states, then known messages in order, then padding."""
+    processes, network, known = len(tables.system.processes), tables.system.network, len(tables.messages)
+    local_states, messages = rows[:, :processes], rows[:, processes:]
+    if local_states.min() < 0 or local_states.max() >= len(tables.locals):
+        return False
+    if messages.min() < NO_MESSAGE or messages.max() >= known:
+        return False
+    if network.capacity is not None and (messages[:, network.capacity :] != NO_MESSAGE).any():
+        return False
+    ranks = np.append(tables.program.rank[:known], known)[messages]  # padding comes last
+    return bool(((np.diff(ranks) >= (0 if network.bag else 1)) | (messages[:, 1:] == NO_MESSAGE)).all())

@@ -14,6 +14,8 @@ import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.store.levels import InMemory, Level, Origins
+from seatrial.checker.search.compiled.tables import Tables
+from seatrial.checker.search.compiled.watch import Watch
 from seatrial.checker.search.compiled.worker import Crew
 from seatrial.core.encoding import Json
 
@@ -77,9 +79,8 @@ class Store:
         """Return all that was `asked` before the search was kept, as `Tables.fill` takes it."""
         return ()
 
-    def levels(self) -> list[Level]:
-        """Return the levels with which the search was kept."""
-        return []
+    def attach(self, tables: Tables, watch: Watch) -> None:
+        """Start recording what a later run needs to verify the model."""
 
     def keep(self, levels: Sequence[Level], search: Mapping[str, Json], told: Mapping[str, Json]) -> None:
         """Write down how far the search is, with the levels that it still needs; `told` is for people."""

@@ -1,0 +1,116 @@
+"""The schemas of ``checkpoint.json``. Their keys are stored data: never rename one."""
+
+from functools import cache
+from typing import TYPE_CHECKING, Any, NewType, NotRequired, TypedDict
+
+from seatrial.core.encoding import Json
+from seatrial.core.system import Action
+
+if TYPE_CHECKING:
+    from cattrs import Converter
+
+Count = NewType("Count", int)
+"""A size or an index: not negative, and small enough for the kernels."""
+
+
+class Status(TypedDict, total=False):
+    """The progress of a search, a simulation or the zoo."""
+
+    verdict: str
+    seconds: float
+    transitions: Count
+    left: Count
+    levels: list[Count]
+    runs: Count
+    steps: Count
+    done: Count
+    of: Count
+
+
+class Header(TypedDict):
+    """The whole file, without its checksum."""
+
+    format: NotRequired[Count]
+    generation: NotRequired[Count]
+    of: dict[str, Json]
+    told: Status
+    mark: Json
+
+
+class LevelMark(TypedDict):
+    """The rows of one level: their file, and the offset and width of each block."""
+
+    name: str
+    width: Count
+    size: Count
+    blocks: list[tuple[Count, Count]]
+
+
+class StoreMark(TypedDict):
+    """The data files of a search or a cluster node. ``logs`` has the length and checksum of each."""
+
+    logs: dict[str, tuple[Count, int]]
+    starts: list[Count]
+    levels: list[LevelMark]
+    search: Json
+
+
+class SearchMark(TypedDict):
+    """The counters of a search. ``counts`` are transitions, depth, bounds, orbits and the first stuck row."""
+
+    digest: str
+    vocabulary: NotRequired[str]
+    counts: tuple[Count, Count, Count, Count, Count | None]
+    done: Count
+    taken: list[Count]
+    seconds: float
+    witnesses: dict[str, str]
+    asked: list[str]
+    shared: NotRequired[tuple[Count, list[list[Count]], list[list[Count]], list[StoreMark], Count] | None]
+
+
+class SimulationMark(TypedDict):
+    """The counters of a simulation."""
+
+    source: NotRequired[str]
+    runs: Count
+    kinds: list[Count]
+    reached: dict[str, Count]
+    seconds: float
+    asked: list[str]
+
+
+class InvalidRecordError(ValueError):
+    """A value does not match its schema."""
+
+
+def parse(value: Json, schema: Any) -> Any:
+    """Convert JSON to the type `schema`. Raises InvalidRecordError with the first mismatch."""
+    from cattrs import BaseValidationError, transform_error  # noqa: PLC0415  # slow to import
+
+    try:
+        return converter().structure(value, schema)
+    except (BaseValidationError, TypeError, ValueError, AttributeError) as error:
+        raise InvalidRecordError(transform_error(error)[0]) from error
+
+
+@cache
+def converter() -> "Converter":
+    """Return the converter between records and JSON. It drops actions, which hold values of the model."""
+    from cattrs.preconf.json import make_converter  # noqa: PLC0415  # slow to import
+
+    def number(value: Json, kind: Any) -> Json:
+        if type(value) not in {int, kind} or not 0 <= value < 2**63:
+            raise ValueError(value)
+        return value
+
+    def is_run(kind: Any) -> bool:
+        return bool(kind == tuple[Action, ...])
+
+    made = make_converter()
+    made.register_structure_hook(Count, number)
+    made.register_structure_hook(Count | None, lambda value, _: None if value is None else number(value, int))
+    made.register_structure_hook(float, number)
+    made.register_structure_hook_func(is_run, lambda *_: ())
+    made.register_unstructure_hook_func(is_run, lambda _: [])
+    return made

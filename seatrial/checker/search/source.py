@@ -1,0 +1,32 @@
+"""A digest of the source code, by which a simulation or the zoo can skip verifying its checkpoint.
+
+Neither stores what it asked the model, so the only way to verify their results is to compute them again. A
+different digest never refuses a checkpoint: it only causes that work.
+"""
+
+import re
+import sys
+from collections.abc import Iterable
+from contextlib import suppress
+from hashlib import blake2b
+from pathlib import Path
+from sysconfig import get_paths
+
+COMMENT_LINE = re.compile(rb"^ *(#.*)?\r?\n", re.MULTILINE)
+
+
+def source_digest(names: Iterable[object]) -> str:
+    """Digest seatrial, the user's loaded modules, and installed packages in `names` (``package:model``)."""
+    package, digest = Path(__file__).parents[2], blake2b(digest_size=16)
+    for file in sorted(package.rglob("*.py")):
+        if not {"cli", "locale", "render"} & {*file.relative_to(package).parts}:
+            digest.update(COMMENT_LINE.sub(b"", file.read_bytes()))
+    libraries = tuple(get_paths()[name] for name in ("stdlib", "purelib", "platlib"))
+    named = {re.split("[.:]", name)[0] for name in names if isinstance(name, str) and ":" in name}
+    for name, module in sorted(sys.modules.items()):
+        path = getattr(module, "__dict__", {}).get("__file__") or ""
+        is_users = not path.startswith(libraries) or name.partition(".")[0] in named
+        if is_users and path.endswith(".py") and not Path(path).is_relative_to(package):
+            with suppress(OSError):
+                digest.update(Path(path).read_bytes())
+    return digest.hexdigest()

@@ -1,0 +1,116 @@
+"""A checkpoint with valid checksums and invalid contents is refused, and touches nothing outside itself."""
+
+import os
+import shutil
+from functools import partial
+from pathlib import Path
+
+import numpy as np
+import pytest
+from checkpoint_tools import contents, edit_header, outcome
+from console import assert_refused, typed
+
+from seatrial.checker.check import check
+from seatrial.checker.search import folder
+from seatrial.checker.search.verdict import Limits
+
+RESUME = ("check", "raft", "--max-states", 200, "--format", "json", "--resume")
+
+
+@pytest.fixture(scope="module")
+def original(tmp_path_factory):
+    """Write a small checkpoint once."""
+    path = tmp_path_factory.mktemp("original")
+    check("raft", limits=Limits(states=60), folder=partial(folder.Folder, path, resumes=False))
+    return path
+
+
+@pytest.fixture
+def path(original, tmp_path):
+    """Return a copy of the checkpoint, with another file beside it."""
+    (tmp_path / "outside").write_text("precious", encoding="utf-8")
+    return shutil.copytree(original, tmp_path / "run")
+
+
+def assert_harmless(capsys, path, why):
+    before = contents(path.parent)
+    assert_refused(typed(capsys, *RESUME, path), why)
+    assert typed(capsys, "status", path).code in {None, 2}
+    assert before == contents(path.parent)
+
+
+@pytest.mark.parametrize(
+    ("keys", "value", "why"),
+    [
+        (("of", "scenario"), "absent:model", "another scenario"),
+        (("generation",), "../outside", "not a valid checkpoint"),
+        (("told", "levels"), [-1], "not a valid checkpoint"),
+        (("mark",), [], "is damaged"),
+        (("mark", "levels", 1, "name"), "../outside", "invalid file name"),
+        (("mark", "levels", 0, "size"), 2**40, "invalid shape"),
+        (("mark", "levels", 0, "blocks"), [[0, 0]], "invalid shape"),
+        (("mark", "levels", 0, "blocks"), [[2**60, 6]], "too short"),
+        (("mark", "levels", 1, "width"), 5, "levels do not match"),
+        (("mark", "logs", "buckets"), [0, 0], "differ in length"),
+        (("mark", "search", "done"), -1, "is damaged"),
+        (("mark", "search", "taken"), [], "counts of actions"),
+    ],
+)
+def test_invalid_header(keys, value, why, path, capsys):
+    """Names and sizes are validated before they are used."""
+    edit_header(path, keys, value)
+    assert_harmless(capsys, path, why)
+
+
+@pytest.mark.parametrize(
+    ("name", "dtype", "index", "value"),
+    [
+        ("buckets", np.uint16, 3, 4096),
+        ("questions", np.int64, 0, -1),
+        ("rows-0", np.int32, -6, 10**9),
+        ("rows-0", np.int32, -6, -1),
+        ("rows-0", np.int32, -1, 10**9),
+    ],
+)
+def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
+    """No stored index reaches a kernel unchecked."""
+    numbers = np.fromfile(path / name, dtype)
+    numbers[index] = value
+    numbers.tofile(path / name)
+    edit_header(path, ("mark", "logs", name, 1), int(numbers.sum(dtype=np.int64)) % 2**64)
+    assert_harmless(capsys, path, "is damaged")
+
+
+@pytest.mark.parametrize("link", [os.symlink, os.link])
+@pytest.mark.parametrize(
+    "name", ["lock", "checkpoint.json", "checkpoint.json.new", "prints", "node-0/rows-0"]
+)
+def test_links(name, link, path, capsys):
+    """Nothing is written through a link."""
+    (path / name).parent.mkdir(exist_ok=True)
+    (path / name).unlink(missing_ok=True)
+    try:
+        link(path.parent / "outside", path / name)
+    except OSError:
+        pytest.skip("this account or file system cannot create links")
+    assert_harmless(capsys, path, "is a link")
+
+
+def test_status_escapes_control_characters(path, capsys):
+    """A name stays text in a terminal."""
+    edit_header(path, ("of", "scenario"), "\x1b[2J")
+    assert "scenario \\x1b[2J" in typed(capsys, "status", path).out
+
+
+def test_windows_habits(path, capsys, monkeypatch):
+    """The lock file is gone, the header is UTF-16, and a reader blocks its first replacement."""
+    expected = outcome(typed(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))
+    (path / folder.LOCK).unlink(missing_ok=True)
+    (path / folder.MARK).write_text((path / folder.MARK).read_text(encoding="utf-8"), encoding="utf-16")
+
+    def blocked(*_):
+        monkeypatch.undo()
+        raise PermissionError
+
+    monkeypatch.setattr(Path, "replace", blocked)
+    assert expected == outcome(typed(capsys, *RESUME, path))

@@ -1,0 +1,169 @@
+"""Checkpoints survive upgrades and edits that keep the model's behaviour; others are refused and kept."""
+
+import pickle
+import sys
+from base64 import b85encode
+from functools import partial
+
+import pytest
+from checkpoint_tools import contents, edit_header, load_tickets, outcome, released
+from console import assert_refused, typed
+
+from seatrial.checker.search import folder
+from seatrial.checker.search.compiled.expansion import Expansion
+
+CHECK = "check tickets:office"
+
+COMMANDS = {
+    "raft": "check raft",
+    "symmetry": "check raft --symmetry",
+    "liveness": "check raft-learner",
+    "mutant": "check raft --mutant vote-twice --property election-safety",
+    "process": CHECK,
+    "finished": CHECK,
+    "cluster": CHECK,
+    "simulation": "simulate tickets:office --runs 80 --late 0",
+    "zoo": "zoo --scenario kubernetes-topology --all",
+}
+
+RENAMING = {"Dispenser": "Machine", "issued": "count", "Client": "Customer", "No two": "Never do two"}
+
+CHANGES = {
+    "transition": ({"< 3": "< 1"}, "transitions or bounds"),
+    "field bound": ({'issued": 4': 'issued": 2'}, "transitions or bounds"),
+    "network bound": ({'"messages": 3': '"messages": 4'}, "transitions or bounds"),
+    "fault": ({"limits=limits": "limits=limits, losses=1"}, "transitions or bounds"),
+    # Only early states violate it, so a run that trusted them would report HOLDS.
+    "property": ({"not set(a.tickets) & set(b.tickets)": "a.tickets + b.tickets != [1]"}, "now violates"),
+    "removed property": ({"@office.always": ""}, "properties"),
+}
+
+
+@pytest.fixture
+def edit(tmp_path, monkeypatch):
+    """Load the user's model; return a function that reloads it with edits."""
+    load_tickets(tmp_path, monkeypatch)
+    return partial(load_tickets, tmp_path, monkeypatch)
+
+
+@pytest.fixture
+def run(capsys, edit):
+    """Run a command, with a JSON report."""
+    return lambda command, *more: typed(capsys, *command.split(), *more, "--format", "json")
+
+
+@pytest.fixture
+def current(tmp_path, run):
+    """Return an unfinished checkpoint in the current format."""
+    assert 20 == run(CHECK, "--max-states", 300, "--checkpoint", tmp_path / "run").code
+    return tmp_path / "run"
+
+
+@pytest.mark.parametrize("name", COMMANDS)
+def test_released_checkpoint_resumes(name, tmp_path, run):
+    """The report is that of an uninterrupted run, and the directory is upgraded."""
+    path, expected = released(name, tmp_path), outcome(run(COMMANDS[name]))
+    assert "0.1.0" == run("status", path).json["run"]["version of seatrial"]
+    assert expected == outcome(run(COMMANDS[name], "--resume", path))
+    assert folder.FORMAT == folder.read_mark(path)["format"]
+    assert {entry.name for entry in path.iterdir()} <= {"checkpoint.json", "lock", "data-1"}
+    assert expected == outcome(run(COMMANDS[name], "--resume", path))
+    assert not (path / "data-2").exists()
+
+
+@pytest.mark.parametrize("name", ["process", "simulation", "current"])
+@pytest.mark.parametrize("change", CHANGES)
+def test_changed_behaviour_is_refused(name, change, tmp_path, run, request):
+    """The error says what changed, and the directory stays as it was."""
+    path = request.getfixturevalue(name) if name == "current" else released(name, tmp_path)
+    before, (edits, why) = contents(path), CHANGES[change]
+    request.getfixturevalue("edit")(edits)
+    assert_refused(run(COMMANDS.get(name, CHECK), "--resume", path), "behaviour has changed", why)
+    assert before == contents(path)
+
+
+def test_other_values_are_not_taken_for_a_renaming(current, run, edit):
+    """The state graph has the same shape, but the tickets have other numbers."""
+    edit({"receive(self.issued)": "receive(self.issued + 10)"})
+    assert_refused(run(CHECK, "--resume", current), "states with other values")
+
+
+def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
+    """After an upgrade that renames classes and fields, only the remaining states are expanded."""
+    progress, rows, expand = folder.read_mark(current)["told"], [], Expansion._expand
+    edit(RENAMING)
+    expected = outcome(run(CHECK))
+    monkeypatch.setattr(folder, "version", lambda: "9.9")
+    monkeypatch.setattr(Expansion, "_expand", lambda *args: rows.append(args[-1] - args[-2]) or expand(*args))
+    assert 20 == run(CHECK, "--resume", current, "--max-states", 500).code
+    assert expected == outcome(run(CHECK, "--resume", current))
+    assert expected[1]["states"] - sum(progress["levels"][:-1]) + progress["left"] == sum(rows)
+
+
+@pytest.mark.parametrize(
+    "edits",
+    [
+        {"receive": "accept", "client": "visitor"},
+        {"    @may\n": "    @may\n    def wait(self):\n        require(False)\n\n    @may\n"},
+    ],
+    ids=["reordered messages", "an action that is never enabled"],
+)
+def test_another_representation_is_rebuilt(edits, current, run, edit):
+    """Different tables with the same behaviour are accepted."""
+    edit(edits)
+    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
+    assert 1 == folder.read_mark(current)["generation"]
+
+
+def test_added_liveness_property_sees_all_states(current, run, edit):
+    """The stored search dropped the rows that the graph needs."""
+    added = (
+        '@office.eventually\ndef is_served(a: Client):\n    """It gets one."""\n    return bool(a.tickets)\n'
+    )
+    edit({"@office.always": f"{added}@office.always"})
+    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
+
+
+def test_rebuild_can_be_resumed(tmp_path, run):
+    """A limit stops a rebuild without losing its progress or the original."""
+    path = released("finished", tmp_path)
+    before = contents(path)
+    states = run(CHECK, "--resume", path, "--max-states", 100).json["states"]
+    assert 100 <= states == run(CHECK, "--resume", path, "--max-states", 1).json["states"]
+    assert before.items() <= contents(path).items()
+    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", path))
+
+
+def test_newer_format_is_refused(current, run):
+    """The remedy is named."""
+    edit_header(current, ["format"], folder.FORMAT + 1)
+    assert_refused(run(CHECK, "--resume", current), "Upgrade seatrial")
+
+
+def test_zoo_with_another_outcome_is_refused(tmp_path, run):
+    """A control that other source code searched is not trusted."""
+    path = tmp_path / "run"
+    run(COMMANDS["zoo"], "--checkpoint", path)
+    edit_header(path, ["mark", "source"], "another")
+    edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
+    before = contents(path)
+    assert_refused(
+        run(COMMANDS["zoo"], "--resume", path), "control of first-endpoint-only gave holds (7 states"
+    )
+    assert before == contents(path)
+
+
+@pytest.mark.parametrize(
+    "data",
+    [b"cos\nmkdir\n(Vmarker\ntR.", b"cplanted\nthing\n)R.", b"\x82\x01.", b"(", pickle.dumps(([1], {}))],
+)
+def test_zoo_pickle_runs_nothing(data, tmp_path, run, monkeypatch):
+    """No function is called and no module imported."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "planted.py").write_text("thing = list", encoding="utf-8")
+    path = released("zoo", tmp_path)
+    edit_header(path, ["mark"], b85encode(data).decode())
+    assert_refused(run(COMMANDS["zoo"], "--resume", path), "is damaged")
+    assert not (tmp_path / "marker").exists()
+    assert "planted" not in sys.modules
