@@ -59,7 +59,7 @@ class SearchMark(TypedDict):
     """The counters of a search. ``counts`` are transitions, depth, bounds, orbits and the first stuck row."""
 
     digest: str
-    vocabulary: NotRequired[str]
+    vocabulary: NotRequired[list[int]]
     counts: tuple[Count, Count, Count, Count, Count | None]
     done: Count
     taken: list[Count]

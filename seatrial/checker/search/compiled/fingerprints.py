@@ -19,6 +19,9 @@ from seatrial.core.errors import WrongUsage
 BITS = 64 + 12
 """Of what tells a state: its fingerprint, and its bucket."""
 
+MAX_WORDS = 1000
+"""The most strings and enum members in the vocabulary of a checkpoint."""
+
 Numbers = tuple[int, int]
 """What a value adds to the fingerprint of a state, and to the sum that gives its bucket."""
 
@@ -75,12 +78,15 @@ class Numbered:
             numbers = _hash(f"#{numbers}")
         return numbers
 
-    def vocabulary(self, initial: Iterable[Hashable]) -> str:
-        """Digest the `initial` local states and all class names, field names and strings met so far.
+    def vocabulary(self, initial: Iterable[Hashable]) -> set[int]:
+        """Return hashes of the names in the values so far, or none if there are too many to store.
 
-        While it is unchanged, nothing was renamed: other numbers mean other values.
+        One hash covers the `initial` local states and all classes with their fields. Each string and enum
+        member has its own. A renaming both removes a hash and adds one.
         """
-        return str(_hash(repr((self._texts.of(initial), sorted(self._texts.names))))[0])
+        classes = repr((self._texts.of(initial), sorted(self._texts.classes)))
+        words = self._texts.words
+        return {_hash(text)[0] for text in (classes, *words)} if len(words) <= MAX_WORDS else set()
 
     def check(self, number: int, value: object) -> None:
         """Raise WrongUsage if another value has this number: both look the same when written down."""
@@ -101,13 +107,14 @@ class _Texts(dict[tuple[type, Any], str]):
     """The text of each value that was seen, by its class and itself."""
 
     def __init__(self) -> None:
-        self.names: set[tuple[str, ...]] = set()
+        self.classes: set[tuple[str, ...]] = set()
+        self.words: set[str] = set()
 
     def __missing__(self, key: tuple[type, Any]) -> str:
         kind, value = key
         names = fields_of(kind)
         if names is not None:
-            self.names.add((kind.__name__, *names))
+            self.classes.add((kind.__name__, *names))
             text = f"{kind.__name__}({self.of([getattr(value, name) for name in names])})"
         elif isinstance(value, frozenset):
             text = f"{{{','.join(sorted([self[type(one), one] for one in value]))}}}"
@@ -116,7 +123,7 @@ class _Texts(dict[tuple[type, Any], str]):
         else:
             text = json.dumps(encode(value), sort_keys=True)
             if kind not in {int, float, bool}:
-                self.names.add((text,))
+                self.words.add(text)
         self[key] = text
         return text
 

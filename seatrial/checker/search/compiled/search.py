@@ -229,7 +229,7 @@ class Exploration(Expansion):
         numbered = self.tables.numbered
         return {
             "digest": self.digest(),
-            "vocabulary": "" if numbered.aliases else numbered.vocabulary(self.system.initial_locals),
+            "vocabulary": [] if numbered.aliases else sorted(numbered.vocabulary(self.system.initial_locals)),
             "counts": [self.transitions, self.depth, self.bounds, self.orbits, self.stuck],
             "taken": self.counted().tolist(),
             "seconds": self.seconds_before + monotonic() - self.began,

@@ -161,7 +161,9 @@ class Baseline:
 
 
 def _has_same_names(search: "Exploration", mark: Any) -> bool:
-    return bool(mark.get("vocabulary") == search.tables.numbered.vocabulary(search.system.initial_locals))
+    """Return whether nothing was renamed, so that other fingerprints mean other values."""
+    was, now = {*mark.get("vocabulary", ())}, search.tables.numbered.vocabulary(search.system.initial_locals)
+    return bool(was and now) and (was <= now or now <= was)
 
 
 def _violated(search: "Exploration") -> str | None:
