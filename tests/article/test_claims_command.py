@@ -16,6 +16,7 @@ from seatrial.article.commands import claims as commands
 from seatrial.article.render import page
 from seatrial.article.render.words import LANGUAGES, Speaker
 from seatrial.article.settle import Court, Settled
+from seatrial.checker.cli.main import main
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 
@@ -119,3 +120,12 @@ def test_a_claim_as_a_diagram(run: Run) -> None:
     assert (none.code, none.out) == (0, "")
     assert "there is no trace to show as dot" in none.err
     assert_refused(run("claims", "--format", "dot"), "expected the NAME of a claim")
+
+
+@pytest.mark.deep
+def test_json_says_whether_the_correction_holds(capsys):
+    """A mutant can refute the corrected statement, too."""
+    with pytest.raises(SystemExit):
+        main(["claims", "votes-if-no-leader", "--mutant", "vote-twice", "--format", "JSON"])
+    report = json.loads(capsys.readouterr().out)
+    assert (report["correct_holds"], report["correct_by"]) == (False, None)

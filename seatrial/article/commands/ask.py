@@ -66,7 +66,16 @@ def ask(
         said = f"nothing to show as {form}: the answer has no run (expected text, json or markdown)"
         raise WrongUsage(said)
     head = caption(answered[0])
-    publish(report, lambda _: told, shown, output, trace, language=opens, claim=head)
+    publish(
+        report,
+        lambda _: told,
+        shown,
+        output,
+        trace,
+        language=opens,
+        claim=head,
+        is_document=form == "markdown",
+    )
     if any(one.interrupted for one in answered):
         return INTERRUPTED
     return (Verdict.INCOMPLETE if any(one.is_open for one in answered) else Verdict.HOLDS).exit_code

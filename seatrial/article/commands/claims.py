@@ -87,7 +87,7 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     # Markdown is that of the claims here, not of a trace.
     told = page.rstrip("\n") if form == "markdown" else on_screen(page)
     shown, opens = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
-    publish(report, lambda _: told, shown, output, trace, language=opens)
+    publish(report, lambda _: told, shown, output, trace, language=opens, is_document=form == "markdown")
     if plot is not None:
         write_text(plot, draw(CLAIM_CHARTS[chosen[0].id](UP), tell))
     return exit_code(settled) if len(settled) == len(chosen) else INTERRUPTED

@@ -98,6 +98,6 @@ STUDIES = {
     "price of an hour without a quorum, in host-days": "停擺一小時的代價（相當於一台主機幾天的費用）",
     "total cost, in hosts": "總成本（主機台數）",
     "Total cost by the price of an outage": "總成本與停擺代價的關係",
-    "twice stacked": "stacked 的兩倍",
+    "twice stacked": "Stacked 的兩倍",
     "Hosts needed to tolerate a number of failures": "容忍任意幾台故障所需的主機數",
 }

@@ -31,12 +31,14 @@ def publish(
     *,
     language: str | None = None,
     claim: "Caption | None" = None,
+    is_document: bool = False,
 ) -> int:
     """Print a report in a form, or else its `text`, which may tell its trace; with a file, print the text.
 
     The file has the report in the form, or else as JSON. In a form of a trace, which is one of
     `seatrial.checker.render.FORMS`, there is only that; a page opens in the `language`, and begins
-    with the `claim` that the trace decides.
+    with the `claim` that the trace decides. With `is_document`, the `text` is a file format, too: it is
+    printed as UTF-8 when redirected.
 
     Returns the exit code of a command that has no verdict: 2 if something could not be written. A verdict
     stays what it is.
@@ -56,7 +58,9 @@ def publish(
         return shown(replay(trace), form, language, claim)
 
     on_screen = made("text" if output else form or "text", is_file=False)
-    is_written = on_screen is None or say(on_screen, is_document=output is None and form in FORMS)
+    is_written = on_screen is None or say(
+        on_screen, is_document=output is None and (is_document or form in FORMS)
+    )
     in_file = made(form or "json", is_file=True) if output else on_screen
     if in_file is None:
         complain(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
