@@ -1,0 +1,18 @@
+"""`Fuzz` as in release f8a2c34, where only a violation failed the test."""
+
+from functools import wraps
+
+from seatrial.checker import fuzz
+from seatrial.checker.case import make_case
+from seatrial_compat.running import optional_names
+
+
+class Fuzz(fuzz.Fuzz):
+    """A test class that fuzzes a scenario, and passes even if a witness is out of reach."""
+
+    @wraps(fuzz.Fuzz.test_keeps_its_properties)
+    def test_keeps_its_properties(self) -> None:  # type: ignore[override]  # wraps keeps its marks
+        __tracebackhide__ = True
+        if self.scenario is not None:
+            type(self).never = optional_names(make_case(self.scenario, self.parameters, self.mutant))
+        super().test_keeps_its_properties()
