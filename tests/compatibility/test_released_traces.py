@@ -8,7 +8,6 @@ import json
 from pathlib import Path
 
 import pytest
-
 from seatrial import replay
 from seatrial.checker.trace.citation import citation_of
 from seatrial.checker.trace.file import read

@@ -1,0 +1,163 @@
+"""The programs, commands and public names of every release still give the results recorded from it."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tomllib
+from fnmatch import fnmatchcase
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from probe import ANY, read_lines
+
+HERE = Path(__file__).parent
+ROOT = HERE.parents[1]
+EXPECTED = {
+    path.parent.name: json.loads(path.read_text(encoding="utf-8"))
+    for path in sorted(HERE.glob("*/expected.json"))
+}
+SUPERSEDED = tomllib.loads((HERE / "superseded.toml").read_text(encoding="utf-8"))
+
+
+def differences(expected, actual, path=""):
+    """Yield what is lost or changed. New keys, new names and new optional arguments are compatible."""
+    if isinstance(expected, dict) and isinstance(actual, dict):
+        for key, value in expected.items():
+            if key in actual:
+                yield from differences(value, actual[key], f"{path}/{key}")
+            else:
+                yield f"{path}/{key} is missing"
+        if path.endswith("()/required"):
+            yield from (f"{path}/{key} is new" for key in actual if actual[key] and key not in expected)
+    elif isinstance(expected, list) and isinstance(actual, list | dict):
+        yield from (f"{path} lacks {item}" for item in expected if item != ANY and item not in actual)
+    elif expected not in (ANY, actual):
+        is_forwarded = path.endswith("()") and actual == ANY
+        became_optional = "()/required/" in path and not actual
+        if not is_forwarded and not became_optional:
+            yield f"{path} was {expected}, is {actual}"
+
+
+def python(*arguments, aliases=None, cwd=ROOT):
+    """Run Python; with `aliases`, as if that directory were part of site-packages."""
+    environment = os.environ | {
+        "PYTHONUTF8": "1",
+        "PYTHONPATH": os.pathsep.join(map(str, filter(None, (aliases, ROOT)))),
+    }
+    return subprocess.run(
+        [sys.executable, *arguments],
+        cwd=cwd,
+        env=environment,
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+
+
+@pytest.fixture(scope="module")
+def aliases(tmp_path_factory):
+    """Build the wheel of seatrial-compat, and return the directory that it is unpacked in."""
+    source = shutil.copytree(ROOT / "compat", tmp_path_factory.mktemp("compat") / "source")
+    built = python("-c", "from setuptools.build_meta import build_wheel; build_wheel('.')", cwd=source)
+    assert built.returncode == 0, built.stderr
+    site = source.with_name("site")
+    shutil.unpack_archive(next(source.glob("*.whl")), site, "zip")
+    (site / "sitecustomize.py").write_text(f"import site; site.addsitedir({str(site)!r})", encoding="utf-8")
+    return site
+
+
+@pytest.fixture(scope="module")
+def observe(aliases, tmp_path_factory):
+    """Return a function that probes a release once, and returns its results and its error output."""
+
+    @cache
+    def run(release, *options):
+        output = tmp_path_factory.mktemp(release) / "observed.json"
+        command = HERE / "probe.py", HERE / release, "--output", output, *options
+        done = python(*command, aliases=aliases if release == "f8a2c34" else None)
+        return json.loads(output.read_text(encoding="utf-8")) if done.returncode == 0 else {}, done.stderr
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("release", "case"),
+    [
+        pytest.param(release, case, marks=[pytest.mark.deep] if case.endswith("# deep") else [])
+        for release, cases in EXPECTED.items()
+        for case in cases
+    ],
+)
+def test_result_is_as_released(observe, release, case):
+    """Nothing differs, except where two releases contradict each other."""
+    results, errors = observe(release) if case.endswith("# deep") else observe(release, "--quick")
+    sys.stderr.write(errors)
+    found = differences(EXPECTED[release][case], results[case], f"{case}: ")
+    patterns = SUPERSEDED.get(release, ())
+    unexpected = [line for line in found if not any(fnmatchcase(line, pattern) for pattern in patterns)]
+    assert not unexpected, "\n".join(unexpected)
+
+
+@pytest.mark.parametrize("release", EXPECTED)
+def test_recording_is_complete(release):
+    """Every listed case was recorded, and the release passed its own programs' tests."""
+    imports = [f"import {name}" for name in read_lines(HERE / release / "imports.txt")]
+    recorded = EXPECTED[release]
+    assert list(recorded) == ["options", *imports, *read_lines(HERE / release / "commands.txt")]
+    assert all(isinstance(result, dict) for result in recorded.values())
+    assert {result["exit"] for case, result in recorded.items() if case.startswith("pytest")} == {0}
+
+
+def test_differences_are_found():
+    """The comparison accepts additions, and nothing else."""
+    old = {"states": 3, "text": ANY, "names": ["a"], "()": {"required": {"x": False}}}
+    assert not list(differences(old, old | {"text": "other", "names": ["b", "a"], "more": 1}))
+    assert list(differences(old, {"states": 4, "names": [], "()": {"required": {"x": True, "y": True}}})) == [
+        "/states was 3, is 4",
+        "/text is missing",
+        "/names lacks a",
+        "/()/required/x was False, is True",
+        "/()/required/y is new",
+    ]
+
+
+def test_every_alias_resolves_in_a_checkout(aliases):
+    """The links at the top of the checkout do not shadow the aliases, so each class exists once."""
+    program = """
+from seatrial_compat.aliases import KEYWORDS, MODULES, NAMES, resolve_name
+for name in (*MODULES, *NAMES, *KEYWORDS):
+    resolve_name(name if ":" in name else f"{name}:")
+print(resolve_name("model.raft.rules:Raft") is resolve_name("seatrial.model.raft.rules:Raft"))
+"""
+    done = python("-c", program, aliases=aliases)
+    assert done.stdout == "True\n", done.stderr
+
+
+def test_python_m_checker(aliases):
+    """The old name of the command runs today's."""
+    done = python("-m", "checker", "--help", aliases=aliases)
+    assert done.stdout.startswith("Usage: seatrial"), done.stderr
+
+
+def test_users_module_wins(aliases, tmp_path):
+    """A user's own package called model stays theirs, and start-up loads nothing of seatrial."""
+    (tmp_path / "model").mkdir()
+    (tmp_path / "model" / "__init__.py").touch()
+    (tmp_path / "model" / "world.py").write_text(
+        "import sys; print('seatrial' in sys.modules)", encoding="utf-8"
+    )
+    assert python("-c", "import model.world", aliases=aliases, cwd=tmp_path).stdout == "False\n"
+
+
+def test_old_reader_imports_nothing_for_a_data_file(aliases, tmp_path):
+    """Only a generated test, whose source contains the trace, has the trace's modules imported."""
+    shutil.copy(HERE / "f8a2c34" / "programs" / "test_generated_lasso.py", tmp_path)
+    (tmp_path / "lock.py").write_text("print('imported')", encoding="utf-8")
+    program = "from test_generated_lasso import *; replay(read(TRACE, 'received.json'))"
+    done = python("-c", program, aliases=aliases, cwd=tmp_path)
+    assert not done.stdout
+    assert "--import lock" in done.stderr
