@@ -157,7 +157,7 @@ def _on_wakeup(*_: object) -> None:
 def _install_wakeup() -> None:
     """Handle SIGURG, which is ignored by default, unless the application uses it."""
     if hasattr(signal, "SIGURG") and signal.getsignal(signal.SIGURG) is signal.SIG_DFL:
-        with suppress(ValueError):  # not the main thread
+        with suppress(ValueError):  # not the main interpreter
             signal.signal(signal.SIGURG, _on_wakeup)
 
 
@@ -174,12 +174,15 @@ class _Watchdog:
     def __init__(self) -> None:
         self.guards: dict[object, tuple[int, Callable[[], bool], type[BaseException]]] = {}
         self.running = threading.Lock()
+        self._has_seen_main_thread = False
 
     def start(self) -> None:
+        if not self._has_seen_main_thread and threading.get_ident() == threading.main_thread().ident:
+            self._has_seen_main_thread = True
+            _install_wakeup()
         if self.running.acquire(blocking=False):
             try:
                 _optional("ctypes")  # an import is slow in a thread that competes with a busy one
-                _install_wakeup()
                 threading.Thread(target=self._run, name="seatrial-watchdog", daemon=True).start()
             except RuntimeError:  # no thread can be started: the call runs unguarded
                 self.running.release()

@@ -50,7 +50,8 @@ def call_method(kind: type, question: Hashable, method: Callable[[], None]) -> N
     """Call a method that answers a `question` to a class; raise Mistake if it does not return."""
     if WRONG and (kind, question) in WRONG:
         raise Mistake(WRONG[kind, question])
-    used, previous = 0.0, None
+    used = 0.0
+    previous: float | None = None
 
     def is_overdue() -> bool:
         nonlocal used, previous

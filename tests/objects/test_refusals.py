@@ -11,6 +11,7 @@ from types import ModuleType
 import pytest
 
 from seatrial import check
+from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.examples import lease_lock
 
@@ -117,8 +118,8 @@ METHODS: dict[str, tuple[Changes, int, str]] = {
         2, "lock fails in acquire: lock deletes free (expected Lock to keep the fields that it declares)",
     ),
     "exception": (
-        {GRANTS: "client.grant(1 // (self.leases - 1))"},
-        2, "lock fails in acquire: ZeroDivisionError: integer division or modulo by zero (lock.py, line N, in acquire)",
+        {GRANTS: "client.grant(1 / (self.leases - 1))"},
+        2, "lock fails in acquire: ZeroDivisionError: division by zero (lock.py, line N, in acquire)",
     ),
     "async": (
         {"    def acquire": "    async def acquire"},
@@ -262,11 +263,13 @@ def told(monkeypatch: pytest.MonkeyPatch, changes: Changes) -> str:
     for before, after in changes.items():
         assert before in source
         source = source.replace(before, after)
+    # Some changes make the space infinite: bound the work, not the time.
+    monkeypatch.setattr("seatrial.checker.assertion.Limits", lambda seconds: Limits(states=20_000))
     module = ModuleType("changed_lock")
     monkeypatch.setitem(sys.modules, module.__name__, module)
     with pytest.raises((AssertionError, WrongUsage)) as refused:  # noqa: PT012  # either may refuse it
         exec(compile(source, "lock.py", "exec"), vars(module))  # noqa: S102  # it is the system with a mistake
-        check(module.lease_lock, seconds=2)
+        check(module.lease_lock)
     return re.sub(r"(line|with) [\d,]*\d", r"\1 N", " ".join(str(refused.value).split()))
 
 

@@ -305,7 +305,7 @@ def interrupted_search(_: Engine, *given: Any) -> Result:
     ("name", "instead", "why"),
     [
         ("CONFIRM", Limits(states=10), "the limit of 10 states"),
-        ("CONFIRM", Limits(seconds=1e-9), "the limit of 1e-09 seconds"),
+        ("CONFIRM", Limits(seconds=0), "the limit of 0 seconds"),
         ("Engine.search", interrupted_search, "the search was interrupted"),
     ],
 )
@@ -345,9 +345,12 @@ def test_an_interrupt_keeps_what_is_known() -> None:
     assert result.steps > 0
 
 
-def test_the_time_limit_ends_it() -> None:
+def test_the_time_limit_ends_it(monkeypatch: pytest.MonkeyPatch) -> None:
     """A time limit that is reached ends a simulation."""
     case = make_case("raft", {})
-    result = walk(case.system, case.checked, Plan(runs=500_000, steps=100, seconds=0.1))
+    batches: list[Any] = []
+    monkeypatch.setattr("seatrial.checker.search.budget.monotonic", lambda: 0.04 * len(batches))
+    result = walk(case.system, case.checked, Plan(runs=500_000, steps=100, seconds=0.1), batches.append)
+    assert len(batches) == 3
     assert result.stopped_by == "the limit of 0.1 seconds"
     assert np.sum(list(result.kinds.values())) == result.steps

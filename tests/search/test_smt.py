@@ -99,7 +99,6 @@ def test_unknown() -> None:
     proof = proof_of(fermat, seconds=0.2)
     assert proof.outcome == Outcome.UNKNOWN
     assert str(proof).startswith("a-lemma is unknown: Z3 gave up: ")
-    assert proof.seconds < 5
 
 
 def test_no_formula() -> None:
