@@ -12,7 +12,7 @@ MODULES = {
     "checker.citation": "checker.trace.citation",
     "checker.claims": "article.settle",
     "checker.cli": "checker.cli.main",
-    "checker.compiled": "checker.search.compiled.search",
+    "checker.compiled.search": "checker.search.compiled.search",
     "checker.compiled.simulate": "checker.search.simulation checker.search.compiled.walks",
     "checker.encoding": "core.encoding",
     "checker.engines": "checker.search.engines",

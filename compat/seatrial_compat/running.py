@@ -65,7 +65,7 @@ def read(content: Any, path: str) -> file.Trace:
     A generated test has the trace in its own source, so it is the program that names the modules, and they
     are imported. Any other trace is data, and imports nothing.
     """
-    if path == GENERATED_TEST and content is sys._getframe(1).f_globals.get("TRACE"):  # noqa: SLF001  # the caller
+    if path == GENERATED_TEST and content is sys._getframe(1).f_globals.get("TRACE", {}):  # noqa: SLF001  # the caller
         for module in modules_of(content["scenario"], content["mutant"]):
             load_module(module, module)
     return file.read(content, path)

@@ -8,7 +8,6 @@ from functools import partial
 import pytest
 from checkpoint_tools import contents, edit_header, load_tickets, outcome, released
 from console import assert_refused, typed
-
 from seatrial.checker.search import folder
 from seatrial.checker.search.compiled.expansion import Expansion
 
