@@ -12,7 +12,7 @@ from pathlib import Path
 import manifest
 import pytest
 from console import ROOT, Ran, assert_refused, typed
-from filelock import FileLock
+from filelock import FileLock, SoftFileLock
 
 from seatrial.checker.cli import zoo as zoo_command
 from seatrial.checker.cli.folder import left_after
@@ -106,6 +106,20 @@ def test_goes_on_with_the_same_model_only(kept: Path, run: Run, monkeypatch: pyt
     """Who has changed a rule since then is told so."""
     monkeypatch.setattr(Raft, "vote_quorum", lambda *_: 1)
     assert_refused(run(*SMALL, "--resume", kept), "the model's behaviour has changed")
+
+
+def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, run: Run) -> None:
+    """A run that stops at once keeps its position within the level."""
+    assert 20 == run("check", "raft", "--max-states", 500, "--checkpoint", tmp_path).code
+    assert 20 == run("check", "raft", "--max-depth", 2, "--resume", tmp_path).code
+    assert_as_ever(run("check", "raft", "--resume", tmp_path, "--format", "json"))
+
+
+def test_resumes_without_system_locks(kept: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The lock file that another platform left behind does not count as a running search."""
+    (kept / folder.LOCK).touch()
+    monkeypatch.setattr("filelock.FileLock", SoftFileLock)
+    assert 14 == run(*SMALL, "--resume", kept).code
 
 
 def _flip(path: Path) -> None:

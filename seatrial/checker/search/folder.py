@@ -13,6 +13,7 @@ import os
 import re
 import shutil
 import stat
+import warnings
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from hashlib import blake2b
@@ -32,6 +33,8 @@ FORMAT = 2
 
 MARK = "checkpoint.json"
 LOCK = "lock"
+SOFT_LOCK = "lock.soft"
+"""Without locks from the operating system, a file that exists is a held lock. `LOCK` outlives its run."""
 
 VERSION = "version of seatrial"
 
@@ -155,7 +158,7 @@ class Folder(Part):
             read_mark(self.root)
         _refuse_links(self.root)
         try:
-            self._open.enter_context(_locked(self.root))
+            self._open.enter_context(_lock_of(self.root))
         except TimeoutError:
             raise WrongUsage(
                 f"invalid {option}: {self.root} is in use by another run (expected one at a time)"
@@ -170,7 +173,7 @@ class Folder(Part):
         self._select(header.get("generation", 0))
 
     def _is_empty(self) -> bool:
-        return {entry.name for entry in self.root.iterdir()} <= {LOCK, f"{MARK}.new"}
+        return {entry.name for entry in self.root.iterdir()} <= {LOCK, SOFT_LOCK, f"{MARK}.new"}
 
     def _compare_options(self, stored: Mapping[str, Json]) -> None:
         """Refuse another command line. Options that only one version has are ignored here."""
@@ -346,7 +349,7 @@ def _refuse_links(directory: Path) -> None:
     while pending:
         for entry in pending.pop().iterdir():
             name = entry.name.casefold()  # as on macOS and Windows
-            if name in {MARK, f"{MARK}.new", LOCK} or DATA_FILE.fullmatch(name):
+            if name in {MARK, f"{MARK}.new", LOCK, SOFT_LOCK} or DATA_FILE.fullmatch(name):
                 with suppress(FileNotFoundError):  # deleted by a run that holds the lock
                     _refuse_link(entry)
                 pending += [entry] if entry.is_dir() else []
@@ -365,19 +368,21 @@ def _refuse_link(path: Path) -> None:
 
 def is_running(path: Path) -> bool:
     """Return whether a run is writing to a folder now."""
+    lock = _lock_of(path)
     try:
-        _refuse_link(path / LOCK)
-        with _locked(path):
+        _refuse_link(Path(lock.lock_file))
+        with lock:
             return False
     except OSError as error:
         return isinstance(error, TimeoutError)
 
 
-@contextmanager
-def _locked(directory: Path) -> Iterator[None]:
-    """Hold the lock of a directory. Raises TimeoutError if another run has it."""
-    from filelock import FileLock  # noqa: PLC0415  # slow to import
+def _lock_of(directory: Path) -> Any:
+    """Return the lock of a directory. Entering it raises TimeoutError if another run has it."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", "only soft file lock")
+        from filelock import FileLock, SoftFileLock  # noqa: PLC0415  # slow to import
 
+    name = SOFT_LOCK if FileLock is SoftFileLock else LOCK
     # Wait briefly: `seatrial status` takes the lock for a moment.
-    with FileLock(directory / LOCK, timeout=0.2, thread_local=False):
-        yield
+    return FileLock(directory / name, timeout=0.2, thread_local=False)
