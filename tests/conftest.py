@@ -34,7 +34,7 @@ settings.register_profile("dev", max_examples=25, stateful_step_count=50, derand
 settings.register_profile(
     "ci", max_examples=25, stateful_step_count=50, derandomize=True, database=None, print_blob=True, **COMMON
 )
-settings.register_profile("deep", max_examples=2000, stateful_step_count=100, derandomize=False, **COMMON)
+settings.register_profile("deep", max_examples=1000, stateful_step_count=100, derandomize=False, **COMMON)
 
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
 

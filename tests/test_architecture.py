@@ -123,8 +123,8 @@ def test_libraries() -> None:
     """
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", one)[0] for one in project["dependencies"]]
-    # pytest itself loads the plugin.
-    known = {*sys.stdlib_module_names, "seatrial", "pytest"}.union(
+    # pytest itself loads the plugin. annotationlib is in the standard library since Python 3.14.
+    known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest"}.union(
         *(IMPORTED_AS.get(name, {name}) for name in names)
     )
     unknown = broken((path, packages_of(path) - known) for path in FILES)

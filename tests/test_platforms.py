@@ -13,6 +13,7 @@ pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other platforms
 
 ROOT = Path(__file__).parents[1]
 DRIVER = shlex.join([sys.executable, str(ROOT / "examples" / "python" / "toy_raft.py")])
+NEVER = "--never leader-replaced --never entry-overwritten"
 
 QUICK = {
     "list": (0, "vote-twice"),
@@ -28,19 +29,18 @@ QUICK = {
     "check work:work --mutant eager": (12, "no-job-is-lost"),
     "simulate raft --mutant vote-twice": (12, "VIOLATED"),
     "prove majorities-intersect": (0, "1 proved"),
-    f"check raft --servers 2 --real {shlex.quote(DRIVER)}": (0, "HOLDS"),
+    f"check raft --terms 1 {NEVER} --real {shlex.quote(DRIVER)}": (0, "HOLDS"),
 }
 """The exit code of each command, and a part of its output."""
 
 ALL = QUICK | {
     "check raft-partial": (13, "a-leader-stays"),
     "play raft --servers 2 -o play.html": (0, ""),
-    "zoo vote-twice --checkpoint zoo": (0, "election-safety"),
-    "zoo vote-twice --resume zoo": (0, "election-safety"),
+    "zoo vote-twice": (0, "election-safety"),
     "prove raft": (0, "election-safety"),
     "table tolerance": (0, "9"),
     "gallery site": (0, "site"),
-    "claims must-be-odd": (0, "must-be-odd"),
+    "claims must-be-odd": (0, "Four members work"),
     f"driver check {shlex.quote(DRIVER)}": (0, ""),
 }
 

@@ -14,6 +14,7 @@ from hashlib import sha256
 from logging import getLogger
 from pathlib import Path
 from typing import Any
+from warnings import catch_warnings
 
 import numpy as np
 
@@ -65,7 +66,8 @@ def _code(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -
     found = next(filter(None, (_whole(folder / name) for folder in _folders())), None)
     if found is not None:
         return found
-    from filelock import FileLock  # noqa: PLC0415  # both are slow to import
+    with catch_warnings(action="ignore"):  # it warns where it has only lock files, which suffice here
+        from filelock import FileLock  # noqa: PLC0415  # both are slow to import
 
     from seatrial.checker.search.compiled.kernels.compiler import compiled  # noqa: PLC0415
 
