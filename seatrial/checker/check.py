@@ -32,7 +32,7 @@ SHORT = Limits(states=5_000)
 """How far a search goes that looks for what occurred in no random run: below a second."""
 
 
-def check(
+def check(  # noqa: C901  # the phases of a check, in order
     scenario: Scenario | str,
     given: Mapping[str, object] | None = None,
     *,
@@ -89,6 +89,9 @@ def check(
         result = _with_apart(case, result, engine, tell, budget.memory)
         if mine is not None:
             mine.end(result.verdict.value)
+    if case.watch and case.watch.stopped_by and result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}:
+        at_first = Verdict.INCOMPLETE
+        result = evolve(result, verdict=at_first, stopped_by=case.watch.stopped_by, liveness={})
     trace = None
     if result.violation is not None:
         violation = result.violation

@@ -24,6 +24,8 @@ class Confirmation:
     proof: Proof
     results: tuple[Result, ...]
     mismatches: tuple[str, ...]
+    unsettled: int = 0
+    """How many of the mismatches only say that a limit stopped a search."""
 
     @property
     def is_confirmed(self) -> bool:
@@ -52,13 +54,16 @@ def confirm(
         tell = about(number, row.cells[0])
         proof = prove(row.lemma, seconds)
         mismatches = [] if proof.outcome is Outcome.PROVED else [f"{proof}; expected it to be proved"]
-        results = []
+        results, unsettled = [], 0
         for scenario, given, witness, reached in row.searches:
             results.append(_search(scenario, given, witness, seconds, tell))
             mismatch = _mismatch(results[-1], witness, reached=reached)
             if mismatch is not None:
                 mismatches.append(f"in {_command(scenario, given)} {mismatch}")
-        yield Confirmation(row, proof, tuple(results), tuple(mismatches))
+                unsettled += (
+                    results[-1].verdict is Verdict.INCOMPLETE and witness not in results[-1].witnesses
+                )
+        yield Confirmation(row, proof, tuple(results), tuple(mismatches), unsettled)
 
 
 def _search(

@@ -18,6 +18,7 @@ from seatrial.checker.search import budget
 from seatrial.checker.search.compiled import calm
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.core.catalogue import find_induction
 from seatrial.core.errors import WrongUsage
 
@@ -182,6 +183,26 @@ def test_prove_reports_the_limit(name):
     text = render_judged(mutant.judge_mutant(find_induction("raft"), name))
     assert "The search stopped at the limit of 6,144 MiB" in text
     assert "No difference" not in text
+
+
+def test_unconfirmed_mutant_does_not_hold(monkeypatch):
+    """The determinism check after a search is limited too, and HOLDS requires it."""
+    confirm = RuleWatch.confirm
+
+    def confirm_slowly(watch):
+        monkeypatch.setattr(watch, "_ask", lambda _: hang())
+        confirm(watch)
+
+    monkeypatch.setattr(RuleWatch, "confirm", confirm_slowly)
+    report = check("raft", mutant="match-index-regress", property="election-safety", limits=Limits(seconds=3))
+    assert report.verdict == "incomplete"
+    assert "holds" not in report.standing().values()
+
+
+def test_table_is_incomplete_not_wrong(capsys):
+    """A row whose search ran out of memory is not refuted."""
+    MACHINE["resident"] = 7 * GIB
+    assert typed(capsys, "table", "tolerance").code == 20
 
 
 def test_size_limits():

@@ -118,7 +118,10 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     with progress_of(len(table.rows), words_of_search) as about:
         rows = list(confirm(table, about=about))
     publish(table_json(table, rows), lambda _: render_table(table, rows), form, output)
-    return exit_code(is_wrong=not all(row.is_confirmed for row in rows), is_open=False)
+    return exit_code(
+        is_wrong=any(len(row.mismatches) > row.unsettled for row in rows),
+        is_open=any(row.unsettled for row in rows),
+    )
 
 
 @click.command("topology")

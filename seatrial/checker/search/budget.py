@@ -23,7 +23,7 @@ T = TypeVar("T")
 
 MIB = 2**20
 
-GRACE_SECONDS, GRACE_FRACTION = 0.2, 0.01
+GRACE_SECONDS, GRACE_FRACTION = 0.1, 0.01
 """An engine has the larger of these, after its deadline, to stop cleanly before it is interrupted."""
 
 CHECKPOINT_GRACE_SECONDS = 5.0
@@ -128,7 +128,7 @@ def time_limit(seconds: float | None) -> AbstractContextManager[None]:
 def overtime() -> AbstractContextManager[None]:
     """Allow a block a moment even if the deadline has passed, to conclude from what was already found."""
     deadline = _deadline.get()
-    return _until(deadline._replace(at=max(deadline.at, clock.now() + deadline.grace)))
+    return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
 class Budget:

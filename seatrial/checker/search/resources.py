@@ -1,4 +1,4 @@
-"""The program that searches: its memory, its stack, and Ctrl-C, held back while figures are changed."""
+"""The program that searches: its stack, and Ctrl-C, held back while figures are changed."""
 
 import signal
 import threading
@@ -7,11 +7,6 @@ from contextlib import contextmanager
 from functools import wraps
 from types import FrameType
 from typing import ParamSpec, TypeVar
-
-from seatrial.core.platform import resident_bytes
-from seatrial.core.platform import usable_memory as all_memory
-
-__all__ = ["all_memory", "held_back", "resident_bytes", "with_large_stack"]
 
 Given = ParamSpec("Given")
 T = TypeVar("T")

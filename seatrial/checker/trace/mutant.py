@@ -15,6 +15,7 @@ from typing import Any
 
 from attrs import frozen
 
+from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.trace.answer import Tally, WrongAnswer, apart, in_a_row, mismatch, return_type, told
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import guarded, raised
@@ -75,6 +76,8 @@ class RuleWatch:
         self._noted: dict[object, _Answer] = {}
         self._raised: dict[object, WrongAnswer] = {}
         self._asking = False
+        self.stopped_by: str | None = None
+        """The limit that interrupted `confirm`, if any."""
         self._mutant = mutant
         self._owner = next(base for base in mutant.protocol.__mro__[1:] if mutant.rule in vars(base))
         self._correct_method = vars(self._owner)[mutant.rule]
@@ -96,11 +99,17 @@ class RuleWatch:
 
     def confirm(self) -> None:
         """Put every question once more, few of them often. Raises WrongUsage if an answer differs."""
-        self._asking = True
-        try:
+
+        def repeat() -> None:
             for _ in range(max(1, OFTEN // max(1, len(self._answers)))):
                 for answer in self._answers.values():
                     self._hold_against(answer.question, answer.mutated, self._ask(answer.question))
+
+        self._asking = True
+        try:
+            Budget().call(repeat)
+        except LimitReached as error:
+            self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
         finally:
             self._asking = False
 

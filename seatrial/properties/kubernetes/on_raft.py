@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import MAX_SIZE, Parameter
 from seatrial.core.property import Finding, Shape, always, sometimes
 from seatrial.core.scenario import Scenario, hunt
 from seatrial.core.system import System
@@ -70,7 +70,7 @@ ON_RAFT = Scenario(
     parameters=(
         Parameter("servers", "members of the store", 3, least=1, most=5),
         Parameter("terms", "the highest term", 2),
-        Parameter("requests", "objects that the user asks to be stored", 1),
+        Parameter("requests", "objects that the user asks to be stored", 1, most=MAX_SIZE),
         Parameter("crashes", "crashes of members", 1),
         Parameter("in-flight", "messages in flight at once", 2, least=1),
     ),

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import MAX_SIZE, Parameter
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -15,7 +15,7 @@ PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 1)", 2, least=1),
     Parameter("entries", "entries in the longest log", 1),
-    Parameter("values", "different values that clients write, each as often as they like", 1),
+    Parameter("values", "different values that clients write, each as often as they like", 1, most=MAX_SIZE),
     Parameter("in-flight", "messages in flight at once, copies counted", 1, least=1),
     Parameter("copies", "copies of one message in flight", 1, least=1),
     Parameter("restarts", "1: servers may restart, as often as they like; 0: they do not", 1, most=1),

@@ -160,7 +160,9 @@ def _table_of(case: Case, tell: Tell, most: int) -> TransitionTable:
     with case.confirming():
         table = transition_table(case.system, case.scenario.properties, Limits(states=most), tell)
     if table is None:
-        raise _too_large(case, f"it has more than {most:,} states within these bounds")
+        raise _too_large(
+            case, f"it has more than {most:,} states within these bounds, or more than fit in memory"
+        )
     return table
 
 
