@@ -48,6 +48,8 @@ def act(kind: str, *parts: tuple[str, dict[str, Any]]) -> dict[str, Any]:
 def id_of(trace: Content) -> str:
     """Return ``ST-`` and the first 10 characters of base32(sha256(canonical JSON of what is replayed))."""
     replayed = {name: trace[name] for name in ("scenario", "parameters", "mutant", "actions")}
+    if isinstance(replayed["mutant"], str):
+        replayed["mutant"] = replayed["mutant"].removeprefix("seatrial.")
     return "ST-" + b32encode(sha256(canonical(replayed).encode("utf-8")).digest()).decode("ascii")[:10]
 
 
