@@ -23,7 +23,7 @@ from attrs import evolve
 
 from seatrial.core.errors import WrongUsage, nearest, unknown
 from seatrial.core.migrations import MOVED_MODULES
-from seatrial.core.modules import is_path, split_reference
+from seatrial.core.modules import is_path, prefer_current_directory, split_reference
 from seatrial.core.modules import load_module as load_module  # noqa: PLC0414  # re-exported
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import Hunt, Scenario, Statement
@@ -153,6 +153,7 @@ def scenario_name(typed: str) -> str:
         source = source.replace("-", "_")
         if not isfile(f"{source}.py") or _is_built_in(typed):  # noqa: PTH113  # never raises
             return typed
+        prefer_current_directory(source)
     module = load_module(source, typed)
     names = _scenario_attributes(module)
     if len(names) > 1:
@@ -210,7 +211,12 @@ def reference_name(typed: str) -> str:
 def current_reference(name: str) -> str:
     """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
     module, colon, attribute = name.partition(":")
-    return f"{MOVED_MODULES.get(module, module)}:{attribute}" if colon else name
+    if not colon or module not in MOVED_MODULES:
+        return name
+    is_users_own = module in sys.modules or (
+        Path(*module.split(".")).with_suffix(".py").is_file() and not Path(module.partition(".")[0]).is_symlink()
+    )
+    return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
 
 
 def listed(name: str) -> Mapping[str, Scenario]:

@@ -6,6 +6,7 @@ Importing runs code, so only names that the user typed may come here. Names from
 
 import re
 import sys
+from contextlib import suppress
 from importlib import import_module
 from importlib.util import find_spec, module_from_spec, spec_from_file_location
 from pathlib import Path
@@ -17,6 +18,9 @@ _REFERENCE = re.compile(r"((?:[A-Za-z]:[\\/])?[^:]*):?(.*)", re.DOTALL)
 
 _paths: dict[str, str] = {}
 """For each module that was loaded by its path, the path as the user typed it."""
+
+_directories: list[str] = []
+"""The directories of those modules, latest first. They stay at the end of ``sys.path``."""
 
 
 def split_reference(reference: str) -> tuple[str, str]:
@@ -79,14 +83,21 @@ def _import_file(file: Path) -> ModuleType:
         root = root.parent
     top = file if root == file.parent else root / parts[0] / "__init__.py"
 
+    _forget_namesakes(root)
     # A model called queue.py must neither be mistaken for the standard library's module nor replace it.
     name = parts[0]
     while _is_taken(name, top):
         name += "_"
-    if str(root) not in sys.path:
-        sys.path.append(str(root))
+    if name != parts[0] and str(root) not in sys.path:
+        with suppress(ImportError):
+            import_module(parts[0])  # while the file's directory does not hide it
+    if _file_of(sys.modules.get(name)) != top.resolve():
+        _forget(name)
     # The modules beside the file come first while it loads, but do not shadow libraries afterwards.
-    sys.path.insert(0 if name == parts[0] else len(sys.path), str(root))
+    sys.path[:] = [entry for entry in sys.path if entry not in _directories]
+    if str(root) not in sys.path:
+        _directories[:] = dict.fromkeys([str(root), *_directories])
+    sys.path[:] = [str(root), *sys.path, *_directories]
     try:
         if name not in sys.modules:
             _execute(name, top)
@@ -95,15 +106,54 @@ def _import_file(file: Path) -> ModuleType:
         sys.path.remove(str(root))
 
 
+def prefer_current_directory(reference: str) -> None:
+    """Make ``my_lock:name`` mean ``./my_lock.py`` again, after ``elsewhere/my_lock.py`` was loaded."""
+    module = split_reference(reference)[0]
+    if module in _paths and Path(f"{module}.py").is_file():
+        load_module(f"{module}.py", reference)
+
+
+def _forget_namesakes(root: Path) -> None:
+    """Unload users' modules that would hide those in `root`, such as another student's helpers.py."""
+    for entry in root.iterdir():
+        if entry.suffix == ".py" or (entry.is_dir() and entry.name.isidentifier()):
+            files = [_file_of(sys.modules[name]) for name in _package_members(entry.stem)]
+            if any(
+                file and not _is_library(entry.stem, file) and not file.is_relative_to(entry.resolve())
+                for file in files
+            ) and (entry.suffix or any(entry.glob("*.py"))):
+                _forget(entry.stem)
+
+
+def _package_members(package: str) -> list[str]:
+    if package not in sys.modules:
+        return []
+    return [name for name in list(sys.modules) if name.partition(".")[0] == package]
+
+
+def _forget(package: str) -> None:
+    for name in _package_members(package):
+        del sys.modules[name]
+
+
+def _file_of(module: ModuleType | None) -> Path | None:
+    file = getattr(module, "__file__", None)
+    return Path(file).resolve() if file else None
+
+
+def _is_library(name: str, file: Path | None) -> bool:
+    if name in sys.stdlib_module_names or name in {"seatrial", "conftest", "__main__"}:
+        return True
+    return file is not None and not {"site-packages", "dist-packages"}.isdisjoint(file.parts)
+
+
 def _is_taken(name: str, file: Path) -> bool:
     if name in sys.modules:
-        origin = getattr(sys.modules[name], "__file__", None)
-        return origin is None or Path(origin).resolve() != file.resolve()
-    if name in sys.stdlib_module_names:
-        return True
-    spec = find_spec(name)
-    installed = Path(spec.origin) if spec and spec.origin else None
-    return installed is not None and "site-packages" in installed.parts and installed.resolve() != file
+        other = _file_of(sys.modules[name])
+    else:
+        spec = find_spec(name)
+        other = Path(spec.origin).resolve() if spec and spec.origin else None
+    return name in sys.stdlib_module_names or (other != file.resolve() and _is_library(name, other))
 
 
 def _execute(name: str, file: Path) -> None:

@@ -36,6 +36,7 @@ def save(run, tmp_path, monkeypatch):
         return name
 
     monkeypatch.setattr(modules, "_paths", {})
+    monkeypatch.setattr(modules, "_directories", [])
     yield save
     forget(tmp_path)
 
@@ -168,3 +169,20 @@ def test_ids_of_fuzzed_and_unknown_traces(run):
 
 def test_a_later_format_asks_for_an_upgrade(run):
     assert_refused(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
+
+
+@pytest.mark.parametrize("name", ["light", "queue"])
+def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
+    model = "from light_rules import OK\n" + MODEL.replace("not lamp.on", "OK")
+    for directory, is_ok in ((".", True), ("a", True), ("b", False), ("c", False)):
+        save(f"{directory}/light_rules.py", f"OK = {is_ok}")
+    check(save(f"a/{name}.py", model))
+    assert len({check(save(f"{directory}/{name}.py", model), violates="dark").trace.id for directory in "bc"}) == 1
+    check(f"a/{name}.py")
+
+
+@pytest.mark.parametrize("typed", ["light", "light:lamp"])
+def test_a_module_name_means_the_current_directory(save, typed):
+    save("light.py")
+    check(save("a/light.py", MODEL.replace("not lamp.on", "True")))
+    assert check(typed, violates="dark").verdict == "violated"
