@@ -46,8 +46,12 @@ class AliasImporter:
 def _is_users_own(package: str) -> bool:
     """Return whether the path has a module of this name that is not a link into seatrial."""
     spec = PathFinder.find_spec(package)
-    if spec is None or spec.origin is None:
+    if spec is None:
         return False
+    if spec.origin is None:  # a directory without __init__.py
+        from pathlib import Path  # noqa: PLC0415  # not at every start of Python
+
+        return any(any(Path(path).rglob("*.py")) for path in spec.submodule_search_locations or ())
     return not realpath(spec.origin).endswith(f"{sep}seatrial{sep}{package}{sep}__init__.py")
 
 

@@ -214,7 +214,8 @@ def current_reference(name: str) -> str:
     if not colon or module not in MOVED_MODULES:
         return name
     is_users_own = module in sys.modules or (
-        Path(*module.split(".")).with_suffix(".py").is_file() and not Path(module.partition(".")[0]).is_symlink()
+        Path(*module.split(".")).with_suffix(".py").is_file()
+        and not Path(module.partition(".")[0]).is_symlink()
     )
     return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
 

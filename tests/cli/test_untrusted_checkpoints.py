@@ -81,9 +81,22 @@ def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
     assert_harmless(capsys, path, "is damaged")
 
 
-@pytest.mark.parametrize("link", [os.symlink, os.link])
+def test_a_hard_link_backup_stays_unchanged(path, capsys):
+    backup = shutil.copytree(path, path.with_name("backup"), copy_function=os.link)
+    before = contents(backup)
+    assert typed(capsys, *RESUME, path).code == 20
+    assert contents(backup) == before
+
+
 @pytest.mark.parametrize(
-    "name", ["lock", "checkpoint.json", "checkpoint.json.new", "prints", "node-0/rows-0"]
+    ("name", "link"),
+    [
+        ("lock", os.link),
+        *(
+            (name, os.symlink)
+            for name in ("lock", "checkpoint.json", "checkpoint.json.new", "prints", "node-0/rows-0")
+        ),
+    ],
 )
 def test_links(name, link, path, capsys):
     """Nothing is written through a link."""

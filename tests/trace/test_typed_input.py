@@ -177,7 +177,10 @@ def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     for directory, is_ok in ((".", True), ("a", True), ("b", False), ("c", False)):
         save(f"{directory}/light_rules.py", f"OK = {is_ok}")
     check(save(f"a/{name}.py", model))
-    assert len({check(save(f"{directory}/{name}.py", model), violates="dark").trace.id for directory in "bc"}) == 1
+    assert (
+        len({check(save(f"{directory}/{name}.py", model), violates="dark").trace.id for directory in "bc"})
+        == 1
+    )
     check(f"a/{name}.py")
 
 

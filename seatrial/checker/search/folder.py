@@ -19,6 +19,8 @@ from contextlib import ExitStack, contextmanager, suppress
 from hashlib import blake2b
 from logging import getLogger
 from pathlib import Path
+from shutil import copy2
+from tempfile import TemporaryDirectory
 from time import monotonic, sleep
 from typing import Any
 
@@ -156,13 +158,15 @@ class Folder(Part):
                     f"invalid --checkpoint: {self.root} (expected an empty folder, or --resume to go on)"
                 )
             read_mark(self.root)
-        _refuse_links(self.root)
+        files = _checked_files(self.root)
         try:
             self._open.enter_context(_lock_of(self.root))
         except TimeoutError:
             raise WrongUsage(
                 f"invalid {option}: {self.root} is in use by another run (expected one at a time)"
             ) from None
+        for file in files:
+            _detach(file)
         if self._is_empty():
             self.write(None, {})
             return
@@ -343,9 +347,16 @@ def _delete(path: Path) -> None:
         path.unlink(missing_ok=True)
 
 
-def _refuse_links(directory: Path) -> None:
-    """Apply `_refuse_link` to everything in a directory that a run may open."""
-    pending = [directory]
+def _detach(file: Path) -> None:
+    """Replace a hard link, as some backup tools leave, with a copy: writing must not change the backup."""
+    if file.name.casefold() not in {LOCK, SOFT_LOCK} and file.is_file() and file.stat().st_nlink > 1:
+        with TemporaryDirectory(dir=file.parent) as scratch:
+            Path(copy2(file, scratch)).replace(file)
+
+
+def _checked_files(directory: Path) -> list[Path]:
+    """Return everything in a directory that a run may open, after applying `_refuse_link` to it."""
+    files, pending = [], [directory]
     while pending:
         for entry in pending.pop().iterdir():
             name = entry.name.casefold()  # as on macOS and Windows
@@ -353,6 +364,8 @@ def _refuse_links(directory: Path) -> None:
                 with suppress(FileNotFoundError):  # deleted by a run that holds the lock
                     _refuse_link(entry)
                 pending += [entry] if entry.is_dir() else []
+                files.append(entry)
+    return files
 
 
 def _refuse_link(path: Path) -> None:
@@ -361,7 +374,9 @@ def _refuse_link(path: Path) -> None:
     if stat.S_ISDIR(found.st_mode):
         is_plain = path.resolve().parent == path.parent.resolve()
     else:
-        is_plain = stat.S_ISREG(found.st_mode) and found.st_nlink <= 1
+        # Taking a lock truncates its file.
+        would_lose_data = path.name.casefold() in {LOCK, SOFT_LOCK} and found.st_size and found.st_nlink > 1
+        is_plain = stat.S_ISREG(found.st_mode) and not would_lose_data
     if not is_plain:
         raise WrongUsage(f"{path} is a link or a special file. Replace it with a plain copy.")
 
