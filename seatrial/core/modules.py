@@ -40,6 +40,12 @@ def as_typed(module: str) -> str:
     return _paths.get(module, module)
 
 
+def typed_reference(name: str) -> str:
+    """Return ``module:object`` with the module as the user named it, for a command that can be copied."""
+    module, colon, attribute = name.partition(":")
+    return f"{as_typed(module)}:{attribute}" if colon else name
+
+
 def load_module(module_name: str, name: str) -> ModuleType:
     """Import a module by its path, or by its name from the current directory or ``sys.path``.
 
@@ -61,7 +67,15 @@ def load_module(module_name: str, name: str) -> ModuleType:
         reason = " ".join(f"{kind}{error}".split())
         if isinstance(error, ModuleNotFoundError) and error.name == module_name:
             reason += f"; expected it in the folder {here}, or on PYTHONPATH (or give the path of its file)"
+        elif "null bytes" in reason or "codec can't decode" in reason:
+            reason += "; save the file as UTF-8"
         raise WrongUsage(f"{name}: the module {module_name!r} cannot be imported: {reason}") from error
+
+
+def load_near(test_file: str, path: str) -> ModuleType:
+    """Import a model for a generated test. `path` is relative to any directory above the test."""
+    candidates = (parent / path for parent in Path(test_file).resolve().parents)
+    return load_module(str(next((file for file in candidates if file.is_file()), path)), path)
 
 
 def _python_file(source: str) -> Path:

@@ -228,7 +228,7 @@ def test_a_trace_runs_no_code(run: Run, stranger: Path, words: str) -> None:
     """A module that only a trace names is not imported, unless the user says so; then all is as usual."""
     command = words.format(stranger).split()
     said = "needs a module that is no part of seatrial, and its code would run (if you trust it, add --import"
-    assert_refused(run(*command), f"traces/trace.json {said} strange_model)\n")
+    assert_refused(run(*command), f"traces/trace.json {said} strange_model);")
     assert not Path("it ran").exists()
     ran = run(*command, "--import", "strange_model")
     assert (ran.code, ran.err) == (12 if command[0] == "replay" else 0, "")
@@ -246,7 +246,7 @@ def test_a_module_that_is_imported_needs_no_option(stranger: Path) -> None:
 def test_the_option_can_be_copied(run: Run, file: Path) -> None:
     """A name that a shell would run, or a terminal, is told so that neither does."""
     write(file, changed(FORKS, mutant="x';\n$(reboot):Grabs"))
-    option = shlex.split(run("replay", file).err.partition("add ")[2].rstrip(")\n"))
+    option = shlex.split(run("replay", file).err.partition("add ")[2].rpartition("); ")[0])
     assert option == ["--import", "x';\\n$(reboot)"]
 
 

@@ -83,11 +83,21 @@ def test_a_mutant_is_named_by_its_file(run, save):
     assert run("check", file, "--mutant", f"{file}:Stuck", "--format", "JSON").json["mutant"] == "light:Stuck"
 
 
-def test_a_regression_test_loads_the_file(run, save, tmp_path):
+def test_a_regression_test_loads_the_file(run, save, tmp_path, monkeypatch):
     run("check", save("sub/light.py"), "--format", "pytest", "-o", "test_it.py")
     forget(tmp_path)
     sys.path.remove(str(tmp_path / "sub"))
-    assert replay(runpy.run_path("test_it.py")["TRACE"]).finding
+    monkeypatch.chdir("sub")
+    assert replay(runpy.run_path("../test_it.py")["TRACE"]).finding
+
+
+def test_imports_by_path(run, save):
+    run("check", save("a/light.py"), "-o", "t.json")
+    assert "seatrial check a/light.py:lamp " in run("cite", "t.json", "--import", "a/light.py").out
+    both = run("replay", "t.json", "--import", "a/light.py", "--import", save("b/light.py"))
+    assert_refused(both, "two modules called light")
+    Path("wide.py").write_text(MODEL, encoding="utf-16")
+    assert_refused(run("check", "wide.py"), "save the file as UTF-8")
 
 
 def test_unclear_files_are_refused(run, save):

@@ -122,8 +122,14 @@ class Output(click.ParamType[Path]):
 
 
 def _have_imported(context: click.Context, option: click.Parameter, modules: tuple[str, ...]) -> None:  # noqa: ARG001  # click's signature
-    for module in modules:
-        load_module(module, module)
+    loaded: dict[str, object] = {}
+    for typed in modules:
+        module = load_module(typed, typed)
+        if loaded.setdefault(module.__name__, module) is not module:
+            raise WrongUsage(
+                f"--import names two modules called {module.__name__}, and a trace cannot tell them apart; "
+                "run one command for each"
+            )
 
 
 trace_modules = click.option(

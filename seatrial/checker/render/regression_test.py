@@ -48,7 +48,7 @@ def trace_pytest(again: Replay) -> str:
             [
                 *(["from importlib import import_module", ""] if "import_module" in loaders else []),
                 "from seatrial import NotPossible, replay",
-                *(["from seatrial.core.modules import load_module"] if "load_module" in loaders else []),
+                *(["from seatrial.core.modules import load_near"] if "load_near" in loaders else []),
                 *(["", *modules] if modules else []),
             ]
         ),
@@ -67,8 +67,9 @@ def trace_pytest(again: Replay) -> str:
 
 def _import_line(module: str) -> str:
     path = as_typed(module)
-    call = f"import_module({module!r})" if path == module else f"load_module({path!r}, {module!r})"
-    return f"{call}  # its trace names it"
+    if path == module:
+        return f"import_module({module!r})  # its trace names it"
+    return f"load_near(__file__, {path!r})  # its trace names it"
 
 
 def _literal(value: object) -> str:

@@ -18,6 +18,7 @@ from seatrial.checker.trace.replay import WHY, differences, holds, is_reworded, 
 from seatrial.checker.trace.step import Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
+from seatrial.core.modules import typed_reference
 from seatrial.core.scenario import Scenario
 
 AUTHOR = "The seatrial authors"
@@ -80,7 +81,12 @@ def search_command(
     scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, stated: str
 ) -> str:
     """Return the command that searches a scenario, which goes by a name, for what is stated."""
-    words = ["seatrial", "check", name, *(() if mutant is None else ("--mutant", mutant))]
+    words = [
+        "seatrial",
+        "check",
+        typed_reference(name),
+        *(() if mutant is None else ("--mutant", typed_reference(mutant))),
+    ]
     words += ["--deadlock"] if stated == DEADLOCK else ["--property", stated]
     return " ".join(map(quote, (*words, *options_of(scenario, parameters, mutant))))
 

@@ -245,7 +245,7 @@ def files_in(traces: Path) -> tuple[Path, ...]:
     found = tuple(
         sorted(
             path
-            for path in traces.rglob("*.json")
+            for path in traces.rglob("*.[jJ][sS][oO][nN]")
             if path != traces / CAPTIONS and not path.name.startswith("._")
         )
     )
