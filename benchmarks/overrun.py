@@ -60,7 +60,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, nargs="*", default=[1, 10], help="the time limits to try")
     parser.add_argument("--only", default="", help="run only the commands that contain this text")
     options = parser.parse_args()
-    for command in ("check raft-learner", "check raft --terms 3", "simulate raft --runs 1"):
+    for command in ("check raft-learner", "check raft --deepen --time-limit 15", "simulate raft --runs 1"):
         measure(command, 300)  # compile the kernels, which time limits exclude
     cases = [
         *(
