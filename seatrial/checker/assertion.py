@@ -20,6 +20,7 @@ from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_scenario, scenario_of
 from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.modules import prefer_current_directory
 from seatrial.core.scenario import Scenario
 
 OWN = {"mutant", "violates", "never", "seconds", "symmetry"}
@@ -45,6 +46,8 @@ def check(
     __tracebackhide__ = True
     wanted = getattr(violates, "name", getattr(violates, "__name__", violates))
     wanted = wanted and str(wanted).replace("_", "-")
+    if isinstance(scenario, str):
+        prefer_current_directory(scenario)
     deadline, found = time_limit(seconds), _find(scenario, seconds)
     for one in found.parameters:
         if one.name in OWN:

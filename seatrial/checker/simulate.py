@@ -4,7 +4,7 @@ A run that fails is shrunk, and then held against a search breadth first that lo
 length: if that is exhausted, the trace is the shortest; if it finds a shorter one, that is shown instead.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
 
@@ -132,7 +132,7 @@ class SimulationReport:
         }
 
 
-def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
+def simulate(  # it is long, and no part of it is used elsewhere
     scenario: Scenario | str,
     given: Mapping[str, object],
     plan: Plan,
@@ -181,12 +181,9 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
         **case.scenario.shown(case.parameters),
     }
     with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
-        simulation = _walk(case, plan, tell, mine, memory)
-        found, missing = simulation.violation, tuple[str, ...]()
-        calm: tuple[Calm, ...] = ()
-        if found is None and not simulation.interrupted:
-            calm = _search_calmly(case, plan, budget, tell)
-            found = calm[-1].violation if calm else None
+        simulation, calm = _explore(case, plan, tell, mine, budget)
+        found = calm[-1].violation if calm and calm[-1].violation else simulation.violation
+        missing: tuple[str, ...] = ()
         reached = {name for name, runs in simulation.witnesses.items() if runs}
         idle = idle_in(case, never, reached=reached, asked=simulation.asked, taken=simulation.kinds)
         idle = idle if simulation.runs else ()
@@ -194,7 +191,7 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
             missing, found = look_for(case, idle, never)
         if found is not None:
             violation, shortened = _shorten(case, found, memory)
-            trace = make_trace(case.name, case.parameters, mutant, case.system, violation)
+            trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
         if mine is not None:
             mine.end("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
@@ -202,22 +199,43 @@ def simulate(  # noqa: C901  # it is long, and no part of it is used elsewhere
     return SimulationReport(case, plan, simulation, shortened, trace, calm, missing or idle, bool(missing))
 
 
-def _walk(case: Case, plan: Plan, tell: Tell, folder: Folder | None, memory: int | None) -> Simulation:
-    """Walk at random; where calm searches may follow, for a third of the time."""
+def _explore(
+    case: Case, plan: Plan, tell: Tell, folder: Folder | None, budget: Budget
+) -> tuple[Simulation, tuple[Calm, ...]]:
+    """Walk at random, then search calmly.
+
+    With a time limit, the calm searches start after a third of it, and the walk resumes if they finish early.
+    """
     # Loading the kernels takes longer than all the rest: only where they are used.
     from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
     from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415
 
+    memory = budget.memory
+    calm: tuple[Calm, ...] | None = None
+
+    def after_batch(count_witnesses: Callable[[], Mapping[str, int]]) -> bool:
+        nonlocal calm
+        if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
+            return False
+        if any(count_witnesses().get(prop.name) for prop in case.apart):
+            return True  # leave time for the second walk below
+        if calm is None:
+            calm = _search_calmly(case, plan, budget, tell)
+        return any(search.violation or search.interrupted for search in calm)
+
     if not is_kept("walk"):
         walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
-    plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 if plan.late is None else 3))
-    simulation = walk(case.system, case.at_first().checked, plan, tell, folder, memory=memory)
+    simulation = walk(
+        case.system, case.at_first().checked, plan, tell, folder, memory=memory, after_batch=after_batch
+    )
     # What answers a question of its own ends no run, until no run has answered the first.
     apart = [one for one in case.apart if simulation.witnesses.get(one.name)]
     if apart and simulation.violation is None and not simulation.interrupted:
         simulation = walk(case.system, case.checked, plan, tell, memory=memory)
     witnesses = {name: runs for name, runs in simulation.witnesses.items() if name not in case.scenario.apart}
-    return evolve(simulation, witnesses=witnesses)
+    if calm is None and simulation.violation is None and not simulation.interrupted:
+        calm = _search_calmly(case, plan, budget, tell)
+    return evolve(simulation, witnesses=witnesses), calm or ()
 
 
 def _search_calmly(case: Case, plan: Plan, budget: Budget, tell: Tell) -> tuple[Calm, ...]:

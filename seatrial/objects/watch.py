@@ -14,7 +14,7 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
-from seatrial.objects.process import own_bases
+from seatrial.objects.process import NotNow, own_bases
 from seatrial.objects.snapshot import Freezer
 
 IMPURE = {"time", "random", "_random", "secrets", "posix", "nt", "_socket", "_io", "io", "_uuid", "_thread"}
@@ -61,15 +61,19 @@ def call_method(kind: type, question: Hashable, method: Callable[[], None]) -> N
         previous = now
         return used >= LONGEST
 
+    where = ""
     try:
         call_with_watchdog(method, is_overdue, _Endless)
+    except (Exception, NotNow):
+        if used < LONGEST:
+            raise
     except _Endless as error:
-        where = ""
         for frame, line in walk_tb(error.__traceback__):
             if not str(frame.f_globals.get("__name__")).startswith(("seatrial.objects.", "seatrial.core.")):
                 where = f"{Path(frame.f_code.co_filename).name}, line {line or frame.f_code.co_firstlineno}; "
+    if used >= LONGEST:  # also if a bare ``except`` swallowed the interruption
         WRONG[kind, question] = f"it does not end ({where}expected less than {LONGEST:g} seconds)"
-        raise Mistake(WRONG[kind, question]) from None
+        raise Mistake(WRONG[kind, question])
 
 
 @contextmanager

@@ -17,7 +17,9 @@ from seatrial.checker.render.text.induction import render_judged
 from seatrial.checker.search import budget
 from seatrial.checker.search.compiled import calm
 from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.simulate import simulate
 from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.core.catalogue import find_induction
 from seatrial.core.errors import WrongUsage
@@ -203,6 +205,39 @@ def test_table_is_incomplete_not_wrong(capsys):
     """A row whose search ran out of memory is not refuted."""
     MACHINE["resident"] = 7 * GIB
     assert typed(capsys, "table", "tolerance").code == 20
+
+
+@pytest.mark.parametrize("enabled", [True, False])
+def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
+    """Whatever a method does after catching the watchdog's exception, it has failed."""
+    monkeypatch.setattr("seatrial.objects.watch.process_time", lambda: MACHINE["now"])
+    monkeypatch.setattr("seatrial.objects.watch.LONGEST", 0.1)
+
+    class Stubborn(Process):
+        @may
+        def spin(self):
+            with suppress(BaseException):
+                hang()
+            seatrial.require(enabled)
+
+    @scenario
+    def stubborn():
+        return System(process=Stubborn())
+
+    trace = check(stubborn.as_scenario()).trace
+    assert trace is not None
+    assert "it does not end" in trace.finding
+
+
+def test_simulation_uses_its_whole_time_limit():
+    """Random runs resume after the calm searches, and the report names the limit that was given."""
+
+    def tick(progress):
+        MACHINE["now"] += bool(progress.frontier)  # a second per batch of runs; calm searches are free
+
+    report = simulate("raft", {"terms": 1}, Plan(runs=10**6, seconds=6), tell=tick)
+    assert "the limit of 6 seconds" == report.simulation.stopped_by
+    assert (6, 2) == (MACHINE["now"], len(report.calm))
 
 
 def test_size_limits():

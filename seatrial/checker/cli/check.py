@@ -143,5 +143,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     if form in FORMS and output is None and report.violated_without_mutant:
         complain(f"the mutant {mutant} always returned what the correct rule returns: it did not cause this")
     if folder is not None and report.result.stopped_by:
-        complain("to go on from what is kept: the same command, with --resume and this folder")
+        complain(
+            "to go on from what is kept: the same command, with --resume and this folder; "
+            "a --time-limit must also cover re-verifying the checkpoint"
+        )
     return report.exit_code

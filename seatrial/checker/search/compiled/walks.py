@@ -5,7 +5,7 @@ is *incomplete*. Each run is drawn from the seed and its number alone; the first
 same whatever the machine.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from time import monotonic
 
@@ -61,6 +61,9 @@ LOOK_UP_EVERY = 0.1
 LEFT_OUT = 0.25
 """The probability with which `Strategy.SWARM` leaves a kind out."""
 
+AfterBatch = Callable[[Callable[[], Mapping[str, int]]], bool]
+"""Called between batches with a function that counts the runs per witness. Returns True to end the walk."""
+
 
 def walk(
     system: System,
@@ -70,6 +73,7 @@ def walk(
     folder: Folder | None = None,
     *,
     memory: int | None = None,
+    after_batch: AfterBatch = lambda _: False,
 ) -> Simulation:
     """Walk at random until a property is violated, or all runs are walked.
 
@@ -81,7 +85,7 @@ def walk(
         walker = budget.call(partial(_Walker, system, properties, plan, tell, folder))
     except LimitReached as error:
         return Simulation(0, 0, 0.0, {}, {}, stopped_by=str(error))
-    return walker.run(budget)
+    return walker.run(budget, after_batch)
 
 
 class _Walker:
@@ -183,7 +187,7 @@ class _Walker:
             for name, bit in self.bit.items()
         }
 
-    def run(self, budget: Budget) -> Simulation:
+    def run(self, budget: Budget, after_batch: AfterBatch) -> Simulation:
         plan, state, stopped_by, interrupted = self.plan, self.state, None, False
         at_once, seconds = 1, 0.0
         self._compare_with_baseline()
@@ -196,10 +200,15 @@ class _Walker:
                 took, seconds = monotonic() - self.began - seconds, monotonic() - self.began
                 at_once = max(1, int(at_once * min(2.0, LOOK_UP_EVERY / took if took > 0 else 2.0)))
                 self.tell(Progress(int(state[RUN]), int(state[TAKEN]), plan.steps, plan.runs, seconds))
+                paused = monotonic()
+                is_ended = self.failure is None and after_batch(partial(self._reached, int(state[RUN])))
+                self.began += monotonic() - paused
                 stopped_by = budget.reached()
-                is_last = stopped_by is not None or state[RUN] == plan.runs
+                is_last = is_ended or stopped_by is not None or state[RUN] == plan.runs
                 if self.folder is not None and self.failure is None and (is_last or self.folder.is_due):
                     self._keep(self.folder)
+                if is_ended:
+                    break
         except STOPPED as error:
             stopped_by, self.failure = stop_reason(error), None  # the last step was not fully checked
         except KeyboardInterrupt:
