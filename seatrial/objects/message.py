@@ -44,7 +44,7 @@ def _only_messages(kind: type) -> Mapping[str, str]:
         two.argval
         for one in own
         for first, two in pairwise(dis.get_instructions(unwrap(one)))
-        if first.opname.startswith("LOAD_FAST") and first.argval == "self"
+        if "LOAD_FAST" in first.opname and first.argrepr.split()[-1] == "self"  # 3.13 fuses two loads
     }
     found = {}
     for name in messages_of(kind):

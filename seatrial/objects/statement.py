@@ -288,5 +288,6 @@ def _asserts(says: Says) -> bool:
     """Return whether a function asserts, also as pytest rewrites it: it need not return anything then."""
     steps = dis.get_instructions(says)
     return any(
-        step.opname == "LOAD_ASSERTION_ERROR" or step.argrepr.endswith("AssertionError") for step in steps
+        step.opname == "LOAD_ASSERTION_ERROR" or "AssertionError" in step.argrepr.split(" + ")
+        for step in steps
     )

@@ -325,7 +325,7 @@ def test_a_trace_that_shows_nothing_any_more(run: Run, tmp_path: Path) -> None:
 
 def test_wrong_usage(run: Run, tmp_path: Path) -> None:
     """What is no folder of traces, and what is no folder to write to, is refused in a sentence."""
-    assert_refused(run("gallery", "site"), "traces is no folder", "expected")
+    assert_refused(run("gallery", "site", "--traces", "traces"), "traces is no folder", "expected")
     (tmp_path / "traces").mkdir()
     assert_refused(run("gallery", "site"), "there is no trace in traces", "expected")
     (tmp_path / "file").write_text("", encoding="utf-8")

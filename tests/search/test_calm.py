@@ -7,6 +7,7 @@ import pytest
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render.text.simulation import render_simulation
+from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.compiled.calm import _Search, search_calmly
 from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Limits, Verdict, untold
@@ -19,7 +20,7 @@ ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 def levels(system: System, late: int) -> list[set[calm_by_hand.Calmed]]:
     """Return the states that the kernel finds step by step, where each looks like no other."""
     search = _Search(system, (), late, lambda value: value)
-    search.run(Limits(), untold)
+    search.run(Budget(), untold)
     found = []
     for level in search.levels:
         states = ((search.tables.world_of(row[: search.width]), int(row[search.width])) for row in level)
