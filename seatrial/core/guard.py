@@ -32,6 +32,14 @@ class Failure:
         return self.error
 
 
+@frozen
+class Refusal(Failure):
+    """A failure caused by unsupported usage. Reaching it raises WrongUsage instead of giving a verdict.
+
+    `error` is the complete message: the cause, the remedy, the file and the line.
+    """
+
+
 @always(Shape.ONE, Failure, cites="")
 def no_failure(local: Failure) -> str:
     """No reaction raises an exception, or returns what is no outcome."""
