@@ -64,3 +64,12 @@ for _name in ("and", "or", "sub", "xor", "rand", "ror", "rsub", "rxor"):
 for _name in ("copy", "union", "intersection", "difference", "symmetric_difference"):
     for _kind in (InOrder, FrozenInOrder):
         setattr(_kind, _name, _keeping(_name))
+
+
+class UnorderedDict(dict[Any, Any]):
+    """A dict that was filled in the iteration order of a set."""
+
+
+def canonical(value: Any) -> Any:
+    """Return the object to snapshot in place of a set or a dict."""
+    return value
