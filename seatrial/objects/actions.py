@@ -15,7 +15,8 @@ from seatrial.core.network import Network
 from seatrial.core.process import Bound, ProcessId
 from seatrial.core.system import Action, ActionKind
 from seatrial.objects.faults import Surroundings, arrival, faults_of, parts_of
-from seatrial.objects.process import MAY, TIMEOUT, Process, deeds_of, messages_of
+from seatrial.objects.marks import MAY, TIMEOUT, deeds_of, mode_of
+from seatrial.objects.process import Process, messages_of
 from seatrial.objects.reaction import Do, Reactions
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
@@ -45,7 +46,7 @@ def _deliveries(system: System) -> Iterator[ActionKind]:
     """Yield the arrival of a message: it goes before time-outs, if there are any."""
     kinds = {type(place) for place in system.places.values()}
     if any(map(messages_of, kinds)):
-        has_timeouts = any(method.does == TIMEOUT for kind in kinds for method in deeds_of(kind).values())
+        has_timeouts = any(mode_of(kind, method) == TIMEOUT for kind in kinds for method in deeds_of(kind))
         yield ActionKind(
             "deliver", "a message arrives", about=lambda one: arrival(system, one), urgent=has_timeouts
         )
@@ -81,7 +82,7 @@ def fairness_of(system: System) -> Fairness:
     """Return what a run owes: messages arrive, and what is not marked `may` is done."""
     kinds = {type(place) for place in system.places.values()}
     does = {
-        kind: deeds_of(type(system.places[name]))[method].does
+        kind: mode_of(type(system.places[name]), method)
         for (name, method), kind in kinds_of_deeds(system).items()
     }
     owed = sorted(kind for kind, how in does.items() if how != MAY)
@@ -97,7 +98,7 @@ def _deeds(system: System) -> Iterator[ActionKind]:
     for name, one in system.places.items():
         for method, does in deeds_of(type(one)).items():
             kind = kind_of[name, method]
-            if does.does == TIMEOUT:
+            if mode_of(type(one), method) == TIMEOUT:
                 patient.add(kind)
             for chosen in _choices(system, name, does):
                 said = f" ({', '.join(words(value) for _, value in chosen)})" if chosen else ""

@@ -1,0 +1,171 @@
+"""The decorators that mark methods as actions, and the lookup of actions through wrappers and overrides."""
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from functools import WRAPPER_ASSIGNMENTS, cache, partialmethod, wraps
+from inspect import Parameter
+from types import FunctionType
+from typing import Any, TypeVar
+
+from seatrial.core.annotations import signature
+from seatrial.core.errors import WrongUsage
+
+M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
+
+MAY, WILL, TIMEOUT = "may", "will", "timeout"
+
+NOTHING: Any = None
+"""The argument of a decorator that was written with empty parentheses."""
+
+
+def may(method: M = NOTHING) -> M:
+    """Mark an action that a process may take whenever it is enabled, or never."""
+    return _marked(method, MAY)  # type: ignore[no-any-return]
+
+
+def will(method: M = NOTHING) -> M:
+    """Mark an action that a process eventually takes if it stays enabled (weak fairness)."""
+    return _marked(method, WILL)  # type: ignore[no-any-return]
+
+
+def timeout(method: M = NOTHING) -> M:
+    """Mark an action like `will`, but enable it only while no message can be delivered."""
+    return _marked(method, TIMEOUT)  # type: ignore[no-any-return]
+
+
+def _marked(method: Any, mode: str) -> Any:
+    """Return a marked copy: ``finish = may(Worker.finish)`` must not change `Worker`."""
+    if method is NOTHING:
+        raise WrongUsage(f"@{mode}() has parentheses (expected @{mode})")
+    if not hasattr(method, "__get__"):
+        raise WrongUsage(f"@{mode} takes a method, not {method!r}; write @{mode} directly above a def")
+    marked: Any
+    if isinstance(method, FunctionType):
+        marked = FunctionType(
+            method.__code__, method.__globals__, None, method.__defaults__, method.__closure__
+        )
+        for attribute in (*WRAPPER_ASSIGNMENTS, "__kwdefaults__"):
+            setattr(marked, attribute, getattr(method, attribute))
+        vars(marked).update(vars(method))
+    else:
+
+        @wraps(method, updated=())
+        def call(self: Any, /, *args: Any, **kwargs: Any) -> Any:
+            return method.__get__(self, type(self))(*args, **kwargs)
+
+        marked = call
+    marked.does = mode
+    return marked
+
+
+def _is_method(value: object) -> bool:
+    return hasattr(type(value), "__get__")
+
+
+def _layers(method: Any, name: str, seen: tuple[Any, ...] = ()) -> list[Any]:
+    """Return a method and the functions that it wraps, outermost first."""
+    attributes = getattr(method, "__dict__", {})
+    if "__wrapped__" in attributes:
+        return [method, *_layers(attributes["__wrapped__"], name, seen)]
+    if isinstance(method, staticmethod | classmethod):
+        return [method, *_layers(method.__func__, name, seen)]
+    if isinstance(method, property):
+        return [method, *_layers(method.fget, name, seen)]
+    if isinstance(method, partialmethod):
+        return [method, *_layers(method.func, name, seen)]
+    if _is_definition(method, name):
+        return [method]
+    # Without functools.wraps, the original is in the wrapper's closure, defaults or attributes.
+    held = [*attributes.values()]
+    if isinstance(method, FunctionType):
+        held += [*(method.__defaults__ or ()), *(method.__kwdefaults__ or {}).values()]
+        for cell in method.__closure__ or ():
+            with suppress(ValueError):  # an empty cell
+                held.append(cell.cell_contents)
+    seen = (*seen, method)
+    for value in held:
+        if _is_method(value) and not any(value is other for other in seen):
+            inner = _layers(value, name, seen)
+            if _is_definition(inner[-1], name) or any(map(_mark_of, inner)):
+                return [method, *inner]
+    return [method]
+
+
+def _is_definition(method: object, name: str) -> bool:
+    return isinstance(method, FunctionType) and method.__code__.co_name == name
+
+
+def _mark_of(layer: object) -> str | None:
+    return getattr(layer, "does", None) if isinstance(layer, FunctionType) else None
+
+
+def definitions_of(cls: type, name: str) -> Iterator[tuple[type, Any]]:
+    """Yield each wrapper and definition of a method with its class, in the order that a call passes them."""
+    for base in cls.__mro__:
+        if name in vars(base):
+            if not _is_method(vars(base)[name]):  # ``finish = None`` removes an inherited action
+                return
+            for layer in _layers(vars(base)[name], name):
+                yield base, layer
+
+
+def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
+    """Return the marked items of `definitions_of`. The first one is in effect."""
+    return [(base, layer) for base, layer in definitions_of(cls, name) if _mark_of(layer)]
+
+
+def mode_of(cls: type, name: str) -> str | None:
+    """Return MAY, WILL or TIMEOUT for an action, and None for any other attribute."""
+    return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
+
+
+def _actions_of(cls: type) -> Mapping[str, Any]:
+    """Return the actions of a class by name, in the order in which they were first marked."""
+    names = (name for base in reversed(cls.__mro__[:-1]) for name in vars(base) if mode_of(base, name))
+    return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
+
+
+deeds_of: Callable[[type], Mapping[str, Any]] = cache(_actions_of)
+
+
+def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
+    """Return the named parameters of an action after ``self``.
+
+    A wrapper or override with ``*args`` or ``**kwargs`` also takes the parameters of the function behind it.
+    """
+    found: dict[str, Parameter] = {}
+    skipped, fixed, by_position = 1, set[str](), True
+    for _, layer in definitions_of(cls, name):
+        if isinstance(layer, partialmethod):
+            skipped += len(layer.args)
+            fixed.update(layer.keywords)
+        if not isinstance(layer, FunctionType):
+            continue
+        own = signature(layer, follow_wrapped=False).parameters.values()
+        for index, parameter in enumerate(own):
+            is_bound = index < skipped and parameter.kind is not Parameter.KEYWORD_ONLY
+            if not (is_bound or parameter.name in fixed or parameter.kind in _VARIADIC):
+                kind = parameter.kind if by_position else Parameter.KEYWORD_ONLY
+                found.setdefault(parameter.name, parameter.replace(kind=kind))
+        variadic = _VARIADIC.intersection(parameter.kind for parameter in own)
+        if not variadic:
+            break
+        by_position &= Parameter.VAR_POSITIONAL in variadic
+    return found
+
+
+_VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
+
+parameters_of: Callable[[type, str], Mapping[str, Parameter]] = cache(_parameters_of)
+
+
+def call_action(process: object, name: str, arguments: Mapping[str, Any]) -> Any:
+    """Call an action with arguments given by name. Parameters that are left out get their defaults."""
+    method = getattr(process, name)
+    if not arguments:
+        return method()
+    positional, keywords = [], dict(arguments)
+    for key, parameter in parameters_of(type(process), name).items():
+        if parameter.kind is not Parameter.KEYWORD_ONLY:
+            positional.append(keywords.pop(key, parameter.default))
+    return method(*positional, **keywords)
