@@ -72,4 +72,6 @@ def order_of(value: Hashable) -> tuple[Any, ...]:
         return ("set", *sorted(map(order_of, value)))
     if isinstance(value, bool | int):
         return ("int", int(value))
-    return ("str", str(value))
+    # Unequal values can have the same text, such as an enum member and a string.
+    tie_breaker = () if isinstance(value, str) else (kind.__qualname__, str(getattr(value, "name", "")))
+    return ("str", str(value), *tie_breaker)

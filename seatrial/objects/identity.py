@@ -1,12 +1,35 @@
-"""The ``is`` operator of models."""
+"""The ``is`` operator of models.
+
+Snapshots do not record whether two equal immutable values are one object: that would multiply the states.
+"""
+
+from enum import Enum
+from types import FunctionType, MethodType
+from typing import Any
 
 from seatrial.core.errors import Mistake
+from seatrial.objects.constants import CONSTANTS
+from seatrial.objects.layout import layout_of
+from seatrial.objects.snapshot import Freezer
+from seatrial.objects.values import Named
 
 
-def is_same(left: object, right: object) -> bool:
-    """Return ``left is right``. Raises Mistake if snapshots may have changed the answer."""
+def is_same(left: Any, right: Any) -> bool:
+    """Return ``left is right``. Raises Mistake if a snapshot may have changed the answer."""
     if left is right:
         return True
-    if type(left) is type(right) is tuple and left == right:
-        raise Mistake("`is` compares two equal tuples; use ==")
-    return False
+    cls = type(left)
+    if cls is not type(right) and not (isinstance(left, frozenset) and isinstance(right, frozenset)):
+        return False
+    if isinstance(left, bool | Enum | Named | MethodType) or id(left) in CONSTANTS or id(right) in CONSTANTS:
+        return False
+    if cls is not FunctionType and not layout_of(cls).is_hashed_by_value:
+        return False
+    snapshot = Freezer().freeze(left)
+    keeps_identity = cls is not FunctionType and getattr(snapshot, "can_change", False)
+    if keeps_identity or snapshot != Freezer().freeze(right):
+        return False
+    raise Mistake(
+        f"`is` compares two equal immutable values, {snapshot}, whose identity is not part of the state; "
+        "use ==, with a version number if equal values must differ"
+    )

@@ -69,7 +69,8 @@ def _bound(system: System, name: str, limit: Any) -> Bound:
         return int(floor(size) if ceil(size) > limit >= size else ceil(size))
 
     for process in processes:
-        measure(system.start[process])
+        if measure(system.start[process]) > limit:
+            raise WrongUsage(f"{process} starts beyond the limit of {limit} on {name}; raise the limit")
     return Bound(name, limit, State, measure)  # type: ignore[arg-type]  # a float is only compared and shown
 
 

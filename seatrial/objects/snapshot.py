@@ -1,22 +1,32 @@
-"""Snapshots: an ordinary Python object as one frozen value, and back.
+"""Convert live objects to hashable snapshots, and back.
 
-`Freezer.freeze` is canonical: equal states have equal snapshots, whatever way they came about. `Thawer.thaw`
-makes new objects of one. What is mutable and reached twice, an alias or a cycle, stays one object.
-
-Whatever Python can copy has a snapshot: a class tells through ``__reduce_ex__`` what it is made of.
+Snapshots are canonical: they are equal if the values have the same types, contents and aliasing. Instances of
+a model's classes are read and rebuilt directly, without running their code. Library classes go through the
+copy protocol.
 """
 
-from collections.abc import Callable, Iterable
+# ruff: noqa: SLF001  # the dispatch tables are part of the two classes
+
+import copyreg
+import dis
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from enum import Enum
-from functools import cache
-from importlib import import_module
-from types import BuiltinFunctionType, FunctionType, MemberDescriptorType
+from functools import cache, cached_property
+from pickle import PicklingError
+from types import BuiltinFunctionType, CellType, CodeType, FunctionType, ModuleType
 from typing import Any
 
+from seatrial.core.encoding import encode
 from seatrial.core.errors import Mistake
+from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
-from seatrial.objects.sets import Backward, FrozenBackward, FrozenInOrder, InOrder
+from seatrial.objects.constants import AMBIGUOUS_ENUMS, CONSTANTS, constant_of, is_importable
+from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of
+from seatrial.objects.reducers import REDUCERS
+from seatrial.objects.sets import FrozenInOrder, InOrder, UnorderedDict, canonical
+from seatrial.objects.survey import Survey
 from seatrial.objects.values import (
     Again,
     Constant,
@@ -27,232 +37,517 @@ from seatrial.objects.values import (
     Number,
     Object,
     Octets,
+    Reference,
     Truth,
     Tuple,
+    Unordered,
     Who,
 )
 
+PLAIN = frozenset({int, str, type(None)})
+"""The types whose values are their own snapshots."""
+
+_NEW = vars(copyreg)["__newobj__"]
+_YES, _NO = Truth.YES, Truth.NO
+_FIELDS_SET = "__pydantic_fields_set__"
+
 
 class Freezer:
-    """Freezes the values of one state; it remembers which mutable objects it has met."""
+    """Takes the snapshots of one state or one `message`, and tracks the aliases between them."""
 
-    def __init__(self) -> None:
-        self._met: dict[int, tuple[int, Any]] = {}  # with the object, so that no other gets its id
+    def __init__(self, *, message: bool = False) -> None:
+        self._is_message = message
+        self._where = "it"
+        self._numbers: dict[int, int] = {}
+        self._objects: list[Any] = []  # keeps them alive, so that ids stay unique
+        self._shareable: set[int] = set()  # numbered, but never modified
+        self._unbuilt: tuple[int, ...] = ()  # objects whose constructor arguments are being frozen
+        self._checks_constants = True
+        self._processes: dict[str, Named] = {}
         self.has_aliases = False
-        self.names: list[str] = []
-        """Whom it has met, by name."""
 
-    def freeze(self, value: Any, where: str = "it") -> Any:  # noqa: C901, PLR0911, PLR0912  # a type a line
-        """Return the snapshot of a value. Raises Mistake where there is none; `where` says of what."""
-        kind = type(value)
-        if kind is int or kind is str or value is None:
-            return value
-        if kind is bool:
-            return Truth.YES if value else Truth.NO
-        if kind is tuple:
-            return Tuple(tuple([self.freeze(one, where) for one in value]))
-        if isinstance(value, Named):
-            if not hasattr(value, "name_"):
-                raise Mistake(
-                    f"{where} is a {kind.__name__} that is not in the System (expected it there, too)"
-                )
-            self.names.append(value.name_)
-            return Who(ProcessId(value.name_))
-        if kind is float:
-            return Number(repr(value))
-        if isinstance(value, Enum):
-            return Member(kind.__qualname__, value) if isinstance(value, int | str) else value
-        if kind is bytes:
-            return Octets(value.decode("latin-1"))
-        if kind is frozenset or isinstance(value, FrozenInOrder):
-            return FrozenSet(frozenset([_freeze_key(one, where) for one in value]))
-        if isinstance(value, type | FunctionType | BuiltinFunctionType):
-            return _constant(value, where)
-        known = self._met.get(id(value))
-        if known is not None:
-            self.has_aliases = True
-            return Again(known[0])
-        if kind is list:
-            self._meet(value)
-            return tuple([self.freeze(one, where) for one in value])
-        if kind is dict:
-            self._meet(value)
-            return Dict(self._freeze_pairs(value.items(), where))
-        if kind is set or isinstance(value, InOrder):
-            self._meet(value)
-            return frozenset([_freeze_key(one, where) for one in value])
-        return self._freeze_object(value, where)
+    @property
+    def names(self) -> list[str]:
+        """The names of the processes that the values refer to."""
+        return list(self._processes)
 
     def met(self) -> Iterable[int]:
-        """Return the ids of the objects that can change and that it has met."""
-        return self._met
+        """Return the ids of the mutable objects in the values."""
+        return [*map(id, self.objects())] if self._shareable else self._numbers
 
-    def _meet(self, value: Any) -> None:
-        self._met[id(value)] = len(self._met), value
+    def objects(self) -> list[Any]:
+        """Return the mutable objects in the values."""
+        return [value for value in self._objects if id(value) not in self._shareable]
 
-    def _freeze_pairs(self, pairs: Iterable[tuple[Any, Any]], where: str) -> tuple[tuple[Any, Any], ...]:
-        return tuple([(_freeze_key(key, where), self.freeze(one, where)) for key, one in pairs])
-
-    def _freeze_object(self, value: Any, where: str) -> Any:
-        kind = type(value)
+    def freeze(self, value: Any, where: str = "it") -> Any:
+        """Return the snapshot of a value. Raises Mistake, which mentions `where`, if there is none."""
+        if type(value) in PLAIN:
+            return value
+        self._where = where
         try:
-            reduced = value.__reduce_ex__(3)
-        except TypeError as error:
-            raise _without_snapshot(value, where) from error
-        if isinstance(reduced, str):
-            return Constant(kind.__module__, reduced)
-        make, arguments, state, items, pairs = (*reduced, None, None, None)[:5]
-        attributes: dict[str, Any] = {}
-        if not hasattr(kind, "__setstate__"):  # then its state is __dict__, or that and what is in slots
-            for some in state if isinstance(state, tuple) else (state,):
-                attributes |= some or {}
-            state = None
-        can_change = _can_change(kind, is_made_whole=not attributes and state is None)
-        if can_change:
-            self._meet(value)
-        return Object(
-            _constant(make, where),
-            tuple([self.freeze(one, where) for one in arguments]),
-            tuple([(name, self.freeze(one, f"{where}.{name}")) for name, one in sorted(attributes.items())]),
-            self.freeze(state, where),
-            tuple([self.freeze(one, where) for one in items or ()]),
-            self._freeze_pairs(pairs, where) if pairs else (),
-            can_change,
-        )
+            return _FREEZERS[type(value)](self, value)
+        except RecursionError:
+            raise Mistake(
+                f"{where} is nested too deeply, or contains itself through a set; use a flat list or dict"
+            ) from None
 
+    def _any(self, value: Any) -> Any:
+        return value if type(value) in PLAIN else _FREEZERS[type(value)](self, value)
 
-def _can_change(kind: type, *, is_made_whole: bool) -> bool:
-    """Return whether an object can change, so that an alias of it matters.
+    def _each(self, values: Iterable[Any]) -> tuple[Any, ...]:
+        return tuple([item if type(item) in PLAIN else _FREEZERS[type(item)](self, item) for item in values])
 
-    It cannot if it is compared by value, and is made of its arguments alone or refuses that anything is set.
-    """
-    hashes: Any = kind.__hash__
-    sets: Any = kind.__setattr__
-    by_value = hashes not in {None, object.__hash__}
-    return not (by_value and (is_made_whole or sets is not object.__setattr__))
+    def _pairs(self, pairs: Iterable[tuple[Any, Any]]) -> tuple[tuple[Any, Any], ...]:
+        return tuple([(self._any(key), self._any(value)) for key, value in pairs])
 
+    def _fork(self, *, message: bool = False) -> "Freezer":
+        """Return a freezer with its own numbering."""
+        fork = Freezer(message=message)
+        fork._where, fork._processes = self._where, self._processes
+        fork._checks_constants = self._checks_constants
+        return fork
 
-def _freeze_key(value: Any, where: str) -> Any:
-    """Return the snapshot of what is in a set or is a key. Raises Mistake for what can change."""
-    if type(value) in {int, str}:
+    def _number(self, value: object) -> None:
+        self._numbers[id(value)] = len(self._objects)
+        self._objects.append(value)
+
+    def _known(self, value: object) -> Any:
+        """Return a reference to an object that is already numbered or is a constant, else None."""
+        key = id(value)
+        if key in self._numbers:
+            if key in self._unbuilt:
+                raise Mistake(
+                    f"{self._where} has a {type(value).__name__} that contains itself; use a list or dict"
+                )
+            self.has_aliases = True
+            return Again(self._numbers[key])
+        return self._sentinel(value) if key in CONSTANTS else None
+
+    def _sentinel(self, value: Any) -> Constant:
+        constant, cls = CONSTANTS[id(value)], type(value)
+        if cls is object or not self._checks_constants:
+            return constant
+        fork, layout = self._fork(), layout_of(cls)
+        fork._checks_constants = False
+        attributes = {} if layout.is_library else layout.attributes(value)
+        parts = [item for item in attributes.items() if type(getattr(cls, item[0], 0)) is not cached_property]
+        if layout.native in CONTAINERS:
+            parts.append(("", layout.native(value) if cls is not defaultdict else dict(value)))
+        contents = [fork._any(part) for part in parts if fork._can_freeze(part)]
+        if constant.reference.contents is None:
+            constant.reference.contents = contents
+        if constant.reference.contents != contents:
+            raise Mistake(
+                f"{self._where} is {constant}, which is defined outside the state and has been modified; "
+                "store a copy of it"
+            )
+        return constant
+
+    def _can_freeze(self, value: object) -> bool:
+        try:
+            self._fork().freeze(value)
+        except Mistake:
+            return False
+        return True
+
+    # Built-in types
+
+    def _tuple(self, value: tuple[Any, ...]) -> Any:
+        return CONSTANTS.get(id(value)) or Tuple(self._each(value))
+
+    def _list(self, value: list[Any]) -> Any:
+        if id(value) in self._numbers or id(value) in CONSTANTS:
+            return self._known(value)
+        self._number(value)
+        return self._each(value)
+
+    def _dict(self, value: Any) -> Any:
+        value = canonical(value)
+        if known := self._known(value):
+            return known
+        self._number(value)
+        return (Unordered if type(value) is UnorderedDict else Dict)(self._pairs(value.items()))
+
+    def _set(self, value: Any) -> Any:
+        if type(value) is not InOrder:
+            value = canonical(value)
+        if id(value) in self._numbers or id(value) in CONSTANTS:
+            return self._known(value)
+        self._number(value)
+        members = self._members([*set.__iter__(value)])
+        return members if type(members) is frozenset else Object(constant_of(set), (), items=members)
+
+    def _frozenset(self, value: Any) -> Any:
+        if id(value) in CONSTANTS:
+            return CONSTANTS[id(value)]
+        members = self._members([*frozenset.__iter__(value)])
+        if type(members) is frozenset:
+            return FrozenSet(members)
+        return Object(constant_of(frozenset), (Tuple(members),), can_change=False)
+
+    def _members(self, members: list[Any]) -> Any:
+        """Freeze the members of a set: to a frozenset, or to a sorted tuple if they can have aliases."""
+        if PLAIN.issuperset(map(type, members)):
+            return frozenset(members)
+        fork, by_snapshot, is_numbered = self._fork(message=self._is_message), {}, False
+        for member in members:
+            by_snapshot[fork._any(member)] = member
+            if fork._objects:
+                fork, is_numbered = self._fork(message=self._is_message), True
+        if len(by_snapshot) < len(members):
+            raise Mistake(
+                f"{self._where} has a set of objects that differ only in identity; "
+                "give each a distinct attribute, or use a list"
+            )
+        if not is_numbered:
+            return frozenset(by_snapshot)
+        return self._each(by_snapshot[key] for key in sorted(by_snapshot, key=order_of))
+
+    def _process(self, value: Named) -> Who:
+        try:
+            name = value.name_
+        except AttributeError:
+            raise Mistake(
+                f"{self._where} is a {type(value).__name__} that is not in the System; pass it to System too"
+            ) from None
+        self._processes[name] = value
+        return _who(name)
+
+    def _member(self, value: Any) -> Any:
+        cls = type(value)
+        if isinstance(value, int | str):
+            return Member(constant_of(cls).name, value)
+        if not _is_encodable(cls):
+            owner = constant_of(cls)
+            return Constant(owner.module, f"{owner.name}.{value.name}", Reference(value))
+        if cls in AMBIGUOUS_ENUMS or (cls._member_type_ is not object and not self._is_message):
+            owner = constant_of(cls)
+            return Member(f"{owner.module}.{owner.name}", value)
         return value
-    alone = Freezer()
-    key = alone.freeze(value, where)
-    if alone.met():
-        raise Mistake(
-            f"{where} has a {type(value).__name__} in a set or as a key, though it can change "
-            "(expected a value, such as a frozen dataclass)"
+
+    def _function(self, value: Any) -> Any:
+        if id(value) in CONSTANTS or is_importable(value):
+            return constant_of(value)
+        if id(value) in self._unbuilt:
+            raise Mistake(f"{self._where} has a recursive nested function; make it a method")
+        if isinstance(value, FunctionType) and id(value) not in self._numbers:
+            self._shareable.add(id(value))
+            for name, cell in zip(value.__code__.co_freevars, value.__closure__ or (), strict=True):
+                if name in _assigned_cells(value.__code__):
+                    self._shareable.discard(id(cell))
+                elif id(cell) not in self._numbers:
+                    self._shareable.add(id(cell))
+        return self._instance(value)
+
+    def _cell(self, cell: CellType) -> Any:
+        if known := self._known(cell):
+            return known
+        self._number(cell)
+        contents = []
+        with suppress(ValueError):  # an empty cell
+            contents.append(cell.cell_contents)
+        return Object(constant_of(CellType), (), items=self._each(contents))
+
+    def _array(self, array: Any) -> Any:
+        from numpy import ndarray, shares_memory  # noqa: PLC0415  # slow to import
+
+        for other in self._objects:
+            if isinstance(other, ndarray) and other is not array and shares_memory(other, array):
+                raise Mistake(f"{self._where} shares memory with another array; store a .copy()")
+        return self._instance(array)
+
+    # Instances
+
+    def _instance(self, value: Any) -> Any:
+        if isinstance(value, set | dict):
+            value = canonical(value)
+        if known := self._known(value):
+            return known
+        layout = layout_of(type(value))
+        if layout.is_library or not layout.is_transparent:
+            return self._by_protocol(value, layout)
+        if self._is_message and (layout.hooks or layout.native is not object) and self._copies_exactly(value):
+            return self._by_protocol(value, layout)  # the form that trace ids are computed from
+        count, before = len(self._objects), (self.has_aliases, self._where, self._unbuilt)
+        try:
+            return self._directly(value, layout)
+        except Mistake:
+            if layout.hooks <= {"__new__"}:
+                raise
+        # It holds something like a lock or a socket, and its class says how to do without.
+        while len(self._objects) > count:
+            del self._numbers[id(self._objects.pop())]
+        self.has_aliases, self._where, self._unbuilt = before
+        return self._by_protocol(value, layout)
+
+    def _copies_exactly(self, value: object) -> bool:
+        try:
+            snapshot = self._fork()._by_protocol(value, layout_of(type(value)))
+            copy = Thawer(self._processes.__getitem__).thaw(snapshot)
+            return bool(self._fork()._any(copy) == self._fork()._any(value))
+        except (Exception, Mistake):  # noqa: BLE001  # the class's own hooks may raise anything
+            return False
+
+    def _directly(self, value: Any, layout: Layout) -> Object:
+        native, attributes = layout.native, layout.attributes(value)
+        if layout.is_frozen and _FIELDS_SET in attributes:
+            attributes[_FIELDS_SET] = frozenset(set.__iter__(attributes[_FIELDS_SET]))
+        is_value = layout.is_hashed_by_value and not attributes and native not in CONTAINERS
+        items = native.__iter__(value) if native in {list, deque} else ()
+        return self._record(
+            value,
+            _NEW if native is object and "__new__" not in layout.hooks else allocate,
+            (type(value), *(() if native is object else _native_arguments(value, native))),
+            attributes,
+            (None, items, native.items(value) if issubclass(native, dict) else ()),
+            can_change=not (layout.is_frozen or is_value),
         )
-    return key
+
+    def _by_protocol(self, value: Any, layout: Layout) -> Any:
+        cls = type(value)
+        if cls is object and self._is_message:
+            raise Mistake(
+                f"{self._where} has an object() that a step created, whose copy would equal nothing; "
+                "use a number as the token"
+            )
+        reducer = REDUCERS.get(cls) or copyreg.dispatch_table.get(cls)
+        try:
+            recipe: Any = reducer(value) if reducer else value.__reduce_ex__(3)
+        except (TypeError, PicklingError, NotImplementedError, RuntimeError) as error:
+            if isinstance(error, RecursionError):
+                raise
+            raise Mistake(
+                f"{self._where} is a {cls.__name__}, of which no snapshot can be taken; "
+                "use numbers, strings, lists, sets, dicts, and objects made of them"
+            ) from error
+        if isinstance(recipe, str):
+            return constant_of(value, (cls.__module__, recipe))
+        make, arguments, state, items, pairs = (*recipe, None, None, None)[:5]
+        attributes: dict[str, Any] = {}
+        if not hasattr(cls, "__setstate__"):  # the state is __dict__, or a pair of that and the slots
+            for part in state if isinstance(state, tuple) else (state,):
+                attributes |= part or {}
+            state = None
+        is_value = layout.is_frozen or (layout.is_hashed_by_value and not attributes and state is None)
+        if not self._is_message and layout.is_library and layout.is_hashed_by_value:
+            is_value = True
+            if type(state) is dict:  # a temporary, as that of a UUID
+                self._shareable.add(id(state))
+        elif cls.__module__ == "collections" or not (
+            layout.is_library or layout.hooks & {"__reduce__", "__reduce_ex__"} or self._is_message
+        ):  # add the attributes that the recipe leaves out
+            kept = state if isinstance(state, dict) else attributes
+            dropped = [pair for pair in layout.attributes(value).items() if pair[0] not in kept]
+            attributes.update(filter(self._can_freeze, dropped))
+        return self._record(
+            value, make, arguments, attributes, (state, items, pairs), can_change=not is_value
+        )
+
+    def _record(
+        self,
+        value: object,
+        make: object,
+        arguments: Iterable[Any],
+        attributes: dict[str, Any],
+        contents: tuple[Any, Any, Any],
+        *,
+        can_change: bool,
+    ) -> Object:
+        """Freeze the parts of an object in the order in which `Thawer` rebuilds them."""
+        where, unbuilt = self._where, self._unbuilt
+        if can_change:
+            self._number(value)
+            self._unbuilt = (*unbuilt, id(value))
+        call = self._each((make, *arguments))
+        self._unbuilt = unbuilt
+        names, frozen = sorted(attributes), []
+        for name in names:
+            part = attributes[name]
+            if type(part) not in PLAIN:
+                self._where = f"{where}.{name}"
+                part = _FREEZERS[type(part)](self, part)
+            frozen.append((name, part))
+        self._where = where
+        state, items, pairs = contents
+        return Object(
+            call[0],
+            call[1:],
+            tuple(frozen),
+            self._any(state),
+            self._each(items) if items else (),
+            self._pairs(pairs) if pairs else (),
+            can_change,
+            () if names == [*attributes] else tuple(attributes),
+        )
 
 
-def _constant(value: Any, where: str) -> Constant:
-    """Return the name of a class or a function. Raises Mistake if that does not lead back to it."""
-    constant = _name_of(value)
-    for _ in range(2):
-        with suppress(AttributeError, ImportError):
-            if _found(constant) is value:
-                return constant
-        _found.cache_clear()  # it may have been defined anew, as in a notebook
-    raise _without_snapshot(value, where)
+def _native_arguments(value: Any, native: Any) -> Iterable[Any]:
+    """Return the arguments with which `allocate` rebuilds the built-in part of an instance."""
+    arguments: Iterable[Any] = ()
+    if native is tuple and hasattr(value, "_fields"):
+        arguments = tuple.__iter__(value)
+    elif native in SCALARS:
+        arguments = native.__getnewargs__(value)
+    elif native in {set, frozenset}:
+        arguments = (frozenset(native.__iter__(value)),)
+    elif native is deque:
+        arguments = ((), value.maxlen)
+    elif native is defaultdict:
+        arguments = (value.default_factory,)
+    elif isinstance(value, BaseException):
+        arguments = native.__reduce__(value)[1]
+    return arguments
 
 
 @cache
-def _name_of(value: Any) -> Constant:
-    """Return one object for each class or function: its hash is then made once."""
-    return Constant(value.__module__ or "builtins", value.__qualname__)
-
-
-def _without_snapshot(value: Any, where: str) -> Mistake:
-    if isinstance(value, FunctionType):
-        return Mistake(
-            f"{where} has a function that no module has by its name (expected a def of a module, or a class, "
-            "as in defaultdict(int))"
-        )
-    return Mistake(
-        f"{where} is a {type(value).__name__}, of which no snapshot can be taken "
-        "(expected numbers, texts, lists, sets, dicts, and objects made of them)"
-    )
+def _who(name: str) -> Who:
+    return Who(ProcessId(name))
 
 
 @cache
-def _found(constant: Constant) -> Any:
-    found: Any = import_module(constant.module)
-    for part in constant.name.split("."):
-        found = getattr(found, part)
-    return found
+def _assigned_cells(code: CodeType) -> frozenset[str]:
+    return frozenset(step.argval for step in dis.get_instructions(code) if step.opname == "STORE_DEREF")
+
+
+@cache
+def _is_encodable(enum: Any) -> bool:
+    """Return whether the members of an enum are hashable and have distinct encodings."""
+    try:
+        return len({repr(encode(member)) for member in set(enum)}) == len(enum)
+    except TypeError:
+        return False
+
+
+class _Freezers(dict[type, Callable[[Freezer, Any], Any]]):
+    """The function that freezes each type."""
+
+    def __missing__(self, cls: type) -> Callable[[Freezer, Any], Any]:
+        bases = (Named, Enum, type, ModuleType, BuiltinFunctionType)
+        is_array = any((base.__module__, base.__name__) == ("numpy", "ndarray") for base in cls.__mro__)
+        default = Freezer._array if is_array else Freezer._instance
+        self[cls] = next((self[base] for base in bases if issubclass(cls, base)), default)
+        return self[cls]
+
+
+_FREEZERS = _Freezers(
+    {
+        bool: lambda _, value: _YES if value else _NO,
+        float: lambda _, value: Number(repr(value)),
+        bytes: lambda _, value: Octets(value.decode("latin-1")),
+        type: lambda _, value: constant_of(value),
+        ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
+        CodeType: lambda _, value: constant_of(value, ("", value.co_qualname)),
+        tuple: Freezer._tuple,
+        list: Freezer._list,
+        dict: Freezer._dict,
+        UnorderedDict: Freezer._dict,
+        set: Freezer._set,
+        InOrder: Freezer._set,
+        frozenset: Freezer._frozenset,
+        FrozenInOrder: Freezer._frozenset,
+        Named: Freezer._process,
+        Enum: Freezer._member,
+        FunctionType: Freezer._function,
+        BuiltinFunctionType: Freezer._function,
+        CellType: Freezer._cell,
+    }
+)
 
 
 class Thawer:
-    """Makes objects of one snapshot; `named` returns what stands for a process, by its name.
+    """Rebuilds the values of one `Freezer`, in the same order. `named` returns a process by its name."""
 
-    With `backward`, sets are gone through the other way round.
-    """
-
-    def __init__(self, named: Callable[[ProcessId], Any], *, backward: bool = False) -> None:
+    def __init__(self, named: Callable[[ProcessId], Any], **_: bool) -> None:
         self._named = named
-        self._backward = backward
-        self._made: list[Any] = []
+        self._objects: list[Any] = []
 
-    def thaw(self, value: Any) -> Any:  # noqa: C901, PLR0911, PLR0912  # a type a line
-        """Return what a value was frozen of, as a new object."""
-        kind = type(value)
-        if kind is int or kind is str or value is None:
-            return value
-        if kind is Truth:
-            return value is Truth.YES
-        if kind is Who:
-            return self._named(value.name)
-        if kind is tuple:
-            made: Any = []
-            self._made.append(made)
-            made.extend([self.thaw(one) for one in value])
-            return made
-        if kind is Tuple:
-            return tuple([self.thaw(one) for one in value.items])
-        if kind is Dict:
-            made = {}
-            self._made.append(made)
-            pairs = [(self.thaw(key), self.thaw(one)) for key, one in value.pairs]
-            made.update(pairs)
-            return made
-        if kind is frozenset:
-            made = Backward() if self._backward else InOrder()
-            self._made.append(made)
-            made.update([self.thaw(one) for one in value])
-            return made
-        if kind is FrozenSet:
-            in_order = FrozenBackward if self._backward else FrozenInOrder
-            return in_order([self.thaw(one) for one in value.items])
-        if kind is Again:
-            return self._made[value.number]
-        if kind is Number:
-            return float(value.text)
-        if kind is Member:
-            return value.member
-        if kind is Octets:
-            return value.text.encode("latin-1")
-        if kind is Constant:
-            return _found(value)
-        return self._thaw_object(value) if kind is Object else value
+    def thaw(self, snapshot: Any) -> Any:
+        """Return a new value for a snapshot."""
+        thaw = _THAWERS.get(type(snapshot))
+        return snapshot if thaw is None else thaw(self, snapshot)
 
-    def _thaw_object(self, value: Object) -> Any:
-        number = len(self._made)
-        if value.can_change:
-            self._made.append(None)  # its place is before those of what it is made of
-        made = _found(value.make)(*[self.thaw(one) for one in value.arguments])
-        if value.can_change:
-            self._made[number] = made
-        for name, frozen_one in value.attributes:
-            one = self.thaw(frozen_one)
-            if isinstance(getattr(type(made), name, None), MemberDescriptorType):  # a slot
-                object.__setattr__(made, name, one)
+    def substitute(self, replacements: Mapping[int, Any]) -> None:
+        """Resolve later aliases of some thawed objects, given by id, to other objects."""
+        self._objects = [replacements.get(id(value), value) for value in self._objects]
+
+    def _each(self, snapshots: Iterable[Any]) -> list[Any]:
+        return [_THAWERS[type(item)](self, item) if type(item) in _THAWERS else item for item in snapshots]
+
+    def _list(self, snapshot: tuple[Any, ...]) -> list[Any]:
+        value: list[Any] = []
+        self._objects.append(value)
+        value += self._each(snapshot)
+        return value
+
+    def _dict(self, snapshot: Dict) -> dict[Any, Any]:
+        value: dict[Any, Any] = {} if type(snapshot) is Dict else UnorderedDict()
+        self._objects.append(value)
+        dict.update(value, [(self.thaw(key), self.thaw(item)) for key, item in snapshot.pairs])
+        return value
+
+    def _set(self, snapshot: frozenset[Any]) -> InOrder:
+        value = InOrder(self._each(snapshot) if snapshot else ())
+        self._objects.append(value)  # its members have no numbers
+        return value
+
+    def _instance(self, snapshot: Object) -> Any:
+        number = len(self._objects)
+        if snapshot.can_change:
+            self._objects.append(None)  # numbered before its arguments
+        make, arguments = self.thaw(snapshot.make), self._each(snapshot.arguments)
+        if make is getattr and type(snapshot.arguments[0]) is Who and isinstance(arguments[0], str):
+            return ".".join(arguments)  # a method of a process that is represented by its name
+        value = (InOrder if make is set else FrozenInOrder if make is frozenset else make)(*arguments)
+        if snapshot.can_change:
+            self._objects[number] = value
+        layout = layout_of(type(value))
+        attributes = {name: self.thaw(part) for name, part in snapshot.attributes}
+        if snapshot.state is not None:
+            value.__setstate__(self.thaw(snapshot.state))
+        if layout.is_frozen and _FIELDS_SET in attributes:
+            attributes[_FIELDS_SET] = set(frozenset.__iter__(attributes[_FIELDS_SET]))
+        for name in snapshot.order or attributes:
+            layout.set(value, name, attributes[name])
+        if snapshot.items or snapshot.pairs:
+            self._fill(value, layout.native if layout.native in CONTAINERS else type(value), snapshot)
+        return value
+
+    def _fill(self, value: Any, cls: Any, snapshot: Object) -> None:
+        for item in self._each(snapshot.items):
+            if cls is CellType:
+                value.cell_contents = item
             else:
-                made.__dict__[name] = one
-        if value.state is not None:
-            made.__setstate__(self.thaw(value.state))
-        for one in value.items:
-            made.append(self.thaw(one))
-        for key, one in value.pairs:
-            made[self.thaw(key)] = self.thaw(one)
-        return made
+                (cls.add if cls is set else cls.append)(value, item)
+        for key, item in snapshot.pairs:
+            cls.__setitem__(value, self.thaw(key), self.thaw(item))
+
+
+_THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
+    Truth: lambda _, snapshot: snapshot is _YES,
+    Number: lambda _, snapshot: float(snapshot.text),
+    Octets: lambda _, snapshot: snapshot.text.encode("latin-1"),
+    Member: lambda _, snapshot: snapshot.member,
+    Constant: lambda _, snapshot: snapshot.reference.target,
+    Who: lambda thawer, snapshot: thawer._named(snapshot.name),
+    Again: lambda thawer, snapshot: thawer._objects[snapshot.number],
+    Tuple: lambda thawer, snapshot: tuple(thawer._each(snapshot.items)),
+    FrozenSet: lambda thawer, snapshot: FrozenInOrder(thawer._each(snapshot.items)),
+    tuple: Thawer._list,
+    frozenset: Thawer._set,
+    Dict: Thawer._dict,
+    Unordered: Thawer._dict,
+    Object: Thawer._instance,
+}
+
+
+def copy_default(cls: type, default: Any) -> Any:
+    """Return a deep copy of the default of a field, in which constants keep their identity."""
+    if type(default) in PLAIN or type(default) is bool:
+        return default
+    Survey([cls, default]).register()
+    freezer = Freezer()
+    try:
+        snapshot = freezer.freeze(default)
+    except Mistake:  # System reports it, with the name of the field
+        return default
+    return Thawer(freezer._processes.__getitem__).thaw(snapshot)

@@ -1,10 +1,10 @@
-"""The values of snapshots: what is frozen stands for an ordinary Python object, and reads as one."""
+"""The records that snapshots consist of. Their class and field names are hashed into trace ids."""
 
 from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.encoding import Opaque, words
 from seatrial.core.errors import Mistake, expected
@@ -36,7 +36,7 @@ class Named:
 
 @frozen(cache_hash=True)
 class Who(Opaque):
-    """A process, by its name: a record of its own, as a text with that name is something else."""
+    """A reference to a process, distinct from the string with its name."""
 
     name: ProcessId
 
@@ -45,7 +45,7 @@ class Who(Opaque):
 
 
 class Truth(Enum):
-    """True or False, which Python takes to be equal to 1 and 0."""
+    """A bool, distinct from 1 and 0."""
 
     NO = False
     YES = True
@@ -82,7 +82,7 @@ class Unset(Enum):
 
 @frozen(cache_hash=True)
 class Number(Opaque):
-    """A number such as 1.0, which Python takes to be equal to 1; as text, by which nan is equal to itself."""
+    """A float, as text: 1.0 differs from 1, and NaN equals itself."""
 
     text: str
 
@@ -92,7 +92,7 @@ class Number(Opaque):
 
 @frozen(cache_hash=True)
 class Member(Opaque):
-    """A member of an Enum that is a number or a text as well, and for Python equal to that."""
+    """An enum member with the name of its class, distinct from the value that it equals."""
 
     of: str
     member: Any
@@ -113,7 +113,7 @@ class Octets(Opaque):
 
 @frozen(cache_hash=True)
 class Tuple(Opaque):
-    """A tuple. A list, of which there are more, is a tuple itself."""
+    """A tuple. Lists are more common, so their snapshots are the plain tuples."""
 
     items: tuple[Any, ...]
 
@@ -123,7 +123,7 @@ class Tuple(Opaque):
 
 @frozen(cache_hash=True)
 class FrozenSet(Opaque):
-    """A frozenset. A set is one itself."""
+    """A frozenset. The snapshot of a set is a plain frozenset."""
 
     items: frozenset[Any]
 
@@ -133,7 +133,7 @@ class FrozenSet(Opaque):
 
 @frozen(cache_hash=True)
 class Dict(Opaque):
-    """A dict: its keys and values in their order, by which it is gone through."""
+    """A dict, in insertion order."""
 
     pairs: tuple[tuple[Any, Any], ...]
 
@@ -148,11 +148,31 @@ class Dict(Opaque):
 
 
 @frozen(cache_hash=True)
+class Unordered(Dict):
+    """A dict that was filled in the iteration order of a set."""
+
+
+class Reference:
+    """The object behind a `Constant`, hidden from code that walks or compares records."""
+
+    __slots__ = ("contents", "namespace", "target")
+
+    namespace: dict[str, Any]
+    """For a code object, its globals."""
+
+    def __init__(self, target: Any) -> None:
+        self.target = target
+        self.contents: Any = None
+        """For a sentinel, its first snapshot, which shows if it is modified."""
+
+
+@frozen(cache_hash=True)
 class Constant(Opaque):
-    """A class or a function of a module, by its name."""
+    """An object that keeps its identity, such as a class or a sentinel, compared by name."""
 
     module: str
     name: str
+    reference: Reference = field(eq=False, repr=False)
 
     def __str__(self) -> str:
         return self.name
@@ -170,10 +190,10 @@ class Again(Opaque):
 
 @frozen(cache_hash=True)
 class Object(Opaque):
-    """Any other object: what makes it, of which arguments; its attributes, or its state; its items.
+    """Any other object: ``make(*arguments)``, filled as the copy protocol would fill it.
 
-    `attributes` are pairs of a name and a value, in the order of the names. `pairs` are those of a mapping,
-    as a `Dict`; of an OrderedDict in its own order. What `can_change` may have aliases.
+    `attributes` are sorted by name, and `order` is their original order if that differs. Only an object that
+    `can_change` has aliases.
     """
 
     make: Any
@@ -181,18 +201,17 @@ class Object(Opaque):
     attributes: tuple[tuple[str, Any], ...] = ()
     state: Any = None
     items: tuple[Any, ...] = ()
-    pairs: Dict | tuple[tuple[Any, Any], ...] = ()
+    pairs: tuple[tuple[Any, Any], ...] = ()
     can_change: bool = True
+    order: tuple[str, ...] = field(default=(), eq=False, repr=False)
 
     def named(self) -> Mapping[str, Any]:
         return dict(self.attributes)
 
     def __str__(self) -> str:
-        kind, *given = self.arguments if self.make == NEW else (self.make, *self.arguments)
-        said = [words(one) for one in given]
-        said += [f"{name}={words(value)}" for name, value in self.attributes]
-        said += [words(one) for one in (self.state, self.items, self.pairs) if one]
-        return f"{str(kind).rpartition('.')[2]}({', '.join(said)})"
-
-
-NEW = Constant("copyreg", "__newobj__")
+        takes_class = getattr(self.make, "name", None) in {"__newobj__", "allocate"}
+        cls, *arguments = self.arguments if takes_class else (self.make, *self.arguments)
+        parts = [*map(words, arguments)]
+        parts += [f"{name}={words(value)}" for name, value in self.attributes if not name.startswith("__")]
+        parts += [words(part) for part in (self.state, self.items, self.pairs) if part]
+        return f"{str(cls).rpartition('.')[2]}({', '.join(parts)})"

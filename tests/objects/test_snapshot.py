@@ -60,8 +60,8 @@ def frozen(value: Any) -> Any:
     return Freezer().freeze(value)
 
 
-def thawed(snapshot: Any, *, backward: bool = False) -> Any:
-    return Thawer(lambda name: name, backward=backward).thaw(snapshot)
+def thawed(snapshot: Any) -> Any:
+    return Thawer(lambda name: name).thaw(snapshot)
 
 
 def exactly(value: Any) -> Any:
@@ -81,10 +81,9 @@ def test_there_and_back(value: Any) -> None:
     """What is made of a snapshot is the value again, types and all, and has the same snapshot."""
     snapshot = frozen(value)
     hash(snapshot)
-    for backward in (False, True):
-        back = thawed(snapshot, backward=backward)
-        assert exactly(value) == exactly(back)
-        assert snapshot == frozen(back)
+    back = thawed(snapshot)
+    assert exactly(value) == exactly(back)
+    assert snapshot == frozen(back)
 
 
 @settings(max_examples=200)
@@ -292,14 +291,14 @@ def test_cycles() -> None:
 )
 def test_what_has_no_snapshot(value: Any, said: str) -> None:
     """What cannot be copied is refused, by the name of its type."""
-    with pytest.raises(Mistake, match=f"^{said}.*no snapshot can be taken .expected numbers"):
+    with pytest.raises(Mistake, match=f"^{said}.*no snapshot can be taken; use numbers"):
         frozen(value)
 
 
-def test_what_changes_is_no_key() -> None:
-    """An object that can change cannot be in a set, as its place there would depend on what it was."""
-    with pytest.raises(Mistake, match="a Slotted in a set or as a key, though it can change"):
-        frozen({Slotted(1)})
+def test_indistinguishable_members_are_refused() -> None:
+    """They have no canonical order."""
+    with pytest.raises(Mistake, match="differ only in identity"):
+        frozen({Slotted(1), Slotted(1)})
 
 
 def test_a_process_is_not_its_name() -> None:

@@ -1,0 +1,91 @@
+"""Recipes for built-in objects that the copy protocol rejects or detaches from their container."""
+
+from collections import OrderedDict, deque
+from collections.abc import Callable
+from gc import get_referents
+from itertools import islice
+from operator import length_hint
+from types import CodeType, FunctionType, MappingProxyType, MethodType
+from typing import Any
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.constants import code_constant, globals_of
+
+Recipe = tuple[Any, ...]
+"""A result of ``__reduce__``."""
+
+_PARTS = ("keys", "values", "items")
+VIEWS = {type(getattr(cls(), part)()): part for cls in (dict, OrderedDict) for part in _PARTS}
+"""The method that returns each type of dict view."""
+
+_DIRECTIONS: tuple[Any, ...] = (iter, reversed)
+DICT_ITERATORS = {
+    type(direction(getattr({}, part)())): (part, direction) for part in _PARTS for direction in _DIRECTIONS
+}
+
+
+def dict_behind(value: object) -> Any:
+    """Return the dict of a view or an iterator; None if the iterator is exhausted."""
+    return next((referent for referent in get_referents(value) if isinstance(referent, dict)), None)
+
+
+def view(mapping: Any, part: str) -> Any:
+    """Rebuild a dict view."""
+    return getattr(OrderedDict if isinstance(mapping, OrderedDict) else dict, part)(mapping)
+
+
+def dict_iterator(mapping: Any, part: str, direction: Any, remaining: int) -> Any:
+    """Rebuild a dict iterator."""
+    iterator = direction(getattr(dict, part)(mapping))
+    deque(islice(iterator, len(mapping) - remaining), maxlen=0)
+    return iterator
+
+
+def function(code: CodeType, cells: Any, defaults: Any, keywords: Any) -> FunctionType:
+    """Rebuild a lambda or a nested function."""
+    rebuilt = FunctionType(code, globals_of(code), None, defaults, cells)
+    rebuilt.__kwdefaults__ = dict(keywords)
+    return rebuilt
+
+
+def _reduce_dict_iterator(iterator: Any) -> Recipe:
+    mapping = dict_behind(iterator)
+    if mapping is None:
+        return iter, ((),)
+    try:
+        remaining = len(iterator.__reduce__()[1][0])
+    except RuntimeError:
+        remaining = -1
+    if remaining != length_hint(iterator):
+        raise Mistake("a dict's keys change while an iterator over it is kept; iterate over list(...) of it")
+    return dict_iterator, (mapping, *DICT_ITERATORS[type(iterator)], remaining)
+
+
+def _reduce_function(value: FunctionType) -> Recipe:
+    code_constant(value.__code__, value.__globals__)
+    keywords = tuple((value.__kwdefaults__ or {}).items())
+    return function, (value.__code__, value.__closure__, value.__defaults__, keywords), vars(value)
+
+
+def _reduce_method(method: MethodType) -> Recipe:
+    owner, name = method.__self__, method.__name__
+    found = getattr(owner if isinstance(owner, type) else type(owner), name, None)
+    if found is method.__func__ or found == method:
+        return getattr, (owner, name)
+    return MethodType, (method.__func__, owner)  # private, overridden or renamed
+
+
+def _refuse_iterator(iterator: object) -> Recipe:
+    raise Mistake(f"a {type(iterator).__name__} is kept between steps; iterate over list(...) or sorted(...)")
+
+
+REDUCERS: dict[type, Callable[[Any], Recipe]] = {
+    FunctionType: _reduce_function,
+    MethodType: _reduce_method,
+    MappingProxyType: lambda proxy: (MappingProxyType, tuple(get_referents(proxy))),
+    **dict.fromkeys(VIEWS, lambda value: (view, (dict_behind(value), VIEWS[type(value)]))),
+    **dict.fromkeys(DICT_ITERATORS, _reduce_dict_iterator),
+    # A copy of one of these would not notice that its container has changed.
+    **{type(iter(cls())): _refuse_iterator for cls in (set, deque, OrderedDict)},
+    type(reversed(deque[None]())): _refuse_iterator,
+}

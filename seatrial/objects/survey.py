@@ -1,0 +1,237 @@
+"""Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
+
+import dis
+from collections import deque
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from enum import Enum, IntEnum
+from functools import cached_property, lru_cache, partial, partialmethod
+from inspect import CO_GENERATOR, isroutine
+from types import CodeType, FunctionType, MethodType, ModuleType, SimpleNamespace
+from typing import Any
+
+from seatrial.objects import constants
+from seatrial.objects.layout import is_library, layout_of
+from seatrial.objects.values import Named
+
+_ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
+_CONSTRUCTORS = frozenset({"__init__", "__post_init__", "__attrs_post_init__", "__new__"})
+_WRAPPERS = (staticmethod, classmethod, property, cached_property, partial, partialmethod, MethodType)
+_TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "IPython", "ipykernel"})
+
+
+class Reach(IntEnum):
+    """How an object is reached, which decides whether it is state or a constant."""
+
+    FIELD = 0
+    """Only through the initial state."""
+    DECLARED = 1
+    """Through a variable that no step or property mentions."""
+    MENTIONED = 2
+    """Through a variable that a step or property mentions."""
+
+
+class _Names:
+    """The names that a code object and the code nested in it use."""
+
+    def __init__(self, code: CodeType) -> None:
+        self.loaded: set[str] = set()
+        self.stored: set[str] = set()
+        self.compared: set[str] = set()
+        self.of_class: set[str] = set()
+        self.attributes: set[str] = set()
+        self.generators: list[CodeType] = []
+        self._read(code)
+
+    def _read(self, code: CodeType) -> None:
+        if code.co_flags & CO_GENERATOR and code.co_name != "<genexpr>":
+            self.generators.append(code)
+        self.attributes.update(code.co_names)
+        steps = [step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG"]
+        for index, step in enumerate(steps):
+            previous = steps[index - 1]
+            if step.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
+                self.loaded.add(step.argval)
+            elif step.opname in {"STORE_ATTR", "DELETE_ATTR"}:
+                if code.co_name not in _CONSTRUCTORS or "self" not in previous.argrepr:
+                    self.stored.add(step.argval)
+            elif step.opname == "IS_OP" and previous.opname != "LOAD_CONST":
+                self.compared.update(str(operand.argval) for operand in steps[max(index - 3, 0) : index])
+            elif step.opname == "LOAD_ATTR" and previous.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
+                self.of_class.add(f"{previous.argval}.{step.argval}")
+        for nested in code.co_consts:
+            if isinstance(nested, CodeType):
+                self._read(nested)
+
+
+_names_in = lru_cache(4096)(_Names)
+
+
+def _is_foreign(module: object) -> bool:
+    name = str(module)
+    return is_library(name) or (name.partition(".")[0] in _TOOLS and not name.startswith("seatrial.examples"))
+
+
+class Survey:
+    """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
+
+    def __init__(self, roots: Iterable[object], reach: Reach = Reach.FIELD) -> None:
+        self.generators: dict[CodeType, dict[str, Any]] = {}
+        """The code of each generator function, with its globals."""
+        self._stored: set[str] = set()
+        self._compared: set[str] = set()
+        self._of_class: set[str] = set()
+        self._namespaces: dict[int, dict[str, Any]] = {}
+        self._found: dict[int, tuple[Any, Reach, str]] = {}
+        self._variables: dict[int, list[str]] = {}
+        self._defaults: list[tuple[type, str, Any]] = []
+        self._process_bases: set[type] = set()
+        self._queue: deque[tuple[Any, Reach, str]] = deque((root, reach, "object") for root in roots)
+        self._walk()
+        for cls, name, value in self._defaults:
+            if f"{cls.__name__}.{name}" in self._of_class:
+                self._add_variable(value, Reach.MENTIONED, name)
+            elif name.isupper():
+                self._add_variable(value, Reach.DECLARED, name)
+        for namespace in self._namespaces.values():
+            for name, value in namespace.items():
+                if name.strip("_0123456789") and self._is_in_model(value):  # not a notebook's history
+                    self._add_variable(value, Reach.DECLARED, name)
+        self._walk()
+
+    def may_assign(self, attribute: str) -> bool:
+        """Return whether any code but a constructor may assign an attribute of this name."""
+        return attribute in self._stored or "*" in self._stored
+
+    def register(self, *, is_new_model: bool = False) -> None:
+        """Make constants of the objects whose identity matters."""
+        definitions, instances = [], []
+        for value, reach, name in self._found.values():
+            if isinstance(value, type) or (isinstance(value, FunctionType) and reach > Reach.FIELD):
+                definitions.append((value, *constants.name_of(value)))
+            elif self._is_sentinel(value, reach):
+                instances.append((value, "", self._variables.get(id(value), [name])[0]))
+        definitions.sort(key=lambda entry: not constants.is_importable(entry[0]))
+        constants.register([*definitions, *instances], is_new_model=is_new_model)
+
+    def _is_in_model(self, value: Any) -> bool:
+        members = value.values() if type(value) is dict else value if type(value) in {list, tuple} else ()
+        return id(value) in self._found or any(
+            id(member) in self._found and not callable(member) for member in members
+        )
+
+    def _is_sentinel(self, value: Any, reach: Reach) -> bool:
+        cls: Any = type(value)
+        if isinstance(value, (Named, Enum, ModuleType, *_WRAPPERS)) or isroutine(value):
+            return False
+        if cls is object or id(value) in constants.CONSTANTS:
+            return True
+        if cls.__eq__ is not object.__eq__:  # a copy would do, but for `is`
+            is_compared = not self._compared.isdisjoint(self._variables.get(id(value), ()))
+            return is_compared and reach is Reach.MENTIONED and (cls is not tuple or bool(value))
+        if reach is not Reach.DECLARED:
+            return reach is Reach.MENTIONED
+        layout = layout_of(cls)
+        return layout.native is object and all(
+            not self.may_assign(name) and (type(item) in _ATOMS or layout_of(type(item)).is_hashed_by_value)
+            for name, item in layout.attributes(value).items()
+        )
+
+    def _add_variable(self, value: object, reach: Reach, name: str) -> None:
+        self._variables.setdefault(id(value), []).append(name)
+        self._queue.append((value, reach, name))
+
+    def _walk(self) -> None:
+        while self._queue:
+            value, reach, name = self._queue.popleft()
+            known = self._found.get(id(value))
+            if type(value) in _ATOMS or (known and (known[1] >= reach or isinstance(value, type))):
+                continue
+            self._found[id(value)] = value, reach, name
+            if isinstance(value, type):
+                self._visit_class(value)
+            elif isinstance(value, FunctionType):
+                self._visit_function(value, reach)
+            elif not isinstance(value, ModuleType):
+                inner = Reach.FIELD if isinstance(value, Named) else reach
+                if not _is_foreign(type(value).__module__):
+                    self._queue.append((type(value), reach, name))
+                self._queue.extend((part, inner, label) for label, part in _parts(value, name))
+
+    def _visit_class(self, cls: type) -> None:
+        if _is_foreign(cls.__module__):
+            return
+        if issubclass(cls, Named):
+            self._process_bases.update(cls.__mro__)
+        self._queue.extend((base, Reach.FIELD, "") for base in (*cls.__bases__, type(cls)))
+        for name, value in vars(cls).items():
+            is_method = hasattr(type(value), "__get__")
+            if name.startswith(("__", "_abc_")) and not is_method:
+                continue
+            if cls not in self._process_bases or (is_method and name not in _CONSTRUCTORS):
+                self._add_variable(value, Reach.MENTIONED, name)
+            else:
+                self._queue.append((value, Reach.FIELD, name))
+                self._defaults.append((cls, name, value))
+
+    def _visit_function(self, function: FunctionType, reach: Reach) -> None:
+        code, namespace = function.__code__, function.__globals__
+        self._queue.append((vars(function).get("__wrapped__"), reach, ""))
+        if _is_foreign(namespace.get("__name__")):
+            return
+        names = _names_in(code)
+        self._namespaces[id(namespace)] = namespace
+        self._stored |= names.stored
+        if code.co_name not in _CONSTRUCTORS and names.attributes & {
+            "setattr",
+            "delattr",
+            "vars",
+            "__dict__",
+        }:
+            self._stored.add("*")
+        self._compared |= names.compared
+        self._of_class |= names.of_class
+        self.generators.update(dict.fromkeys(names.generators, namespace))
+        is_setup = reach is Reach.FIELD and code.co_name in _CONSTRUCTORS
+        of_globals = Reach.DECLARED if is_setup else Reach.MENTIONED
+        variables = [(name, namespace.get(name), of_globals) for name in sorted(names.loaded)]
+        for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
+            with suppress(ValueError):  # an empty cell
+                variables.append((name, cell.cell_contents, reach))
+        modules = set()
+        for name, value, level in variables:  # grows by the attributes of modules
+            self._add_variable(value, level, name)
+            if isinstance(value, ModuleType) and value not in modules:
+                modules.add(value)
+                used = sorted(names.attributes & vars(value).keys())
+                variables.extend((attribute, vars(value)[attribute], level) for attribute in used)
+        defaults = (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values())
+        self._queue.extend((value, reach, "default") for value in defaults)
+
+
+def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
+    """Yield the objects that a value holds, each with a name for readers."""
+    layout = layout_of(type(value))
+    if isinstance(value, dict):
+        for index, (key, item) in enumerate(dict.items(value)):
+            yield f"{name}.key{index}", key
+            yield f"{name}[{key if type(key) in _ATOMS else index}]", item
+    elif isinstance(value, list | tuple | deque | set | frozenset):
+        yield from ((f"{name}[{index}]", item) for index, item in enumerate(layout.native.__iter__(value)))
+    if isinstance(value, SimpleNamespace) or not _is_foreign(type(value).__module__):
+        yield from (vars(value) if isinstance(value, Named) else layout.attributes(value)).items()
+    elif layout.is_library:
+        for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):
+            yield name, getattr(value, attribute, None)
+
+
+def register_model(processes: Iterable[object]) -> Survey:
+    """Register the constants of a system. Call this before freezing its processes."""
+    survey = Survey(processes)
+    survey.register(is_new_model=True)
+    return survey
+
+
+def register_function(function: object) -> None:
+    """Register the constants that a property mentions."""
+    Survey([function], Reach.MENTIONED).register()
