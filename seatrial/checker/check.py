@@ -126,7 +126,7 @@ def _with_apart(case: Case, result: Result, engine: Engine, tell: Tell, memory: 
 
 def kinds_of(case: Case) -> list[str]:
     """Name the kinds of action that a system has some of."""
-    return [kind.name for kind in case.system.kinds if kind.static or kind.about is not None]
+    return [kind.name for kind in case.system.kinds if kind.required or kind.static or kind.about is not None]
 
 
 def check_never(case: Case, never: Collection[str]) -> None:

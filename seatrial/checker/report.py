@@ -45,7 +45,7 @@ class Report:
     @property
     def is_reached(self) -> bool | None:
         """Whether the witness that was asked for is reached; None if that is open, or none was."""
-        if self.case.witness is None:
+        if self.case.witness is None or no_failure.name in self.result.violated:
             return None
         return {Verdict.VIOLATED: True, Verdict.HOLDS: False}.get(self.result.verdict)
 

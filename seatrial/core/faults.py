@@ -108,6 +108,14 @@ def react(environment: Environment, event: Event) -> Outcome | None:  # noqa: PL
             return None
 
 
+FAULT_COUNTERS = frozenset({"crashes", "stops", "losses", "duplicates", "cuts", "partitions"})
+
+
+def is_fault(event: Event) -> bool:
+    """Return whether an event of the environment is a fault, as opposed to a request or a repair."""
+    return isinstance(event, Cut | Partition) or (isinstance(event, Spend) and event.field in FAULT_COUNTERS)
+
+
 def budget(field: str, limit: int) -> Bound:
     """Bound the count of a field in a whole run."""
     return Bound(field, limit, Environment, lambda environment: int(getattr(environment, field)))

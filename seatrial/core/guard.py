@@ -19,7 +19,16 @@ from seatrial.core.rule import Mutant
 from seatrial.core.system import About, Action, ActionKind, System, check_parts
 
 AGAIN_AT_FIRST, AGAIN_EVERY = 500, 200
-"""So many questions are put twice, and then one in so many: two answers show that a reaction is not pure."""
+"""Reactions of core models are evaluated twice at first, and then at this interval, to detect impurity."""
+
+
+class Interruption(BaseException):
+    """Raised into a model's code from outside to stop it. It is never the model's failure."""
+
+
+@frozen
+class Failed:
+    """The event that a failed part of a joint action passes on. Every process accepts and forwards it."""
 
 
 @frozen
@@ -54,17 +63,22 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
     """
     asked, answer = 0, _answering(system, mutant)
     last: tuple[Local, str] = None, repr(None)
+    repeated = {process for kind in system.kinds for action in kind.static for process in _repeated(action)}
     kinds = (
-        kind if kind.about is None else evolve(kind, about=_about(system, kind)) for kind in system.kinds
+        kind if kind.about is None else evolve(kind, about=_about(system, kind, repeated))
+        for kind in system.kinds
     )
     bounds = (evolve(bound, measure=_measure(bound)) for bound in system.bounds)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         nonlocal asked, last
+        # The rest of a joint action must not disable the step that failed.
+        if type(event) is Failed:
+            return Outcome(local, passes=event)
         if isinstance(local, Failure):
-            return None
+            return Outcome(local, passes=Failed()) if process in repeated else None
         asked += 1
-        if asked > AGAIN_AT_FIRST and asked % AGAIN_EVERY:
+        if system.checks_purity or (asked > AGAIN_AT_FIRST and asked % AGAIN_EVERY):
             return answer(process, local, event)
         if last[0] is not local:  # engines put several questions to one local state in a row
             last = local, repr(local)
@@ -82,7 +96,14 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
             )
         return outcome
 
-    return evolve(system, react=react, kinds=tuple(kinds), bounds=tuple(bounds))
+    trusted = system.trusts_symmetry and mutant is None
+    return evolve(system, react=react, kinds=tuple(kinds), bounds=tuple(bounds), trusts_symmetry=trusted)
+
+
+def _repeated(action: Action) -> set[ProcessId]:
+    """Return the processes that have several parts in an action."""
+    processes = [process for process, _ in action.parts]
+    return {process for process in processes if processes.count(process) > 1}
 
 
 def _answering(system: System, mutant: Mutant | None) -> React:
@@ -90,6 +111,7 @@ def _answering(system: System, mutant: Mutant | None) -> React:
     known = frozenset(system.processes)
 
     def answer(process: ProcessId, local: Local, event: Event) -> Outcome | None:
+        kind = Failure
         try:
             outcome: object = system.react(process, local, event)  # whatever a user's function returns
             if outcome is None:
@@ -105,9 +127,11 @@ def _answering(system: System, mutant: Mutant | None) -> React:
                 return outcome
         except WrongUsage:
             raise
-        except Exception as error:  # noqa: BLE001  # whatever a model raises is a counterexample
+        except Mistake as error:
+            kind, wrong = Refusal, f"{error}{_location(error)}"
+        except BaseException as error:  # noqa: BLE001  # whatever a model raises is a counterexample
             wrong = raised(error)
-        return Outcome(Failure(f"{process} failed at {type(event).__name__}: {wrong}"))
+        return Outcome(kind(f"{process} failed at {type(event).__name__}: {wrong}"), passes=Failed())
 
     return answer
 
@@ -143,19 +167,20 @@ def _check_address(system: System, mutant: Mutant | None, process: ProcessId, me
         )
 
 
-def _about(system: System, kind: ActionKind) -> About:
-    """Return the function that makes a kind's action about a message; what it returns is looked at."""
+def _about(system: System, kind: ActionKind, repeated: set[ProcessId]) -> About:
+    """Wrap `kind.about` to validate its actions, and to add their repeated processes to `repeated`."""
 
     def about(message: Message) -> Action | None:
         assert kind.about is not None
         try:
             action: object = kind.about(message)
-        except Exception as error:
+        except BaseException as error:
             raise WrongUsage(f"the kind {kind.name} failed at {message}: {raised(error)}") from error
         if action is not None and not isinstance(action, Action):
             raise WrongUsage(f"the kind {kind.name} returned {_shown(action)} (expected an Action, or None)")
         if action is not None:
             check_parts(action, system.processes)
+            repeated.update(_repeated(action))
         return action
 
     return about
@@ -165,9 +190,11 @@ def _measure(bound: Bound) -> Callable[[Local], int]:
     """Return the function that measures a local state for a bound; what it returns is looked at."""
 
     def measure(local: Local) -> int:
+        if isinstance(local, Failure):
+            return 0
         try:
             found: object = bound.measure(local)
-        except Exception as error:
+        except BaseException as error:
             raise WrongUsage(f"the bound {bound.name} failed at {local!r}: {raised(error)}") from error
         if not isinstance(found, int):
             raise WrongUsage(f"the bound {bound.name} measured {found!r} (expected an integer)")
@@ -218,18 +245,21 @@ def unhashable(value: object) -> str | None:
 def raised(error: BaseException) -> str:
     """Return an exception in a sentence: what was raised, and the model's own line that it came from.
 
-    A MemoryError is raised again instead: it is a fact about the machine, never a counterexample.
+    Interruptions and MemoryError are raised again instead: they are never a counterexample.
     """
-    if isinstance(error, MemoryError):
+    if isinstance(error, MemoryError | KeyboardInterrupt | Interruption):
         raise error
     if isinstance(error, Mistake):
         return str(error)
-    said = " ".join(f"{type(error).__name__}: {error}".split()).rstrip(": ")
+    return " ".join(f"{type(error).__name__}: {error}".split()).rstrip(": ") + _location(error)
+
+
+def _location(error: BaseException) -> str:
     frames = extract_tb(error.__traceback__)
     if len(frames) < 2:  # raised by the call itself: wrong arguments, say
-        return said
+        return ""
     here = frames[-1]
-    return f"{said} ({Path(here.filename).name}, line {here.lineno}, in {here.name})"
+    return f" ({Path(here.filename).name}, line {here.lineno}, in {here.name})"
 
 
 def _shown(value: object) -> str:

@@ -49,6 +49,8 @@ class Fairness:
     words: str
     weak: tuple[str, ...] = field(default=(), validator=KINDS)
     strong: tuple[str, ...] = field(default=(), validator=KINDS)
+    per_action: bool = False
+    """Whether weak fairness also applies to each action that is marked `fair`, whatever its kind."""
 
 
 @frozen

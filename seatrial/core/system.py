@@ -13,6 +13,7 @@ from typing import Any, TypeAlias
 from attrs import Factory, field, frozen
 
 from seatrial.core.errors import WrongUsage, check_tuple
+from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
 from seatrial.core.text import say
@@ -24,6 +25,17 @@ class World:
 
     locals: tuple[Local, ...]
     messages: Messages = ()
+
+
+@frozen(eq=False)
+class Stutter:
+    """Identifies the states in which a fairness unit can be satisfied without any effect.
+
+    `is_possible` is called with the result of `sees` for each local state.
+    """
+
+    sees: Callable[[Local], Hashable]
+    is_possible: Callable[[tuple[Any, ...]], bool]
 
 
 @frozen(cache_hash=True)
@@ -41,6 +53,10 @@ class Action:
     sentence: str = field(default="", eq=False)
     unit: Hashable = field(default=None, eq=False)
     """Fairness is owed to the actions of one unit together: to take one of them is enough."""
+    fair: bool = field(default=False, eq=False)
+    """Whether a `Fairness` that is `per_action` applies to it."""
+    stutter: Stutter | None = field(default=None, eq=False)
+    """The same object for all actions of a unit."""
 
     def __str__(self) -> str:
         return self.sentence
@@ -74,6 +90,10 @@ class ActionKind:
 
     A *patient* kind waits for the *urgent* ones: its actions are enabled only where no urgent one is. This
     expresses an assumption on time without a clock: messages arrive before a timer ends.
+
+    A `fault` is not progress, so it does not prevent a deadlock. Actions that spend a fault budget of
+    `seatrial.core.faults` are faults without this flag. A `required` kind makes a check vacuous even if it
+    has no actions at all.
     """
 
     name: str
@@ -82,6 +102,8 @@ class ActionKind:
     about: About | None = None
     urgent: bool = False
     patient: bool = False
+    fault: bool = False
+    required: bool = False
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)
@@ -123,6 +145,10 @@ class System:
     bounds: tuple[Bound, ...] = ()
     symmetries: tuple[tuple[str, ...], ...] = ()
     quotient: Quotient | None = None
+    checks_purity: bool = False
+    """Whether `react` checks its own purity, so that `guarded` need not sample it."""
+    trusts_symmetry: bool = False
+    """Whether `symmetries` are known to be right. A search then tries one renaming per reaction, not all."""
 
     met: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The local states and messages that reactions led to: each is one object, wherever it occurs."""
@@ -134,6 +160,7 @@ class System:
     menu: tuple[tuple[tuple[Action, ...], About | None], ...] = field(init=False, eq=False, repr=False)
     _urgent: frozenset[str] = field(init=False, eq=False, repr=False)
     _patient: frozenset[str] = field(init=False, eq=False, repr=False)
+    _faults: frozenset[str] = field(init=False, eq=False, repr=False)
 
     def __attrs_pre_init__(self, *given: object, **named: object) -> None:
         """Look at what a system is made of, before anything is derived from it."""
@@ -173,6 +200,10 @@ class System:
     @_patient.default
     def _name_the_patient(self) -> frozenset[str]:
         return frozenset(kind.name for kind in self.kinds if kind.patient)
+
+    @_faults.default
+    def _fault_kinds(self) -> frozenset[str]:
+        return frozenset(kind.name for kind in self.kinds if kind.fault)
 
     def __attrs_post_init__(self) -> None:
         check_process_count(len(self.processes))
@@ -280,6 +311,14 @@ class System:
             if result is not None:
                 hurries |= action.kind in self._urgent
                 yield action, *result
+
+    def is_fault(self, action: Action) -> bool:
+        """Return whether an action is a fault: see `ActionKind`."""
+        return action.kind in self._faults or any(is_fault(event) for _, event in action.parts)
+
+    def is_deadlocked(self, world: World) -> bool:
+        """Return whether nothing but faults is enabled. A step beyond a bound counts as enabled."""
+        return all(self.is_fault(action) for action, _, _ in self.actions(world))
 
 
 MAX_PROCESSES = 1024

@@ -33,7 +33,7 @@ from seatrial.core.errors import WrongUsage
 
 @click.command(cls=LimitedCommand)
 @case_options
-@click.option("--deadlock", is_flag=True, help="also look for states in which no action is enabled")
+@click.option("--deadlock", is_flag=True, help="also look for states in which nothing but a fault is enabled")
 @click.option("--max-states", type=COUNT, metavar="N", help="stop after N distinct states")
 @click.option("--time-limit", type=SECONDS, help="stop after this many seconds")
 @click.option("--max-depth", type=COUNT, metavar="N", help="visit only states within N actions of the start")

@@ -40,7 +40,7 @@ def refusal(error: click.ClickException) -> str:
     return f"{said[0].lower()}{said[1:]}; see {path} --help"
 
 
-def blamed(error: Exception) -> str | None:
+def blamed(error: BaseException) -> str | None:
     """Say in a sentence who raised an error: a rule, a property, …; None if it is the checker's own."""
     frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _watches(frame)]
     last = max(

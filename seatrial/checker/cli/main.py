@@ -100,7 +100,7 @@ def main(arguments: Sequence[str] | None = None) -> None:
     except MemoryError:
         complain("INCOMPLETE: out of memory; use smaller bounds")
         code = INCOMPLETE
-    except Exception as error:
+    except BaseException as error:  # a model must not choose the exit code with SystemExit
         from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # only where something is wrong
 
         said = refusal(error) if isinstance(error, click.ClickException) else blamed(error)

@@ -17,6 +17,8 @@ from time import monotonic
 from typing import NamedTuple, TypeVar
 
 from seatrial.checker.search.verdict import Limits
+from seatrial.core.errors import WrongUsage
+from seatrial.core.guard import Interruption, raised
 from seatrial.core.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
 T = TypeVar("T")
@@ -35,7 +37,7 @@ GRACE_BYTES = 64 * MIB
 OUT_OF_MEMORY = "the limit of available memory"
 
 
-class LimitReached(BaseException):
+class LimitReached(Interruption):
     """A limit interrupted the work; the message names it. ``except Exception`` in a model cannot hide it."""
 
 
@@ -171,6 +173,8 @@ class Budget:
         try:
             result = call_with_watchdog(function, lambda: self._should_interrupt(thread), LimitReached)
             raise_if_interrupted()
+        except SystemExit as error:  # outside steps and invariants, where it is a violation
+            raise WrongUsage(f"the model raised {raised(error)}; remove the call to exit") from error
         except (Exception, LimitReached) as error:
             if not self.interrupted_by and not isinstance(error, MemoryError):
                 raise

@@ -12,8 +12,8 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
-from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import raised
+from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.guard import Refusal, raised
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Local, Message
 from seatrial.core.property import Kind, Property, Shape
@@ -39,9 +39,13 @@ class Inspector:
     """Knows which properties range over what, and remembers their answers.
 
     The many states that differ in their messages only share one answer about their local states.
+
+    Searches pass `refuses`, so that reaching a `Refusal` raises WrongUsage. Without it a refusal is an
+    ordinary failure, and a stored trace that ends in one still opens.
     """
 
-    def __init__(self, properties: Sequence[Property]) -> None:
+    def __init__(self, properties: Sequence[Property], *, refuses: bool = False) -> None:
+        self._refuses = refuses
         self._of = {shape: [one for one in properties if one.shape is shape] for shape in Shape}
         self._beside_itself = [one for one in self._of[Shape.PAIR] if one.itself]
         self.asked: set[str] = set()
@@ -98,6 +102,9 @@ class Inspector:
         return self._in_order(said)
 
     def _look_at_one(self, local: Local) -> Observations:
+        if self._refuses and isinstance(local, Refusal):
+            raise_if_interrupted()
+            raise WrongUsage(local.error)
         said = self._ask(self._of[Shape.ONE], (local,), local)
         return said + self._ask(self._beside_itself, (local,), local, local)
 
@@ -130,7 +137,9 @@ class Inspector:
                 finding: object = stated.check(*given)  # whatever a user's function returns
             except WrongUsage:
                 raise
-            except Exception as error:  # noqa: BLE001  # whatever a property raises is a counterexample
+            except Mistake as error:
+                raise WrongUsage(f"{stated.name}: {error}") from error
+            except BaseException as error:  # noqa: BLE001  # whatever a property raises is a counterexample
                 said.append(
                     Observation(evolve(stated, kind=Kind.ALWAYS), f"{stated.name} raised {raised(error)}")
                 )

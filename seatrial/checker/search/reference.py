@@ -51,7 +51,7 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
 
     With `until`, the search also ends with the level in which that witness is reached.
     """
-    inspector = Inspector(properties)
+    inspector = Inspector(properties, refuses=True)
     began, budget = monotonic(), Budget(limits)
     normal = normal_of(system)
     came_from: CameFrom = {}
@@ -82,9 +82,7 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
                     tell(Progress(len(came_from), taken.total(), depth, len(frontier) - number, seconds))
                 if stopped_by := budget.reached(len(came_from), depth, 0 if is_due else None):
                     break
-                is_stuck = True
                 for action, after, beyond in system.actions(world):
-                    is_stuck = False
                     if beyond:
                         bounds_reached.update(beyond)
                         continue
@@ -95,7 +93,7 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
                         came_from[after] = (world, action)
                         level.append(after)
                         note(inspector.of_world(after), after, None)
-                if is_stuck and limits.deadlock:
+                if limits.deadlock and system.is_deadlocked(world):
                     raise_if_interrupted()
                     violated.setdefault(DEADLOCK, ("no action is enabled", world, None))
             frontier = level

@@ -27,7 +27,7 @@ def shrink(system: System, stated: Property, violation: Violation) -> Violation:
     """
     if not violation.actions:
         return violation
-    inspector = Inspector([stated])
+    inspector = Inspector([stated], refuses=True)
     budget, best = Budget(), violation
     with suppress(LimitReached):
         failing = budget.call(partial(replayed, system, inspector, violation.actions))

@@ -181,7 +181,7 @@ def machine_of(
     drawn = st.fixed_dictionaries({kind: st.integers(0, longest[kind]) for kind in kinds})
     members: dict[str, Any] = {
         "system": system,
-        "inspector": Inspector(properties),
+        "inspector": Inspector(properties, refuses=True),
         "bursts": dict(bursts or {}),
         "mild": dict(zip(kinds, MILD, strict=False)),
         "ended": staticmethod(ended),

@@ -173,7 +173,7 @@ def _first_finding(
     shows the `recorded` violation, that one is returned.
     """
     if stated is None:
-        stuck = next(system.actions(worlds[-1]), None) is None
+        stuck = system.is_deadlocked(worlds[-1])
         return (len(worlds) - 1, "no action is enabled") if stuck else (None, None)
     inspector = Inspector([stated])
 

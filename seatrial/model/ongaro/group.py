@@ -68,6 +68,7 @@ def ongaro_group(bounds: OngaroBounds) -> System:
             Bound("entries", bounds.entries, Server, lambda server: len(server.durable.log)),
         ),
         symmetries=(servers, values),
+        trusts_symmetry=True,
     )
 
 
@@ -112,10 +113,10 @@ def _kinds(
     )
     yield ActionKind("time-out", "a server starts an election", tuple(map(_time_out, servers)))
     if bounds.restarts:
-        yield ActionKind("restart", "a server restarts", tuple(map(_restart, servers)))
+        yield ActionKind("restart", "a server restarts", tuple(map(_restart, servers)), fault=True)
     if bounds.copies > 1 and bounds.in_flight > 1:
-        yield ActionKind("duplicate", "the network duplicates a message", about=_duplicate)
-    yield ActionKind("drop", "the network drops a message", about=_drop)
+        yield ActionKind("duplicate", "the network duplicates a message", about=_duplicate, fault=True)
+    yield ActionKind("drop", "the network drops a message", about=_drop, fault=True)
 
 
 def _at(server: ServerId, kind: str, event: Event, sentence: str) -> Action:

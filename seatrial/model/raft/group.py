@@ -89,6 +89,7 @@ def group_under(rules: Raft, bounds: RaftBounds) -> System:
         react=react,
         kinds=tuple(_kinds(servers, bounds, clockwork, frail)),
         symmetries=() if severed or bounds.frail else (servers,),
+        trusts_symmetry=True,
         network=Network(bag=bounds.copies != 1, capacity=bounds.in_flight, copies=bounds.copies),
         bounds=(
             Bound("terms", bounds.terms, Server, lambda server: int(server.durable.current_term)),

@@ -98,7 +98,7 @@ class _Search:
         self, system: System, properties: Sequence[Property], late: int, look: Callable[[Any], Hashable]
     ) -> None:
         self.system, self.late, self.look = system, late, look
-        self.inspector = Inspector([stated for stated in properties if not stated.is_witness])
+        self.inspector = Inspector([stated for stated in properties if not stated.is_witness], refuses=True)
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
         processes, parts = len(system.processes), MOST_PARTS
         marks = MARKS + MOST_ACTIONS

@@ -52,7 +52,7 @@ class Expansion:
     def reset(self) -> None:
         """Start with empty tables, before any row is expanded."""
         self.origins = self.store.origins
-        self.inspector = Inspector(self._properties)
+        self.inspector = Inspector(self._properties, refuses=True)
         self.tables = Tables(self.system, self._properties, self._renamings)
         self.watch = Watch(self.tables, self.inspector)
         self.store.attach(self.tables, self.watch)

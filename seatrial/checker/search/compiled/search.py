@@ -205,7 +205,8 @@ class Exploration(Expansion):
 
     def digest(self) -> str:
         """Return a text that must be unchanged for a stored search to be trusted."""
-        return self.tables.behaviour_digest() + ("+rows" if self.keeps_rows else "")
+        faults = self.tables.faults_digest() if self.limits.deadlock else ""
+        return self.tables.behaviour_digest() + faults + ("+rows" if self.keeps_rows else "")
 
     def _keep(self, level: Level, after: Level, done: int) -> None:
         """Let the store write down how far the search is; what violates a property is soon found again."""

@@ -14,6 +14,7 @@ from typing import Any
 
 from seatrial.core.encoding import fields_of, with_each
 from seatrial.core.errors import WrongUsage
+from seatrial.core.guard import Failure
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import System
 
@@ -83,20 +84,28 @@ def _renaming(groups: Sequence[Sequence[str]], chosen: Sequence[Sequence[str]]) 
 
 
 def check_symmetric(
-    system: System, names: Renaming, process: ProcessId, local: Local, event: Event
+    system: System, others: Sequence[Renaming], process: ProcessId, local: Local, event: Event
 ) -> Outcome | None:
     """Return how a process reacts.
 
     Raises WrongUsage if it reacts otherwise once all is renamed: a rule looks at a name, say.
     """
     here = system.reaction(process, local, event)
-    renamed = ProcessId(names.process(process))
-    there = system.reaction(renamed, names.of(local), names.of(event))
-    if (here and _bare(names.of(here[0]))) != (there and _bare(there[0])):
-        raise WrongUsage(
-            f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different ways, "
-            "as if their names mattered (expected none for this system)"
-        )
+    if here and isinstance(here[0].local, Failure):
+        return here[0]  # its text has names in it, and reaching it ends the search
+    for names in others:
+        renamed = ProcessId(names.process(process))
+        there = system.reaction(renamed, names.of(local), names.of(event))
+        if (here and _bare(names.of(here[0]))) != (there and _bare(there[0])):
+            raise WrongUsage(
+                f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different "
+                "ways, as if their names mattered (expected none for this system)"
+            )
+        if here and there and bool(here[1]) != bool(there[1]):
+            raise WrongUsage(
+                f"invalid --symmetry: the limit on {(here[1] or there[1])[0]} does not apply alike to "
+                f"{process} and {renamed}; give them the same limit, or omit --symmetry"
+            )
     return here and here[0]
 
 

@@ -31,6 +31,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     PATIENT,
     PLAIN,
     PROCESS,
+    PROGRESS,
     REPEATS,
     RESTS,
     SINGLE,
@@ -213,6 +214,11 @@ class Tables:
         network = bool(program.bag), program.capacity, program.copies
         return _digest(repr((program.processes, network, self._answers.hexdigest())), arrays)
 
+    def faults_digest(self) -> str:
+        """Digest which actions are faults, on which deadlocks depend. It is empty if none is."""
+        progress = self._used("actions")[:, PROGRESS]
+        return "" if progress.all() else _digest("faults", [progress])
+
     def _used(self, name: str) -> Array:
         return self._grown[name].array[: self._grown[name].size]
 
@@ -268,9 +274,11 @@ class Tables:
         return numbers
 
     def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
+        if not self.system.trusts_symmetry:
+            return check_symmetric(self.system, self.renamings[1:], process, local, event)
         # One renaming a question, each in its turn: all of them would take longer than the search.
         self._asked_renamed = self._asked_renamed % (len(self.renamings) - 1) + 1
-        return check_symmetric(self.system, self.renamings[self._asked_renamed], process, local, event)
+        return check_symmetric(self.system, [self.renamings[self._asked_renamed]], process, local, event)
 
     def _bounds_of(self, local: Local) -> int:
         """Return the bounds that a local state is beyond, as a mask; a reaction led to it."""
@@ -308,15 +316,25 @@ class Tables:
             "local_numbers": prints,
             "steps_watched": isinstance(local, self._steps),
             "faces": self._number_face(local),
-            "views": [self._number_of(process, *_seen(alike[0], local)) for alike in self.views],
+            "views": [self._number_of(process, *self._seen(alike[0], local)) for alike in self.views],
             "offers": self._offers[place],
         }.items():
             self._grown[name].append(value)
         return number
 
+    def _seen(self, prop: Property, local: Local) -> tuple[Any, ...]:
+        """Return what a property sees of a local state under each renaming.
+
+        A property that looks at only one of several interchangeable processes must be evaluated again when
+        another one changes, or its asymmetry would go unnoticed.
+        """
+        if len(self.renamings) == 1 or self.system.trusts_symmetry:
+            return _seen(prop, local)
+        return tuple(seen for names in self.renamings for seen in _seen(prop, names.of(local)))
+
     def _number_face(self, local: Local) -> int:
         """Return the number of a local state's face, -1 if no property over pairs looks at it."""
-        face = tuple([_seen(alike[0], local) for alike in self._pairs])
+        face = tuple([self._seen(alike[0], local) for alike in self._pairs])
         if not any(face):
             return -1
         number = self._face_numbers.setdefault(face, len(self.faces))
@@ -375,7 +393,17 @@ class Tables:
             kind = SINGLE
         begins = self._place[action.parts[0][0]], columns[0]
         return self._grown["actions"].append(
-            (first, first + len(columns), consumed, kind, *begins, pace, *sums, more)
+            (
+                first,
+                first + len(columns),
+                consumed,
+                kind,
+                *begins,
+                pace,
+                *sums,
+                more,
+                not self.system.is_fault(action),
+            )
         )
 
     def _number_event(self, process: ProcessId, event: Event, message: Message | None) -> int:

@@ -99,7 +99,7 @@ class _Walker:
     ) -> None:
         self.began, self.folder = monotonic(), folder
         self.system, self.plan, self.tell = system, plan, tell
-        self.inspector = Inspector(properties)
+        self.inspector = Inspector(properties, refuses=True)
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
         witnesses = [stated.name for stated in properties if stated.is_witness]
         check_witnesses(len(witnesses))

@@ -19,6 +19,7 @@ import numpy as np
 from attrs import frozen
 
 from seatrial.checker.search.liveness.graph import Array, Graph, components
+from seatrial.checker.search.liveness.judge import is_owed
 from seatrial.core.liveness import Fairness
 from seatrial.core.system import Action
 
@@ -67,11 +68,6 @@ def units_of(graph: Graph, fairness: Fairness, to: Owed = Owed.ACTIONS) -> Units
             of_action[number] = numbers[key]
     are_actions = int(np.count_nonzero(of_action != NOT_FAIR)) == len(strong)
     return Units(of_action, np.array(strong, bool), are_actions)
-
-
-def is_owed(fairness: Fairness, action: Action) -> bool:
-    """Return whether a run must not put off an action for ever."""
-    return action.kind in fairness.weak or action.kind in fairness.strong
 
 
 def unit_key(action: Action) -> Hashable:

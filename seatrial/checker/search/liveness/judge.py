@@ -32,7 +32,17 @@ def without_fairness(stated: LivenessProperty) -> LivenessProperty:
 
 def is_owed(fairness: Fairness, action: Action) -> bool:
     """Return whether a run must not put off an action for ever."""
-    return action.kind in fairness.weak or action.kind in fairness.strong
+    return (
+        action.kind in fairness.weak
+        or action.kind in fairness.strong
+        or (fairness.per_action and action.fair)
+    )
+
+
+def _can_stutter(action: Action, world: World) -> bool:
+    """Return whether fairness to an action can be satisfied without leaving a state."""
+    stutter = action.stutter
+    return stutter is not None and stutter.is_possible(tuple(map(stutter.sees, world.locals)))
 
 
 @frozen
@@ -187,7 +197,12 @@ def _put_off(
         unit = action.unit or action
         is_due = action.kind in fairness.strong or all(unit in moment for moment in units)
         stays = action.message is None or lasting is None or action.message in lasting
-        if is_due and stays and unit not in taken:
+        if (
+            is_due
+            and stays
+            and unit not in taken
+            and not any(_can_stutter(action, world) for world in worlds)
+        ):
             return action, {name for moment in moments for name in moment.get(action, ())}
     return None
 

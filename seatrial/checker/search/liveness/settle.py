@@ -42,6 +42,7 @@ from seatrial.checker.search.liveness.fairness import (
 from seatrial.checker.search.liveness.graph import Array, Graph
 from seatrial.checker.search.liveness.judge import Standing, judge
 from seatrial.checker.search.liveness.lasso import Loops, path
+from seatrial.checker.search.liveness.stuttering import with_stuttering
 from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
@@ -118,6 +119,7 @@ def _settled(graph: Graph, stated: LivenessProperty) -> tuple[Answer, Violation 
     owed.
     """
     renames = graph.system.quotient is not None
+    graph = with_stuttering(graph, stated)
     for to in (Owed.CLASSES, Owed.ACTIONS, Owed.NO_MESSAGES) if renames else (Owed.ACTIONS,):
         answer = answer_of(graph, stated, to)
         if answer.standing == "holds" and to is Owed.CLASSES and classes_are_fair(graph, stated.fairness):
@@ -132,7 +134,8 @@ def _shown(graph: Graph, stated: LivenessProperty, answer: Answer) -> Violation 
     """Return the run that shows an answer, by the model's word; None if there is none that is fair."""
     if answer.standing == "holds":
         return None
-    run = lifted(graph.system, [graph.actions[graph.labels[step]] for step in answer.run])
+    actions = (graph.actions[graph.labels[step]] for step in answer.run)
+    run = lifted(graph.system, [action for action in actions if action.parts])  # stuttering is not a step
     said = judge(graph.system, stated, run, answer.loop)
     if said.starves:
         return None

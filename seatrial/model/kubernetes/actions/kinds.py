@@ -25,6 +25,8 @@ from seatrial.model.kubernetes.spec import (
 from seatrial.model.kubernetes.store.objects import NodeName, Role
 from seatrial.model.kubernetes.store.state import ETCD
 
+FAULT_KINDS = frozenset({"fail", "crash", "cut", "hang", "die"})
+
 
 def kinds_of(spec: Spec) -> Iterator[ActionKind]:
     """Yield the kinds of action of a cluster."""
@@ -34,7 +36,7 @@ def kinds_of(spec: Spec) -> Iterator[ActionKind]:
     for name, sentence, actions in _static(spec):
         offered = tuple(actions)
         if offered:
-            yield ActionKind(name, sentence, offered)
+            yield ActionKind(name, sentence, offered, fault=name in FAULT_KINDS)
 
 
 def _static(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:

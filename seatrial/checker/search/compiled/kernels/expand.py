@@ -35,6 +35,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     PATIENT,
     PLAIN,
     PROCESS,
+    PROGRESS,
     REPEATS,
     SECOND,
     SENDS,
@@ -59,8 +60,8 @@ ANY_MARK = np.uint64(1 << 63)
 """Every row has it: so it has a mark in common with an outcome that has all."""
 
 ENABLED, LACKS = 4, 8
-"""What is known of a row, beside the paces of its enabled actions: one was enabled but gave no step;
-the row must be expanded again."""
+"""What is known of a row, beside the paces of its enabled actions: one that is no fault was enabled but gave
+no step; the row must be expanded again."""
 
 
 class Share(NamedTuple):
@@ -102,8 +103,11 @@ def expand(p, rows, share, begin, end, steps, watched):
             continue
         counters[FOUND] = behind
         counters[ORBITS] += stands_for
-        if behind == found and not known and (counters[STUCK] < 0 or r < counters[STUCK]):
-            counters[STUCK] = r
+        if not known & ENABLED and (counters[STUCK] < 0 or r < counters[STUCK]):
+            while found < behind and not p.actions[steps.aids[found], PROGRESS]:
+                found += 1
+            if found == behind:
+                counters[STUCK] = r
     return end
 
 
@@ -161,9 +165,9 @@ def _offer(p, row, in_flight, word, share):
     if p.network_bounds & ~bounds:
         bits |= sending  # what exceeds another bound may show that one of the network is reached
     elif in_flight == p.capacity and p.bag and not wants_all:
-        exceeded |= np.int64(sending)
+        exceeded |= SOME if sending else 0
         bits &= ~sending  # it exceeds a bound, and could show no new one
-    return bits, ENABLED if exceeded else 0
+    return bits, ENABLED if exceeded & SOME else 0
 
 
 @part
@@ -239,8 +243,10 @@ def _take_any(p, here, aid, key, found, known, share, steps, watched):
         # What is beyond a bound needs no closer look, unless it may show a new one.
         may_show = mask if is_sure else mask | p.network_bounds
         if mask and not may_show & ~share.counters[BOUNDS] and not len(share.forbidden):
-            return found, known | ENABLED | action[PACE]
+            return found, known | ENABLED * action[PROGRESS] | action[PACE]
         outcome, total, second = _closely(p, rows, r, aid, in_flight, base, share, watched)
+        if outcome == ENABLED:
+            return found, known | ENABLED * action[PROGRESS] | action[PACE]
         if outcome:
             # What is unknown may hurry, too: then no property may see what waits.
             return found, known | (0 if outcome == DISABLED else outcome | action[PACE])

@@ -18,7 +18,7 @@ PASSED = -1
 
 IN_FLIGHT_BIT, COPIES_BIT = 1, 2
 SOME = 1 << 32
-"""In a mask of bounds: some action is enabled."""
+"""In a mask of bounds: some action other than a fault is enabled."""
 
 URGENT, PATIENT = 1, 2
 
@@ -33,10 +33,10 @@ BUCKETS = 4096
 BUCKET_SHIFT = np.uint64(20)
 """The highest of the lower 32 bits of the second sum say in which bucket a state is."""
 
-FIRST, LAST, CONSUMED, FORM, PROCESS, COLUMN, PACE, TOTAL, SECOND, MORE = range(10)
+FIRST, LAST, CONSUMED, FORM, PROCESS, COLUMN, PACE, TOTAL, SECOND, MORE, PROGRESS = range(11)
 """Of an action: its first part, and the last + 1; the message it consumes or -1; one of the forms below;
 the process and the column of its first part; URGENT, PATIENT or 0; what it adds, apart from its outcomes, to
-both sums and to the number of messages."""
+both sums and to the number of messages; 0 for a fault, else 1."""
 
 UNTAKEN, UNSURE = 1 << 32, 1 << 48
 """Added to a number of messages, so that one comparison finds all steps that need a closer look: no step has
@@ -50,7 +50,7 @@ TAKES, MOVES, RESTS, SENDS, EXCEEDS, OFFER = range(6)
 """Of a local state and 64 static actions (a *word*), a bit for each. It TAKES those that begin with its
 process and that it is not known to refuse. Of those with one part and no pace, more may be known: which
 change nothing (RESTS), and which send (SENDS). MOVES is TAKES without those that change nothing or exceed a
-bound; EXCEEDS is the mask of these bounds, and has SOME if any action is left out."""
+bound; EXCEEDS is the mask of these bounds, and has SOME if any action but a fault is left out."""
 
 MARKS = 31
 
@@ -64,7 +64,7 @@ LOWER_HALF = np.uint64(0xFFFFFFFF)
 class Program(NamedTuple):
     """The tables as arrays: everything that a kernel reads of a system (and the marks it leaves)."""
 
-    WIDTHS = {"kinds": 4, "segments": 3, "actions": 10, "parts": 3, "outcomes": 4, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
+    WIDTHS = {"kinds": 4, "segments": 3, "actions": 11, "parts": 3, "outcomes": 4, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
 
     kinds: Any
     """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
@@ -75,7 +75,7 @@ class Program(NamedTuple):
     about: Any
     """int32 [messages, kinds about messages]: the aid, -1 if there is none."""
     actions: Any
-    """int64 [aids, 10]: see FIRST."""
+    """int64 [aids, 11]: see FIRST."""
     parts: Any
     """int32 [parts, 3]: process, eid (PASSED: that which the part before it passes on), column or -1."""
     offers: Any

@@ -16,6 +16,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     OFFER,
     ONE,
     PASSED,
+    PROGRESS,
     RESTS,
     SENDS,
     SOME,
@@ -141,14 +142,15 @@ def learn(p, local_states, events, outcomes, begins, static):
         for k in range(begins[events[i]], begins[events[i] + 1]):
             offers, at = p.offers[local], (static[k, 0] >> 6) * OFFER
             bit = ONE << np.uint64(static[k, 0] & 63)
+            progress = p.actions[static[k, 0], PROGRESS]
             if outcome == DISABLED:
                 offers[at + TAKES] &= ~bit
                 offers[at + MOVES] &= ~bit
-            elif static[k, 1]:
+            elif static[k, 1] and (progress or not count):  # an action in SENDS counts as progress
                 if count:
                     offers[at + SENDS] |= bit
                 if mask or not is_change:
-                    offers[at + EXCEEDS] |= np.uint64(mask | SOME)
+                    offers[at + EXCEEDS] |= np.uint64(mask | SOME * progress)
                     offers[at + MOVES] &= ~bit
                 if mask == 0 and not is_change:
                     offers[at + RESTS] |= bit
