@@ -194,6 +194,8 @@ def _measure(bound: Bound) -> Callable[[Local], int]:
             return 0
         try:
             found: object = bound.measure(local)
+        except WrongUsage:
+            raise
         except BaseException as error:
             raise WrongUsage(f"the bound {bound.name} failed at {local!r}: {raised(error)}") from error
         if not isinstance(found, int):

@@ -1,197 +1,162 @@
-"""What can happen in a system of objects: the engine's actions, faults, bounds and symmetries."""
+"""Translate a system of objects into the actions, bounds and symmetries that the engines search."""
 
-from collections.abc import Iterator, Mapping
-from enum import Enum
-from itertools import product
+from collections import defaultdict
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from json import dumps
-from typing import Any, Literal, get_args, get_origin, get_type_hints
+from typing import Any
 
 from seatrial.core import system as core
 from seatrial.core.encoding import encode, words
-from seatrial.core.errors import WrongUsage, expected
 from seatrial.core.faults import ENVIRONMENT, budget
 from seatrial.core.liveness import Fairness
-from seatrial.core.network import Network
-from seatrial.core.process import Bound, ProcessId
-from seatrial.core.system import Action, ActionKind
+from seatrial.core.process import Local, ProcessId
+from seatrial.core.system import Action, ActionKind, Stutter
+from seatrial.objects.choices import choices_of
 from seatrial.objects.faults import Surroundings, arrival, faults_of, parts_of
-from seatrial.objects.marks import MAY, TIMEOUT, deeds_of, mode_of
-from seatrial.objects.process import Process, messages_of
+from seatrial.objects.limits import field_bounds, network_of
+from seatrial.objects.marks import MAY, TIMEOUT, deeds_of, marks_of, mode_of
+from seatrial.objects.process import messages_of
 from seatrial.objects.reaction import Do, Reactions
-from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
-from seatrial.objects.values import Truth, Who
+from seatrial.objects.values import Who
+
+RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
 
 
 def compiled(system: System) -> core.System:
-    """Return a system of objects as the engines take it."""
+    """Return the core system that is equivalent to a system of objects."""
     has_environment = any(system.faults.values())
-    limits = dict(system.limits)
-    in_flight, copies = limits.pop("messages", limits.pop("in-flight", None)), limits.pop("copies", None)
+    reactions = Reactions(system)
+    kinds = list(_method_kinds(system, reactions))
+    if _has_messages(system):
+        urgent = any(kind.patient for kind in kinds)
+        kinds.insert(
+            0,
+            ActionKind(
+                "deliver", "a message arrives", about=lambda message: arrival(system, message), urgent=urgent
+            ),
+        )
     return core.System(
         processes=(*map(ProcessId, system.places), *([ENVIRONMENT] if has_environment else [])),
         initial_locals=(*system.start.values(), *([Surroundings()] if has_environment else [])),
-        react=Reactions(system).react,
-        kinds=(*_deliveries(system), *_deeds(system), *faults_of(system)),
-        network=Network(bag=not system.merge_messages, capacity=in_flight, copies=copies),
+        react=reactions.react,
+        kinds=(*kinds, *faults_of(system)),
+        network=network_of(system),
         bounds=(
-            *(_bound(system, name, limit) for name, limit in limits.items()),
+            *field_bounds(system),
             *(budget(name, limit) for name, limit in system.faults.items() if limit),
         ),
         symmetries=_interchangeable(system),
+        checks_purity=True,
     )
 
 
-def _deliveries(system: System) -> Iterator[ActionKind]:
-    """Yield the arrival of a message: it goes before time-outs, if there are any."""
-    kinds = {type(place) for place in system.places.values()}
-    if any(map(messages_of, kinds)):
-        has_timeouts = any(mode_of(kind, method) == TIMEOUT for kind in kinds for method in deeds_of(kind))
-        yield ActionKind(
-            "deliver", "a message arrives", about=lambda one: arrival(system, one), urgent=has_timeouts
-        )
-
-
-TAKEN = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
-"""The kinds of action that every system can have."""
-
-
-def kinds_of_deeds(system: System) -> Mapping[tuple[str, str], str]:
-    """Return for each process and method that it does of its own accord what kind of action that is.
-
-    The name is the method's; with that of its class, if another class does something else by that name.
-    """
-    owners: dict[str, set[type]] = {}
-    owner: dict[tuple[str, str], type] = {}
-    for name, place in system.places.items():
-        for method in deeds_of(type(place)):
-            first = next(
-                one for one in reversed(type(place).__mro__) if hasattr(vars(one).get(method), "does")
-            )
-            owner[name, method] = first
-            owners.setdefault(method, set()).add(first)
-
-    def kind(method: str, of: type) -> str:
-        is_clear = len(owners[method]) == 1 and method.replace("_", "-") not in TAKEN
-        return (method if is_clear else f"{of.__name__}.{method}").replace("_", "-")
-
-    return {(name, method): kind(method, of) for (name, method), of in owner.items()}
-
-
 def fairness_of(system: System) -> Fairness:
-    """Return what a run owes: messages arrive, and what is not marked `may` is done."""
-    kinds = {type(place) for place in system.places.values()}
-    does = {
-        kind: mode_of(type(system.places[name]), method)
-        for (name, method), kind in kinds_of_deeds(system).items()
+    """Return the fairness of a system. Each action carries its own, as a subclass or mutant may change it."""
+    prefix = "messages arrive, and " if _has_messages(system) else ""
+    return Fairness(f"{prefix}a process does what it will do", per_action=True)
+
+
+def _has_messages(system: System) -> bool:
+    return any(map(messages_of, {type(process) for process in system.places.values()}))
+
+
+def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
+    """Name the kind of each action, by class and method. These names are part of trace ids.
+
+    The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
+    """
+    classes = {type(process) for process in system.places.values()}
+    origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in deeds_of(cls)}
+    names = {}
+    for (cls, method), origin in origins.items():
+        is_ambiguous = any(name == method and other is not origin for (_, name), other in origins.items())
+        name = f"{origin.__name__}.{method}" if is_ambiguous or method in RESERVED_KINDS else method
+        names[cls, method] = name.replace("_", "-")
+    # A kind waits for deliveries as a whole, so timeouts cannot share one with other actions.
+    immediate = {name for key, name in names.items() if mode_of(*key) != TIMEOUT}
+    return {
+        key: f"{name}.timeout" if name in immediate and mode_of(*key) == TIMEOUT else name
+        for key, name in names.items()
     }
-    owed = sorted(kind for kind, how in does.items() if how != MAY)
-    if any(map(messages_of, kinds)):
-        return Fairness("messages arrive, and a process does what it will do", ("deliver", *owed))
-    return Fairness("a process does what it will do", tuple(owed))
 
 
-def _deeds(system: System) -> Iterator[ActionKind]:
-    """Yield what processes do of their own accord, a kind for each name of a method."""
-    kinds: dict[str, list[Action]] = {}
-    kind_of, patient = kinds_of_deeds(system), set[str]()
-    for name, one in system.places.items():
-        for method, does in deeds_of(type(one)).items():
-            kind = kind_of[name, method]
-            if mode_of(type(one), method) == TIMEOUT:
-                patient.add(kind)
-            for chosen in _choices(system, name, does):
-                said = f" ({', '.join(words(value) for _, value in chosen)})" if chosen else ""
-                stops = getattr(does, "stops", {None: ""})  # a thread has an action for each of its steps
-                for at, text in stops.items():
-                    parts = parts_of(system, name, Do(method, chosen, at=at))
-                    sentence = f"{name} goes on: {text}" if text else f"{name} {_said(does)}{said}"
-                    # It is owed to each process that it can be done with, whatever else the outside chooses.
-                    whom = [value for _, value in chosen if isinstance(value, Who)]
-                    unit = (name, method, *whom) if len(whom) < len(chosen) else None
-                    kinds.setdefault(kind, []).append(Action(kind, parts, sentence=sentence, unit=unit))
+def _method_kinds(system: System, reactions: Reactions) -> Iterator[ActionKind]:
+    """Yield the kinds of the methods that are marked as actions."""
+    names = _kind_names(system)
+    timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
+    kinds = defaultdict[str, list[Action]](list)
+    for process, instance in system.places.items():
+        for method in deeds_of(type(instance)):
+            kind = names[type(instance), method]
+            kinds[kind] += _actions(system, reactions, process, method, kind)
     for kind, actions in kinds.items():
-        yield ActionKind(
-            kind, f"a process: {kind.replace('-', ' ')}", tuple(actions), patient=kind in patient
-        )
+        sentence = f"a process: {kind.replace('-', ' ')}"
+        yield ActionKind(kind, sentence, tuple(actions), patient=kind in timeouts, required=True)
 
 
-def _said(method: Any) -> str:
-    """Return what a method does as a sentence: its docstring, or its name: “lets the lease expire”."""
-    if method.__doc__:
-        return str(method.__doc__).strip().splitlines()[0].rstrip(".")
-    verb, _, rest = method.__name__.partition("_")
+def _actions(system: System, reactions: Reactions, process: str, method: str, kind: str) -> Iterator[Action]:
+    """Yield an action for each choice of arguments and, for a thread, each position."""
+    cls = type(system.places[process])
+    positions = getattr(deeds_of(cls)[method], "stops", {None: ""})
+    phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
+    calls, units = [], defaultdict[Hashable, list[Do]](list)
+    for choice in choices_of(system, process, method):
+        arguments = tuple((argument.name, argument.value) for argument in choice if not argument.implicit)
+        shown = f" ({', '.join(words(argument.value) for argument in choice)})" if choice else ""
+        unit = (process, method, *(argument for argument in choice if isinstance(argument.value, Who)))
+        for position, code in positions.items():
+            event = Do(method, arguments, at=position)
+            calls.append(
+                (event, unit, f"{process} goes on: {code}" if code else f"{process} {phrase}{shown}")
+            )
+            units[unit].append(event)
+    # With a single choice, having no effect is the same as being disabled.
+    stutters = {
+        unit: _stutter(system, reactions, process, events)
+        for unit, events in units.items()
+        if len(events) > len(positions)
+    }
+    for event, unit, sentence in calls:
+        parts = parts_of(system, process, event)
+        yield Action(kind, parts, sentence=sentence, unit=unit, fair=fair, stutter=stutters.get(unit))
+
+
+def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
+    """Return a test for whether one of the calls is enabled and has no effect."""
+    involved = (process, *system.shares[process])
+
+    def sees(local: Local) -> Hashable:
+        return local if isinstance(local, State) and local.place_ in involved else None
+
+    def is_possible(seen: tuple[Any, ...]) -> bool:
+        states = {state.place_: state for state in seen if state is not None}
+        if len(states) < len(involved):  # a step has failed
+            return False
+        local, *shared = (states[name] for name in involved)
+        return any(reactions.has_no_effect(local, event, tuple(shared)) for event in events)
+
+    return Stutter(sees, is_possible)
+
+
+def _phrase(cls: type, method: str) -> str:
+    """Describe an action by the first line of its docstring, or by its name in the third person."""
+    if docstring := (marks_of(cls, method)[0][1].__doc__ or "").strip():
+        return docstring.splitlines()[0].rstrip(".")
+    verb, _, rest = method.lstrip("_").partition("_")
     if verb.endswith("y") and verb[-2:-1] not in "aeou":
         verb = f"{verb[:-1]}ie"
     ending = "es" if verb.endswith(("s", "sh", "ch", "x", "o")) else "s"
     return f"{verb}{ending} {rest.replace('_', ' ')}".strip()
 
 
-def _choices(system: System, name: str, method: Any) -> Iterator[tuple[tuple[str, Any], ...]]:
-    """Yield the arguments that the outside can choose: each has a type with few values."""
-    hints = get_type_hints(method)
-    _, *arguments = method.__code__.co_varnames[: method.__code__.co_argcount]
-    ranges: list[list[Any]] = []
-    for argument in arguments:
-        kind = hints.get(argument)
-        if kind is bool:
-            ranges.append([False, True])
-        elif get_origin(kind) is Literal:
-            ranges.append(list(get_args(kind)))
-        elif isinstance(kind, type) and issubclass(kind, Enum):
-            ranges.append(list(kind))
-        elif isinstance(kind, type) and issubclass(kind, Process):
-            ranges.append(
-                [one for other, one in system.places.items() if isinstance(one, kind) and other != name]
-            )
-        else:
-            raise WrongUsage(
-                f"{method.__qualname__} is done of its own accord, and nothing says what {argument} can be "
-                "(expected bool, Literal, an Enum or a class of process as its type)"
-            )
-    freezer = Freezer()
-    for values in product(*ranges):
-        yield tuple(
-            (argument, freezer.freeze(value)) for argument, value in zip(arguments, values, strict=True)
-        )
-
-
-def _bound(system: System, name: str, limit: int) -> Bound:
-    """Return the bound on the size or value of a field, by the name of a process, a list or a class."""
-    of, _, field = name.rpartition(".")
-    kinds = {one: [base.__name__ for base in type(place).__mro__] for one, place in system.places.items()}
-    whom = system.groups.get(of) or tuple(one for one in kinds if one == of or of in kinds[one])
-    if not whom:
-        known = expected(of, (*system.groups, "messages", "copies"))
-        raise WrongUsage(f"the limit on {name} is on nobody ({known})")
-    declared = system.start[whom[0]].names_
-    if field not in declared:
-        raise WrongUsage(f"the limit on {name}: {of} has no {field} ({expected(field, declared)})")
-
-    def measure(local: State) -> int:
-        return _size(getattr(local, field)) if local.place_ in whom else 0
-
-    return Bound(name, limit, State, measure)
-
-
-def _size(value: Any) -> int:
-    """Return a number itself, and of what has items how many."""
-    if value is None or isinstance(value, Enum):
-        return int(value is Truth.YES)
-    number = getattr(value, "member", value)
-    if isinstance(number, int):
-        return number
-    parts = [getattr(value, name) for name in ("pairs", "items") if hasattr(value, name)]
-    return sum(map(len, parts)) if parts else len(getattr(value, "text", value))
-
-
 def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
-    """Return the lists whose members differ in their names only, for `--symmetry`."""
-    said = {name: encode(state) for name, state in system.start.items()}
-    text = dumps([{**one, "place_": ""} for one in said.values()])
+    """Return the lists whose members start alike. A search with symmetry verifies that they behave alike."""
+    starts = {name: dumps({**encode(state), "place_": ""}) for name, state in system.start.items()}
+    text = "".join(starts.values())
 
     def are_alike(group: tuple[str, ...]) -> bool:
-        starts = {dumps({**said[name], "place_": ""}) for name in group}
-        return len(group) > 1 and len(starts) == 1 and not any(f'"{name}"' in text for name in group)
+        variants = {(type(system.places[name]), starts[name], system.shares[name]) for name in group}
+        return len(group) > 1 and len(variants) == 1 and not any(dumps(name) in text for name in group)
 
     return tuple(tuple(map(ProcessId, group)) for group in system.groups.values() if are_alike(group))

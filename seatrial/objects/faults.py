@@ -1,4 +1,4 @@
-"""What can go wrong in a system of objects: crashes, stops, losses, duplicates, cuts and partitions."""
+"""Deliveries and faults in a system of objects: crashes, stops, losses, duplicates, cuts and partitions."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import combinations, product
@@ -18,34 +18,34 @@ Parts = tuple[tuple[ProcessId, Event], ...]
 
 @frozen(cache_hash=True)
 class Surroundings(Environment):
-    """The environment, which counts stops and partitions, too."""
+    """The environment, with additional counters for stops and partitions."""
 
     stops: int = 0
     partitions: int = 0
 
 
 def parts_of(system: System, name: str, event: Event) -> Parts:
-    """Return the parts of an event at a process: it sees what it shares, and says what that becomes."""
+    """Return the parts of an event at a process: read its shared objects, react, write them back."""
     shared = list(map(ProcessId, system.shares[name]))
     if not shared:
         return ((ProcessId(name), event),)
     rest = [*shared[1:], ProcessId(name), *shared]
-    return ((shared[0], With(event)), *[(one, Passed()) for one in rest])
+    return ((shared[0], With(event)), *[(process, Passed()) for process in rest])
 
 
 def arrival(system: System, message: Message, event: type[Receive] = Receive) -> Action:
-    """Return the action that a message arrives; it needs a link that is not cut."""
+    """Return the action that delivers a message. It is disabled while the link is down."""
     parts = parts_of(system, message.destination, event(message))
     link = frozenset((message.source, message.destination))
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
         parts += ((ENVIRONMENT, Carry(link)),)
     sentence = f"{message.destination} gets {message.payload} from {message.source}"
-    return Action("deliver", parts, message, sentence=sentence)
+    return Action("deliver", parts, message, sentence=sentence, fair=True)
 
 
 def faults_of(system: System) -> Iterator[ActionKind]:
-    """Yield the kinds of fault that are allowed: each costs one of its budget."""
-    processes = [ProcessId(name) for name, one in system.places.items() if isinstance(one, Process)]
+    """Yield the kinds of fault that have a budget, and their repairs."""
+    processes = [ProcessId(name) for name, value in system.places.items() if isinstance(value, Process)]
 
     def lost(message: Message) -> Action:
         sentence = f"{message.payload} from {message.source} to {message.destination} is lost"
@@ -56,14 +56,14 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         once = arrival(system, message, ReceiveOnce)
         parts = (*once.parts, *_cost("duplicates"))
         sentence = f"{once}, and will again"
-        return evolve(once, kind="duplicate", parts=parts, consumes=False, sentence=sentence)
+        return evolve(once, kind="duplicate", parts=parts, consumes=False, fair=False, sentence=sentence)
 
-    def failing(kind: str, event: Event, what: str, does: str) -> ActionKind:
+    def failing(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
         actions = [
-            Action(kind, (*parts_of(system, one, event), *_cost(what)), sentence=f"{one} {does}")
-            for one in processes
+            Action(kind, (*parts_of(system, name, event), *_cost(counter)), sentence=f"{name} {phrase}")
+            for name in processes
         ]
-        return ActionKind(kind, f"a process {does}", tuple(actions))
+        return ActionKind(kind, f"a process {phrase}", tuple(actions))
 
     kinds: dict[str, Callable[[], list[ActionKind]]] = {
         "crashes": lambda: [failing("crash", Crash(), "crashes", "crashes and starts again")],
@@ -73,28 +73,28 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         "cuts": lambda: _cuts(processes),
         "partitions": lambda: _partitions(processes),
     }
-    for what, limit in system.faults.items():
+    for counter, limit in system.faults.items():
         if limit:
-            yield from kinds[what]()
+            yield from kinds[counter]()
 
 
-def _cost(what: str) -> Parts:
-    return ((ENVIRONMENT, Spend(what)),)
+def _cost(counter: str) -> Parts:
+    return ((ENVIRONMENT, Spend(counter)),)
 
 
 def _cuts(processes: Sequence[ProcessId]) -> list[ActionKind]:
-    """Return that a link fails, and that it is back."""
+    """Return the kinds that cut and heal one link."""
     kinds = []
-    for kind, event, does in (("cut", Cut, "fails"), ("heal", Heal, "is back")):
+    for kind, event, phrase in (("cut", Cut, "fails"), ("heal", Heal, "is back")):
         actions = [
             Action(
                 kind,
                 ((ENVIRONMENT, event(frozenset(ends))),),
-                sentence=f"the link {' to '.join(ends)} {does}",
+                sentence=f"the link {' to '.join(ends)} {phrase}",
             )
             for ends in combinations(processes, 2)
         ]
-        kinds.append(ActionKind(kind, f"a link {does}", tuple(actions)))
+        kinds.append(ActionKind(kind, f"a link {phrase}", tuple(actions)))
     return kinds
 
 
@@ -103,7 +103,7 @@ MAX_PARTITIONED = 16
 
 
 def _partitions(processes: Sequence[ProcessId]) -> list[ActionKind]:
-    """Return every way to cut processes into two groups, and that these reach each other again."""
+    """Return the kinds that split the processes into two groups and reunite them."""
     if len(processes) > MAX_PARTITIONED:
         raise WrongUsage(
             f"partitions support at most {MAX_PARTITIONED} processes, but the system has {len(processes):,}; "
@@ -113,7 +113,7 @@ def _partitions(processes: Sequence[ProcessId]) -> list[ActionKind]:
     actions = []
     for size in range(len(others)):
         for joined in combinations(others, size):
-            here, there = (first, *joined), [one for one in others if one not in joined]
+            here, there = (first, *joined), [name for name in others if name not in joined]
             links = frozenset(frozenset(pair) for pair in product(here, there))
             sentence = f"the network separates {', '.join(here)} from {', '.join(there)}"
             parts = ((ENVIRONMENT, Partition(links)), *_cost("partitions"))

@@ -3,9 +3,10 @@
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import WRAPPER_ASSIGNMENTS, cache, partialmethod, wraps
-from inspect import Parameter
-from types import FunctionType
+from inspect import Parameter, currentframe
+from types import FunctionType, ModuleType, UnionType
 from typing import Any, TypeVar
+from weakref import WeakKeyDictionary
 
 from seatrial.core.annotations import signature
 from seatrial.core.errors import WrongUsage
@@ -16,6 +17,11 @@ MAY, WILL, TIMEOUT = "may", "will", "timeout"
 
 NOTHING: Any = None
 """The argument of a decorator that was written with empty parentheses."""
+
+_DESCRIPTORS = {staticmethod: "__func__", classmethod: "__func__", property: "fget", partialmethod: "func"}
+"""The attribute in which each descriptor keeps its function."""
+
+_LOCAL_TYPES: WeakKeyDictionary[FunctionType, dict[str, Any]] = WeakKeyDictionary()
 
 
 def may(method: M = NOTHING) -> M:
@@ -37,7 +43,7 @@ def _marked(method: Any, mode: str) -> Any:
     """Return a marked copy: ``finish = may(Worker.finish)`` must not change `Worker`."""
     if method is NOTHING:
         raise WrongUsage(f"@{mode}() has parentheses (expected @{mode})")
-    if not hasattr(method, "__get__"):
+    if not _is_method(method):
         raise WrongUsage(f"@{mode} takes a method, not {method!r}; write @{mode} directly above a def")
     marked: Any
     if isinstance(method, FunctionType):
@@ -53,9 +59,39 @@ def _marked(method: Any, mode: str) -> Any:
         def call(self: Any, /, *args: Any, **kwargs: Any) -> Any:
             return method.__get__(self, type(self))(*args, **kwargs)
 
+        if isinstance(method, partialmethod):
+            call.__doc__ = method.func.__doc__
         marked = call
     marked.does = mode
+    _LOCAL_TYPES[marked] = _enclosing_types(marked.__qualname__)
     return marked
+
+
+def _enclosing_types(qualified_name: str) -> dict[str, Any]:
+    """Return the types in the scopes around a method that is being defined, for its string annotations."""
+    found: dict[str, Any] = {}
+    frame = currentframe()
+    while frame is not None:
+        if qualified_name.startswith(f"{frame.f_code.co_qualname}."):
+            found = _types_in(frame.f_locals) | found
+        frame = frame.f_back
+    return found
+
+
+def _types_in(namespace: Mapping[str, Any]) -> dict[str, Any]:
+    return {
+        name: value
+        for name, value in namespace.items()
+        if isinstance(value, type | UnionType | ModuleType) or type(value).__module__ == "typing"
+    }
+
+
+def local_types_of(cls: type, name: str) -> Mapping[str, Any]:
+    """Return the types that the annotations of an action can name besides those of its module."""
+    found = _types_in(vars(cls))
+    for _, layer in marks_of(cls, name):
+        found = _LOCAL_TYPES.get(layer, {}) | found
+    return found
 
 
 def _is_method(value: object) -> bool:
@@ -67,12 +103,9 @@ def _layers(method: Any, name: str, seen: tuple[Any, ...] = ()) -> list[Any]:
     attributes = getattr(method, "__dict__", {})
     if "__wrapped__" in attributes:
         return [method, *_layers(attributes["__wrapped__"], name, seen)]
-    if isinstance(method, staticmethod | classmethod):
-        return [method, *_layers(method.__func__, name, seen)]
-    if isinstance(method, property):
-        return [method, *_layers(method.fget, name, seen)]
-    if isinstance(method, partialmethod):
-        return [method, *_layers(method.func, name, seen)]
+    for descriptor, attribute in _DESCRIPTORS.items():
+        if isinstance(method, descriptor):
+            return [method, *_layers(getattr(method, attribute), name, seen)]
     if _is_definition(method, name):
         return [method]
     # Without functools.wraps, the original is in the wrapper's closure, defaults or attributes.

@@ -1,9 +1,8 @@
-"""Each fault on a system that can be counted by hand, held against a search that copies objects."""
+"""Each fault on a system that can be counted by hand."""
 
 from typing import Any
 
 import pytest
-from copying import Search
 from systems.hearsay import Server, Tired, hearsay
 
 from seatrial import check
@@ -54,8 +53,7 @@ def test_counted_by_hand() -> None:
     ids=str,
 )
 def test_faults_are_counted(given: dict[str, Any], counted: tuple[int, int]) -> None:
-    """Both engines find the states and transitions of the search that copies."""
-    assert counted == Search(hearsay(**given).make()).count()
+    """Both engines find the expected numbers of states and transitions."""
     for engine in (Engine(), Engine(REFERENCE)):
         result = search(hearsay(**given), engine=engine).result
         assert counted == (result.states, result.transitions)

@@ -1,0 +1,384 @@
+"""Actions through subclasses, decorators and annotations; their fairness; deadlocks; symmetry."""
+
+from enum import Enum
+from functools import partialmethod, wraps
+from typing import Annotated, Literal, Optional, Self
+
+import pytest
+
+from seatrial import Process, Shared, System, may, require, scenario, timeout, will
+from seatrial.checker.check import check
+from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.replay import replay
+from seatrial.core.errors import WrongUsage
+
+
+def model(options=None, **classes):
+    """Return a scenario with one process for each class, or a list of them for a list."""
+
+    @scenario
+    def example():
+        made = {name: [c() for c in cls] if isinstance(cls, list) else cls() for name, cls in classes.items()}
+        return System(**made, **(options or {}))
+
+    return example
+
+
+def checked(example, *given, **options):
+    """Return the report on which both engines agree."""
+    first, second = (
+        check(example, *given, engine=engine, **options) for engine in (Engine(), Engine(REFERENCE))
+    )
+    assert (first.verdict, first.result.states) == (second.verdict, second.result.states)
+    assert first.result.violation == second.result.violation
+    return first
+
+
+def finishing(**classes):
+    example = model(**classes)
+
+    @example.eventually
+    def finishes(p):
+        return p.done
+
+    return example
+
+
+class Worker(Process):
+    done = False
+
+    @will
+    def finish(self):
+        self.done = True
+
+
+class Lazy(Worker):
+    finish = may(Worker.finish)
+
+
+class Retired(Worker):
+    finish = None
+
+
+@pytest.mark.parametrize(
+    ("classes", "verdict"),
+    [
+        ({"p": Lazy, "q": Worker}, "violated"),
+        ({"q": Worker, "p": Lazy}, "violated"),
+        ({"p": Worker, "q": Lazy}, "holds"),
+        ({"q": Lazy, "p": Worker}, "holds"),
+        ({"p": Retired, "q": Worker}, "violated"),
+    ],
+)
+def test_fairness_follows_the_class(classes, verdict):
+    """A subclass changes only its own fairness, and keeps the name of the kind."""
+    report = checked(finishing(**classes))
+    assert (verdict, ["finish"]) == (report.verdict, list(report.result.taken))
+
+
+lone_worker = finishing(p=Worker)
+
+
+def test_a_mutant_can_drop_fairness():
+    """Fairness comes from the mutated system."""
+    assert 13 == checked(lone_worker, mutant=Lazy).exit_code
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "verdict"), [(may, timeout, "violated"), (timeout, may, "holds")]
+)
+def test_timeouts_in_classes_of_the_same_name(first, second, verdict):
+    """Only the class that has the timeout waits for messages."""
+
+    def node(mark):
+        class Node(Process):
+            state = "new"
+
+            @may
+            def ask(self, other: Process):
+                require(self.state == "new")
+                self.state = "waiting"
+                other.ping(self)
+
+            def ping(self, sender):
+                sender.pong()
+
+            def pong(self):
+                self.state = "answered"
+
+            @mark
+            def expire(self):
+                self.state = "early" if self.state in {"waiting", "early"} else "late"
+
+        return Node
+
+    example = model(p=node(first), q=node(second))
+
+    @example.always
+    def waits(p):
+        return p.state != "early"
+
+    assert verdict == checked(example).verdict
+
+
+def opaque(function):
+    def inner(*args, **kwargs):
+        return function(*args, **kwargs)
+
+    return inner
+
+
+def transparent(function):
+    return wraps(function)(opaque(function))
+
+
+def positional(function):
+    return lambda self, *args: function(self, *args)
+
+
+@pytest.mark.parametrize("decorator", [opaque, transparent, positional])
+@pytest.mark.parametrize("order", [1, -1])
+def test_decorated_actions(decorator, order):
+    """The mark and the parameters are found on either side of a wrapper."""
+    outer, inner = [may, decorator][::order]
+
+    class Cell(Process):
+        value = 0
+
+        @outer
+        @inner
+        def put(self, value: Literal[1, 2]):
+            self.value = value
+
+    report = checked(model(p=Cell))
+    assert ("holds", 3) == (report.verdict, report.result.states)
+
+
+class Disk(Process):
+    value = "empty"
+
+    @may
+    def write(self, value: Literal[1, 2], *, torn: bool = False, scale: int = 1):
+        self.value = (value * scale, torn)
+
+
+class Forwarding(Disk):
+    def write(self, *args, **kwargs):
+        super().write(*args, **kwargs)
+
+
+class Unannotated(Disk):
+    def write(self, value):
+        super().write(value)
+
+
+class Wider(Disk):
+    def write(self, number: Literal[1, 2, 3]):
+        super().write(number)
+
+
+class Partial(Disk):
+    write = partialmethod(Disk.write, 1, torn=True)
+
+
+@pytest.mark.parametrize(
+    ("cls", "values"), [(Disk, 4), (Forwarding, 4), (Unannotated, 2), (Wider, 3), (Partial, 1)]
+)
+def test_signatures(cls, values):
+    """The parameters are those of the method that is called."""
+    report = checked(model(p=cls))
+    assert ("holds", 1 + values) == (report.verdict, report.result.states)
+
+
+@pytest.mark.parametrize(
+    ("hint", "values"),
+    [
+        (bool | None, 3),
+        (Literal[1, True] | bool, 3),
+        (Annotated[bool, "flag"], 2),
+        (Optional["Worker"], 2),
+        ("Colour", 3),
+        ("Worker | Self", 2),
+        (Self, 1),
+        ("Cell", 0),
+    ],
+    ids=str,
+)
+def test_parameter_types(hint, values):
+    """Every value of the type is chosen once. An action without any choice makes the check vacuous."""
+
+    class Colour(Enum):
+        RED, GREEN, BLUE = range(3)
+
+    class Cell(Process):
+        value = "empty"
+
+        @may
+        def put(self, value: hint):
+            require(isinstance(self.value, str))
+            self.value = [value]
+
+    report = checked(model(p=Cell, q=Retired))
+    assert ("holds" if values else "vacuous", values) == (report.verdict, report.result.transitions)
+
+
+@pytest.mark.parametrize("hint", [int, "Missing", bool | str])
+def test_unsupported_parameter_types(hint):
+    """The refusal names the action, the parameter and the line."""
+
+    class Cell(Process):
+        @may
+        def put(self, value: hint):
+            pass
+
+    with pytest.raises(WrongUsage, match=r"Cell.put has a parameter value .*test_actions.py, line \d+"):
+        check(model(p=Cell))
+
+
+class Memory(Shared):
+    bit = False
+
+
+class Flipper(Process):
+    memory: Memory
+
+    @will
+    def flip(self):
+        self.memory.bit = not self.memory.bit
+
+
+@pytest.mark.parametrize(("may_idle", "code"), [(True, 13), (False, 0)])
+def test_a_choice_without_effect_satisfies_fairness(may_idle, code):
+    """It need only be possible in one state of the loop. A disabled choice does not count."""
+
+    class Trier(Process):
+        memory: Memory
+        done = False
+
+        @will
+        def attempt(self, *, succeeds: bool):
+            require(succeeds or (may_idle and self.memory.bit))
+            self.done |= succeeds
+
+    assert code == checked(finishing(p=Trier, memory=Memory, flipper=Flipper)).exit_code
+
+
+FAULTS = ("crashes", "stops", "losses", "duplicates", "cuts", "partitions")
+
+
+class Caller(Process):
+    called = False
+
+    @will
+    def call(self, other: "Caller"):
+        require(not self.called)
+        self.called = True
+        other.answer()
+
+    def answer(self):
+        require(not self.called)
+
+
+@scenario
+def callers(fault=0):
+    return System(callers=[Caller(), Caller()], **{FAULTS[fault]: 1})
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_faults_are_not_progress(fault):
+    """The deadlock is as short as without faults, and replays."""
+    report = checked(callers, {"fault": FAULTS.index(fault)}, limits=Limits(deadlock=True))
+    assert ("deadlock", 2) == (report.verdict, replay(report.trace).seen_after)
+
+
+class Counter(Process):
+    count = 0
+
+    @will
+    def add(self):
+        self.count += 1
+
+
+def test_a_limit_is_not_a_deadlock():
+    """A step beyond a limit is enabled."""
+    example = model({"limits": {"p.count": 1}, "crashes": 1}, p=Counter)
+    assert "holds" == checked(example, limits=Limits(deadlock=True)).verdict
+
+
+@pytest.mark.parametrize("fault", ["crashes", "cuts", "partitions"])
+@pytest.mark.parametrize(("cls", "code"), [(Worker, 0), (Lazy, 13)])
+def test_a_spent_budget_does_not_affect_liveness(fault, cls, code):
+    """A fault beyond its budget is never owed."""
+    assert code == checked(finishing(options={fault: 1}, p=cls, q=Worker)).exit_code
+
+
+@pytest.mark.parametrize(("limits", "verdict"), [({}, "holds"), ({"p.done": 0}, "undetermined")])
+def test_a_delivery_beyond_a_limit(limits, verdict):
+    """The delivery stays owed, and the report names the limit."""
+
+    class Receiver(Process):
+        done = False
+
+        def answer(self):
+            self.done = True
+
+    class Sender(Caller):
+        def call(self, other: Receiver):
+            super().call(other)
+
+    report = checked(finishing(options={"limits": limits}, p=Receiver, q=Sender))
+    assert (verdict, tuple(limits)) == (report.verdict, report.result.bounds_reached)
+
+
+class FirstPeer(Process):
+    peers: list["FirstPeer"]
+    choice = None
+
+    @may
+    def pick(self):
+        self.choice = self.peers[0]
+
+
+class Highest(FirstPeer):
+    def pick(self):
+        self.choice = all(peer < self for peer in self.peers)
+
+
+def watching_the_last():
+    example = model(nodes=[Worker] * 3, memory=Memory)
+
+    @example.always
+    def last_is_not_first(node2, node3):
+        return node2.done or not node3.done
+
+    return example
+
+
+@pytest.mark.parametrize(
+    "example",
+    [
+        model(nodes=[Worker, Retired]),
+        model(nodes=[FirstPeer] * 3),
+        model(nodes=[Highest] * 4),
+        model({"limits": {"node1.count": 1, "node2.count": 2}}, nodes=[Counter] * 2),
+        watching_the_last(),
+    ],
+)
+def test_false_symmetry_is_refused(example):
+    """Classes, positions, order, limits and properties can all distinguish processes."""
+    with pytest.raises(WrongUsage, match="invalid --symmetry"):
+        check(example, engine=Engine(symmetric=True))
+
+
+def test_symmetry_keeps_states_and_failures():
+    """A failure names its process, which is not an asymmetry."""
+
+    class Failing(Counter):
+        def add(self):
+            raise ValueError
+
+    symmetric = Engine(symmetric=True)
+    result = check(model(nodes=[Worker] * 3), engine=symmetric).result
+    assert (4, 8) == (result.states, result.stands_for)
+    assert ("no-failure",) == check(model(nodes=[Failing] * 3), engine=symmetric).result.violated
