@@ -58,7 +58,7 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
             )
             raise _refusal(cls, method, problem)
         arguments = (
-            Argument(name, Freezer().freeze(value), is_optional and _is_default(value, parameter))
+            Argument(name, Freezer(message=True).freeze(value), is_optional and _is_default(value, parameter))
             for value in values
         )
         ranges.append(dict.fromkeys(arguments))
