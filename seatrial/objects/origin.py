@@ -1,0 +1,86 @@
+"""Distinguish a model's code from that of libraries and of seatrial."""
+
+import sys
+from collections.abc import Iterable, Mapping
+from functools import cache
+from pathlib import Path
+from traceback import walk_stack, walk_tb
+from types import CodeType, FrameType
+from typing import Any
+
+_STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
+
+ORIGINALS: dict[int, CodeType] = {}
+"""The original of each instrumented code object, by the id of the latter."""
+
+_model_packages: set[str] = set()
+
+
+def original_code(code: CodeType) -> CodeType:
+    """Return code as it was before instrumentation."""
+    return ORIGINALS.get(id(code), code)
+
+
+def add_model_package(module: str) -> None:
+    """Treat the package of a module as part of the model, even if it is installed."""
+    package = module.partition(".")[0]
+    if package not in _model_packages:
+        _model_packages.add(package)
+        _is_user_file.cache_clear()
+
+
+def is_internal(module: object) -> bool:
+    """Return whether a module name belongs to the checker itself."""
+    return f"{module}.".startswith(("seatrial.objects.", "seatrial.core.", "seatrial.checker."))
+
+
+def is_process(value: object) -> bool:
+    """Return whether a value is a process, a shared object or a reference to either."""
+    return hasattr(type(value), "name_")
+
+
+@cache
+def _is_user_file(module: str, file: str | None) -> bool:
+    package = module.partition(".")[0]
+    if is_internal(module) or module == "seatrial":
+        return False
+    if file and ("site-packages" in file or "dist-packages" in file):
+        return package in _model_packages
+    return package not in sys.stdlib_module_names or bool(file and not file.startswith(_STDLIB))
+
+
+def is_user_module(namespace: Mapping[str, Any]) -> bool:
+    return _is_user_file(str(namespace.get("__name__")), namespace.get("__file__"))
+
+
+def is_user_class(cls: type) -> bool:
+    return _is_user_file(str(cls.__module__), getattr(sys.modules.get(cls.__module__), "__file__", None))
+
+
+def is_user_code(code: CodeType, namespace: Mapping[str, Any]) -> bool:
+    """Return whether code belongs to the model. A generated ``__init__`` does: it calls default factories."""
+    return is_user_module(namespace) and (code.co_name == "__init__" or not is_generated(code))
+
+
+def is_generated(code: CodeType) -> bool:
+    return code.co_filename.startswith("<attrs ") or code.co_qualname.startswith("__create_fn__")
+
+
+def user_location(error: BaseException | None = None) -> str:
+    """Return the model's innermost file and line, in a traceback or on the stack; "" if there is none."""
+    frames: Iterable[tuple[FrameType, int]] = (
+        reversed(list(walk_tb(error.__traceback__))) if error else walk_stack(sys._getframe())
+    )
+    for frame, line in frames:
+        if is_user_module(frame.f_globals) and not is_generated(frame.f_code):
+            return location(frame.f_code, line)
+    return ""
+
+
+def location(code: CodeType, line: int | None = None) -> str:
+    return f"{_base_name(code.co_filename)}, line {line or code.co_firstlineno}"
+
+
+@cache
+def _base_name(path: str) -> str:
+    return Path(path).name
