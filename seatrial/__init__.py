@@ -8,13 +8,19 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 __all__ = [
+    "CheckFailed",
     "Durable",
     "Fuzz",
     "InFlight",
+    "ModelWarning",
     "NotPossible",
     "Process",
+    "Report",
+    "Scenario",
+    "SeatrialError",
     "Shared",
     "System",
+    "WrongUsage",
     "check",
     "may",
     "replay",
@@ -27,21 +33,29 @@ __all__ = [
 if TYPE_CHECKING:
     from seatrial.checker.assertion import check
     from seatrial.checker.fuzz import Fuzz
+    from seatrial.checker.report import Report
     from seatrial.checker.trace.replay import NotPossible, replay
+    from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, may, require, timeout, will
-    from seatrial.objects.scenario import scenario
+    from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
 else:
     HOME = {
         "seatrial.checker.assertion": ("check",),
         "seatrial.checker.fuzz": ("Fuzz",),
+        "seatrial.checker.report": ("Report",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),
+        "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),
         "seatrial.objects.message": ("InFlight",),
         "seatrial.objects.process": ("Durable", "Process", "Shared", "may", "require", "timeout", "will"),
-        "seatrial.objects.scenario": ("scenario",),
+        "seatrial.objects.scenario": ("Scenario", "scenario"),
         "seatrial.objects.system": ("System",),
     }
+
+    def __dir__() -> list[str]:
+        """Include the lazily imported names, for tab completion."""
+        return sorted({*globals(), *__all__})
 
     def __getattr__(name: str) -> object:
         """Load what has a name once it is asked for: who needs no engine, and no Hypothesis, loads none."""

@@ -7,6 +7,7 @@ from enum import Enum
 
 import seatrial
 from seatrial import Durable, core
+from seatrial.core.rule import sentence_of
 from seatrial.objects import process
 
 GROUPS = {
@@ -20,10 +21,17 @@ GROUPS = {
         "require",
         "System",
     ),
-    "A scenario, and what is said of it": ("scenario", "InFlight"),
-    "Running it": ("check", "replay", "NotPossible", "Fuzz"),
+    "A scenario, and what is said of it": ("scenario", "Scenario", "InFlight"),
+    "Running it": ("check", "Report", "replay", "Fuzz"),
+    "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
 """The names of `seatrial`."""
+
+METHODS = {
+    "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
+    "Report": ("verdict", "exit_code", "standing", "as_json"),
+}
+"""The documented methods and properties of classes."""
 
 CONTRACT = {
     "The contract: a system as a pure function": (
@@ -62,12 +70,21 @@ def api() -> Iterator[str]:
             if thing is Durable:
                 yield _sentence_under("Durable", inspect.getsource(process))
                 continue
-            if not isinstance(thing, type) or hasattr(thing, "__attrs_attrs__"):
+            if not isinstance(thing, type) or (hasattr(thing, "__attrs_attrs__") and name != "Report"):
                 yield f"`{name}({_arguments(thing)})`\n"
             yield _markdown(inspect.getdoc(thing) or "")
+            if module is seatrial and name in METHODS:
+                yield ""
+                yield from (_method(thing, method) for method in METHODS[name])
             if isinstance(thing, type) and issubclass(thing, Enum):
                 yield ""
                 yield from _members(thing)
+
+
+def _method(cls: type, name: str) -> str:
+    """Return a list item with the summary of a method or property."""
+    member = getattr(cls, name)
+    return f"- `{name}{'()' if callable(member) else ''}`: {_markdown(sentence_of(member))}"
 
 
 def _arguments(thing: object) -> str:

@@ -5,6 +5,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from typing import Any
 
+from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as search
 from seatrial.checker.construction import while_building
 from seatrial.checker.render.text.report import NO_PROPERTY, render_report
@@ -18,8 +19,8 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
-from seatrial.core.catalogue import find_scenario, scenario_of
-from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.catalogue import find_properties, property_name
+from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.modules import prefer_current_directory
 from seatrial.core.scenario import Scenario
 
@@ -37,15 +38,17 @@ def check(
     symmetry: bool = False,
     **parameters: Any,
 ) -> Report:
-    """Search every state of a scenario, itself or its name; ``check(lease_lock, leases=2)``.
+    """Search every state of a scenario and return the `Report`: ``check(lease_lock, leases=2)``.
 
-    Raises AssertionError, with the shortest run told in sentences, unless the scenario holds; or unless it
-    `violates` what it should: a property or its name. What is named in `never` need not occur. A search that
-    is not done after so many `seconds` has shown nothing, and fails. Returns the report.
+    `scenario` is a `Scenario` or a name, and `mutant` a subclass that replaces its base class. `violates` is
+    a property that is expected to fail, or its exact name. `never` names witnesses, properties and kinds of
+    action that need not occur. Other keyword arguments are parameters of the scenario.
+
+    Raises `CheckFailed`, with the shortest counterexample, if the verdict is not the expected one or the
+    search takes more than `seconds`. Raises `WrongUsage` for an unknown name or an unsupported model.
     """
     __tracebackhide__ = True
-    wanted = getattr(violates, "name", getattr(violates, "__name__", violates))
-    wanted = wanted and str(wanted).replace("_", "-")
+    wanted = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
     deadline, found = time_limit(seconds), _find(scenario, seconds)
@@ -60,16 +63,13 @@ def check(
         name.replace("_", "-"): int(value) if isinstance(value, bool) else value
         for name, value in parameters.items()
     }
-    stated = [one.name for one in found.statements]
-    if wanted and not any(_is_one_of(name, wanted) for name in stated):
-        raise unknown("property", wanted, stated)
     try:
         with deadline:
             report = search(
                 scenario,
                 given,
                 mutant=mutant,
-                property=wanted if wanted in stated else None,
+                property=wanted,
                 limits=Limits(seconds=seconds),
                 engine=Engine(symmetric=symmetry),
                 never=never,
@@ -77,12 +77,15 @@ def check(
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # the sentence says it, without our insides
     if wanted is None and report.verdict != "holds":
-        raise AssertionError(_told(report))
+        raise CheckFailed(_told(report), report)
     if wanted is None and not found.has_property:
-        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", stacklevel=2)
-    violated = [name for name, standing in report.standing().items() if standing == "violated"]
-    if wanted is not None and not any(_is_one_of(name, wanted) for name in violated):
-        raise AssertionError(f"{wanted} is not violated. {_told(report)}")
+        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=2)
+    if wanted is not None:
+        standing = report.standing()
+        if all(
+            standing.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, wanted)
+        ):
+            raise CheckFailed(f"{wanted} is not violated. {_told(report)}", report)
     return report
 
 
@@ -90,17 +93,10 @@ def _find(scenario: Any, seconds: float) -> Scenario:
     """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
     __tracebackhide__ = True
     try:
-        found: Scenario = Budget(Limits(seconds=seconds)).call(
-            lambda: find_scenario(scenario) if isinstance(scenario, str) else scenario_of(scenario)
-        )
+        found: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
     except LimitReached as error:
-        raise AssertionError(f"INCOMPLETE ({while_building(error)}).") from None
+        raise CheckFailed(f"INCOMPLETE ({while_building(error)}).") from None
     return found
-
-
-def _is_one_of(name: str, wanted: str) -> bool:
-    """Return whether a property is the one that is meant, or says the same of one process."""
-    return name == wanted or name.startswith(f"{wanted}-")
 
 
 def _told(report: Report) -> str:

@@ -1,5 +1,6 @@
 """A case: a scenario with its parameters, a mutant or none, and the properties that are asked about."""
 
+import re
 import sys
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -12,7 +13,7 @@ from seatrial.checker.trace.coverage import RuleCoverage, covered
 from seatrial.checker.trace.mutant import RuleWatch, built
 from seatrial.core.catalogue import (
     find_mutant,
-    find_property,
+    find_properties,
     find_scenario,
     listed,
     reference_name,
@@ -22,6 +23,7 @@ from seatrial.core.catalogue import (
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.local import LocalName
 from seatrial.core.property import Kind, Property, Shape
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
@@ -85,9 +87,20 @@ def make_case(
     if isinstance(scenario, str):
         name = scenario_name(scenario)
         return case_of(find_scenario(name), name, given, mutant, property, counts=counts)
-    found: Scenario = scenario_of(scenario)
-    name = _name_of(scenario, listed(found.name), f"unnamed:{found.name}")
+    found = resolve_scenario(scenario)
+    name = _name_of(scenario, listed(found.name), found.name)
     return case_of(found, name, given, mutant, property, counts=counts)
+
+
+def resolve_scenario(value: object) -> Scenario:
+    """Return the scenario for a name or an object. Raises WrongUsage if it is not one."""
+    found = find_scenario(value) if isinstance(value, str) else scenario_of(value)
+    if not isinstance(found, Scenario):
+        name = getattr(value, "__name__", f"an object of type {type(value).__name__}")
+        raise WrongUsage(
+            f"{name} is not a scenario; decorate a function that returns a System with @scenario"
+        )
+    return found
 
 
 def stated_in(
@@ -114,7 +127,7 @@ def case_of(
         raise WrongUsage(f"the mutant is an object of {kind} (expected the class itself: mutant={kind})")
     if isinstance(mutant, type):
         hunts = {hunt.mutant.name: hunt.mutant.protocol for hunt in found.hunts}
-        mutant = _name_of(mutant, hunts, mutant.__qualname__)
+        mutant = _name_of(mutant, hunts, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
     which, hunted_with = find_mutant(found, mutant) if mutant is not None else (None, {})
@@ -128,9 +141,12 @@ def case_of(
     _check_statements(found, name, system)
     checked, liveness, witness = (*found.properties, no_failure), found.liveness, None
     if property is not None:
-        only = find_property(found, property)
-        liveness = tuple(stated for stated in liveness if stated is only)
-        checked = tuple(stated for stated in checked if stated in {only, no_failure} or stated.is_witness)
+        selected = find_properties(found, property)
+        liveness = tuple(stated for stated in liveness if stated in selected)
+        checked = tuple(
+            stated for stated in checked if stated in {*selected, no_failure} or stated.is_witness
+        )
+        only = selected[0]
         if isinstance(only, Property) and only.is_witness:
             witness = only
             checked = (evolve(only, kind=Kind.STEP if only.shape is Shape.STEP else Kind.ALWAYS), no_failure)
@@ -141,16 +157,16 @@ def case_of(
 def _name_of(thing: object, known: Mapping[str, object], otherwise: str) -> str:
     """Return the name by which the command line finds a scenario or a mutant: known, or ``my_module:thing``.
 
-    What is in no catalogue and has no name in a module can be checked, but its traces do not replay.
+    Anything else gets a `LocalName`: its traces replay from memory, but not from a file.
     """
     for name, value in known.items():
         if value is thing:
             return name
     for module in list(sys.modules.values()):
         for name, value in list(getattr(module, "__dict__", {}).items()):
-            if value is thing:
+            if value is thing and not re.fullmatch(r"_+\d*", name):  # a notebook's output history
                 return f"{module.__name__}:{name}"
-    return otherwise
+    return LocalName.of(thing, otherwise)
 
 
 def _check_statements(scenario: Scenario, name: str, system: System) -> None:

@@ -132,8 +132,9 @@ def kinds_of(case: Case) -> list[str]:
 def check_never(case: Case, never: Collection[str]) -> None:
     """Raise WrongUsage if `never` names what is no witness, property or kind of action."""
     known = [*kinds_of(case), *(one.name for one in case.checked if one is not no_failure)]
+    known += [prop.name for prop in case.liveness]
     for name in never:
-        if name not in known:
+        if name not in known and not any(prop.name in known for prop in case.scenario.named(name)):
             raise unknown(f"witness, property or kind of action of {case.name}", name, known)
 
 
@@ -157,7 +158,9 @@ def idle_in(
         *uncalled,
         *(kind for kind in kinds_of(case) if not taken.get(kind)),
     ]
-    return tuple(name for name in absent if name not in {*never, *case.scenario.never})
+    excused = {*never, *case.scenario.never}
+    excused |= {prop.name for name in excused for prop in case.scenario.named(name)}
+    return tuple(name for name in absent if name not in excused)
 
 
 def _idle_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:

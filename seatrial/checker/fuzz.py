@@ -30,7 +30,8 @@ from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.core.local import LocalName
 from seatrial.core.scenario import Scenario
 from seatrial.core.text import listed
 
@@ -152,7 +153,7 @@ def _assert_not_vacuous(
     if violation is not None:
         raise Violated(violation)
     if missing:
-        raise AssertionError(
+        raise CheckFailed(
             f"vacuous: no run violated a property, but this never occurred: {listed(missing)} (what is "
             f"expected not to occur can be named: never = {missing[:1]})"
         )
@@ -198,7 +199,13 @@ def _tell(case: Case, violated: Violated, folder: Path) -> None:
     )
     shown = render_trace(trace, case.scenario, narrate(again))
     command = f"seatrial replay {path}{trust_options(case.name, case.mutant)}"
-    violated.__notes__ = [f"\n{shown}\n\nTo replay it{where}: {command}"]
+    hint = f"To replay it{where}: {command}"
+    if isinstance(case.name, LocalName) or isinstance(case.mutant, LocalName):
+        hint = (
+            f"The trace is in {path}. For a file that replays, define the model at the top level of a module."
+        )
+    violated.trace = trace
+    violated.__notes__ = [f"\n{shown}\n\n{hint}"]
 
 
 def _of_kind(kind: type[E], failure: BaseException) -> Iterator[E]:

@@ -64,7 +64,9 @@ class Exhibit:
     @property
     def liveness(self) -> LivenessProperty | None:
         """The liveness property that the mutant violates, if it is one: then only a lasso shows it."""
-        return next((one for one in self.scenario.liveness if one.name == self.hunt.killed_by), None)
+        return next(
+            (one for one in self.scenario.liveness if self.hunt.killed_by in {one.name, one.family}), None
+        )
 
     @property
     def control_key(self) -> object:
@@ -111,7 +113,8 @@ class Hunted:
 
     @property
     def is_killed(self) -> bool:
-        return self.trace is not None and self.trace.property == self.exhibit.hunt.killed_by
+        killers = self.exhibit.scenario.named(self.exhibit.hunt.killed_by)
+        return self.trace is not None and self.trace.property in {prop.name for prop in killers}
 
     @property
     def shortest(self) -> bool | None:

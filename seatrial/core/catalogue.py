@@ -10,7 +10,7 @@ that the others do not have, and for what asks for all.
 import re
 import sys
 from collections.abc import Iterable, Mapping
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from inspect import iscoroutinefunction
 from os.path import isfile
@@ -22,6 +22,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 from attrs import evolve
 
 from seatrial.core.errors import WrongUsage, nearest, unknown
+from seatrial.core.local import LocalName
 from seatrial.core.migrations import MOVED_MODULES
 from seatrial.core.modules import is_path, prefer_current_directory, split_reference
 from seatrial.core.modules import load_module as load_module  # noqa: PLC0414  # re-exported
@@ -107,6 +108,9 @@ def find_scenario(name: str) -> Scenario:
 
     This may run the user's code. Check a name from a data file with `seatrial.checker.trace.trust` first.
     """
+    if isinstance(name, LocalName):
+        local: Scenario = scenario_of(name.target)
+        return local
     name = scenario_name(name)
     if "@" in name:
         return _on_real_code(*name.split("@", 1))
@@ -142,6 +146,8 @@ def scenario_name(typed: str) -> str:
 
     Raises WrongUsage if the user names only a file, and it does not define exactly one scenario.
     """
+    if isinstance(typed, LocalName):
+        return typed
     source, attribute = split_reference(typed)
     if "@" in (attribute if isfile(source) and not _is_built_in(source.partition("@")[0]) else typed):  # noqa: PTH113  # never raises
         model, _, code = typed.partition("@")
@@ -255,11 +261,10 @@ def _with_mutants(scenario: Any, name: str) -> Any:
     hunts = list(scenario.hunts)
     for kind, violated in written.items():
         called = re.sub(r"(?<=.)(?=[A-Z])", "-", getattr(kind, "__name__", "")).lower()
-        stated = str(getattr(violated, "__name__", violated)).replace("_", "-")
-        # What is said of each process by itself is a liveness property for each.
-        such = [one.name for one in scenario.statements if f"{one.name}-".startswith(f"{stated}-")]
+        stated = property_name(violated)
         try:
-            hunts += [Hunt(scenario.describe_mutant(kind, called), one, {}) for one in such[:1] if called]
+            if called and scenario.named(stated):
+                hunts.append(Hunt(scenario.describe_mutant(kind, called), stated, {}))
         except TypeError as error:
             raise WrongUsage(f"{name}: {called} in MUTANTS: {error}") from error
     return evolve(scenario, hunts=tuple(hunts))
@@ -340,6 +345,19 @@ def find_survey(name: str) -> "Survey":
     """Return a survey of the catalogue."""
     surveys: tuple[Survey, ...] = _all("SURVEYS")
     return _find("survey", name, surveys)
+
+
+def property_name(value: object) -> str:
+    """Return the name of a property that is given as a function, a property object or a name."""
+    while isinstance(value, partial) and not hasattr(value, "__name__"):
+        value = value.func
+    name = getattr(value, "name", getattr(value, "__name__", value))
+    return (name if isinstance(name, str) else type(value).__name__).replace("_", "-")
+
+
+def find_properties(scenario: Scenario, name: str) -> tuple[Statement, ...]:
+    """Return the property with this name, or all instances of a per-process liveness property."""
+    return scenario.named(name) or (find_property(scenario, name),)
 
 
 def find_property(scenario: Scenario, name: str) -> Statement:
@@ -423,6 +441,8 @@ def _find(what: str, name: str, things: Iterable[N]) -> N:
 
 
 def _load(name: str, what: str) -> Any:
+    if isinstance(name, LocalName):
+        return name.target
     module_name, attribute = split_reference(current_reference(name))
     module = load_module(module_name, name)
     if not hasattr(module, attribute):

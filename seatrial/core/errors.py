@@ -1,17 +1,39 @@
-"""Errors of usage: what was wrong, and what was expected."""
+"""The exceptions and warnings of seatrial, and helpers for their messages."""
 
 from collections.abc import Iterable
 from difflib import get_close_matches
+from typing import Any
 
 
-class WrongUsage(Exception):  # noqa: N818  # it is not the program's error
-    """One sentence: what was wrong, and what was expected. The command line exits with 2."""
+class SeatrialError(Exception):
+    """Base class of `WrongUsage`, `NotPossible` and `CheckFailed`."""
+
+
+class WrongUsage(SeatrialError):  # noqa: N818  # a released name
+    """Invalid input, or a model that seatrial cannot check. The command line exits with code 2."""
+
+
+class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error
+    """`check` or `Fuzz` did not get the expected verdict. It is an ``AssertionError``.
+
+    `report` is the `Report` of `check`, and `trace` is the counterexample, which `replay` accepts. Either is
+    None if there is none.
+    """
+
+    def __init__(self, message: object, report: Any = None) -> None:
+        super().__init__(message)
+        self.report = report
+        self.trace: Any = None if report is None else report.trace
+
+
+class ModelWarning(UserWarning):
+    """A model can be checked, but may not mean what its author intended."""
 
 
 class Mistake(BaseException):
-    """One sentence: what in a model makes no sense, and what was expected. It is told with the run to it.
+    """Unsupported usage inside a model's code, with cause and remedy. Callers see it as `WrongUsage`.
 
-    It is no Exception, so that no ``except Exception`` in a model can hide it.
+    It is not an Exception, so that ``except Exception`` in a model cannot hide it.
     """
 
 

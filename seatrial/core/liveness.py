@@ -71,6 +71,8 @@ class LivenessProperty:
     lack: Goal = field(eq=False)
     trigger: Goal | None = field(default=None, eq=False)
     sees: Callable[[Any], Hashable] | None = field(default=None, eq=False)
+    family: str | None = None
+    """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
     kind: ClassVar[Kind] = Kind.LIVENESS
     is_witness: ClassVar[bool] = False
 

@@ -253,6 +253,15 @@ class Scenario:
         """Whether it states more than that no reaction fails, and what is reachable."""
         return bool(self.liveness) or not all(one.is_witness for one in self.properties)
 
+    def named(self, name: str) -> tuple[Statement, ...]:
+        """Return the property with exactly this name, or else the liveness properties of this family.
+
+        Underscores and hyphens are interchangeable.
+        """
+        name = name.replace("_", "-")
+        exact = tuple(prop for prop in self.statements if prop.name.replace("_", "-") == name)
+        return exact or tuple(prop for prop in self.liveness if prop.family == name)
+
     def kind_of(self, name: str) -> Kind | None:
         """Return the kind of the property of that name; None if there is none, as of a deadlock."""
         return next((stated.kind for stated in self.statements if stated.name == name), None)

@@ -1,106 +1,105 @@
-"""What a function looked at: its answer is remembered for all states that look the same to it.
+"""Memoize a property by the fields it reads, and describe those fields in findings.
 
-A property reads a few fields, and which it reads next depends on what it has read. So its answers are a tree:
-each node is a field, each branch a value, each leaf an answer.
+Which field a property reads next depends only on the values it has read so far. Its results therefore form a
+decision tree: each node is a field, each branch a value, and each leaf a result.
 """
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
-from itertools import pairwise
 from typing import Any
 
 from seatrial.core.encoding import words
 from seatrial.objects.snapshot import Freezer
 
 Look = tuple[str, str]
-"""A process by its name, and a field of it."""
+"""A read of an attribute: the name of the process and the name of the attribute."""
 
-ALL = "__dict__"
+_WHOLE_OBJECT = {"__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"}
+"""Attributes that give access to every field."""
 
 
 class _Node:
-    """A field that is looked at, and for each of its values what follows: a node, or an answer in a tuple."""
+    """A field. For each value, `children` has the next node, or a result in a 1-tuple."""
 
-    __slots__ = ("field", "place", "then")
+    __slots__ = ("children", "field", "process")
 
     def __init__(self, look: Look) -> None:
-        self.place, self.field = look
-        self.then: dict[Any, Any] = {}
+        self.process, self.field = look
+        self.children: dict[Any, Any] = {}
 
 
-class Answers:
-    """The answers of a function to local states, which are given by the names of their processes."""
+class Memo:
+    """The results of a function of local states, which are passed by process name."""
 
     def __init__(self) -> None:
-        self._root: Any = None
+        self._root: dict[Any, Any] = {}
 
     def find(self, states: Mapping[Any, Any]) -> tuple[Any] | None:
-        """Return the answer for these states, in a tuple; None if it is not known."""
-        node = self._root
+        """Return the result for these states in a 1-tuple, or None if it is not known."""
+        node = self._root.get(None)
         while type(node) is _Node:
-            node = node.then.get(_seen(states[node.place], node.field))
-        found: tuple[Any] | None = node
-        return found
+            node = node.children.get(_key(states[node.process], node.field))
+        return node
 
-    def keep(self, states: Mapping[Any, Any], looks: Sequence[Look], answer: object) -> None:
-        """Remember an answer, and what was looked at for it, in that order."""
-        fields = fields_seen(states, looks)
-        if not fields:
-            self._root = (answer,)
-            return
-        if self._root is None:
-            self._root = _Node(fields[0])
-        node = self._root
-        for look, following in pairwise(fields):
-            value = _seen(states[look[0]], look[1])
-            node = node.then.setdefault(value, _Node(following))
-        node.then[_seen(states[node.place], node.field)] = (answer,)
+    def add(self, states: Mapping[Any, Any], looks: Sequence[Look], result: object) -> None:
+        """Store a result that `find` did not know, with the reads that it depends on."""
+        # Set iteration may reorder reads, so follow the existing path and then add the fields that it lacks.
+        remaining = dict.fromkeys(_fields_read(states, looks))
+        children, key = self._root, None
+        while key in children or remaining:
+            if key not in children:
+                children[key] = _Node(next(iter(remaining)))
+            node = children[key]
+            remaining.pop((node.process, node.field), None)
+            children, key = node.children, _key(states[node.process], node.field)
+        children[key] = (result,)
 
 
-def _seen(state: Any, field: str) -> Any:
-    """Return what was seen of a state by a look at a field; where fields share objects, all of it."""
+def _key(state: Any, field: str) -> Any:
+    """Return a field's frozen value, or the whole state if the value may refer to another field."""
     return state if state.has_aliases_ else getattr(state, field)
 
 
-def fields_seen(states: Mapping[Any, Any], looks: Sequence[Look]) -> Sequence[Look]:
-    """Return the fields that were looked at, each once, in that order.
-
-    Whom a process knows from the beginning is no part of its state, and left out; so are its methods.
-    """
+def _fields_read(states: Mapping[Any, Any], looks: Sequence[Look]) -> Sequence[Look]:
+    """Return the state fields that were read, each once, in order. Methods and fixed peers are not state."""
     found: dict[Look, None] = {}
-    for place, name in looks:
-        state = states[place]
-        fields = {ALL: state.names_, "is_stopped": ("is_stopped_",)}.get(name, (name,))
-        for field in fields:
-            if field in state.names_ or field == "is_stopped_":
-                found[place, field] = None
+    for process, name in dict.fromkeys(looks):
+        fields = states[process].names_
+        if name in fields:
+            found[process, name] = None
+        elif name == "is_stopped":
+            found[process, "is_stopped_"] = None
+        elif name in _WHOLE_OBJECT:
+            found |= {(process, field): None for field in fields}
     return list(found)
 
 
 def value_of(state: Any, field: str) -> Any:
-    """Return the frozen value of a field for readers: what other fields share with it stands in it, too."""
+    """Return the frozen value of a field for display, with aliases of other fields expanded."""
     if not state.has_aliases_ or field not in state.names_:
         return getattr(state, field)
     return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
 
 
 _words: Callable[[Any], str] = lru_cache(10_000)(words)
-"""A liveness property tells of each state that it is not so there, and many have the same values."""
+"""A liveness property describes every state that misses its goal, and many have the same values."""
 
 
-def told(states: Mapping[Any, Any], looks: Sequence[Look]) -> str:
-    """Tell the values of what was looked at: ``lock.free is yes``."""
-    seen = fields_seen(states, looks)
-    return ", ".join(f"{place}.{name} is {_words(value_of(states[place], name))}" for place, name in seen)
+def describe_state(states: Mapping[Any, Any], looks: Sequence[Look]) -> str:
+    """Describe the fields that were read: ``lock.free is yes``."""
+    return ", ".join(
+        f"{process}.{name} is {_words(value_of(states[process], name))}"
+        for process, name in _fields_read(states, looks)
+    )
 
 
-def step_told(before: Any, after: Any, looks: Sequence[Look]) -> str:
-    """Tell what was looked at, before a step and after it; if that was all of a process, what has changed."""
-    said = []
-    for place, name in fields_seen({after.place_: after}, looks):
-        old, new = (words(value_of(one, name)) for one in (before, after))
+def describe_step(before: Any, after: Any, looks: Sequence[Look]) -> str:
+    """Describe how the fields that were read changed. Of a whole process, describe only the changes."""
+    parts = []
+    for process, name in _fields_read({after.place_: after}, looks):
+        old, new = (words(value_of(state, name)) for state in (before, after))
         if old != new:
-            said.append(f"{place}.{name} was {old} and is {new}")
-        elif (place, name) in looks:
-            said.append(f"{place}.{name} stays {new}")
-    return ", ".join(said)
+            parts.append(f"{process}.{name} was {old} and is {new}")
+        elif (process, name) in looks:
+            parts.append(f"{process}.{name} stays {new}")
+    return ", ".join(parts)

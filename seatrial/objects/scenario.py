@@ -1,190 +1,231 @@
-"""A scenario of objects: a function that returns a system, and what is said of it."""
+"""The scenario of a Python model: a function that returns a `System`, and its properties."""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import partial
 from types import SimpleNamespace
-from typing import Any, TypeVar, overload
+from typing import Any, TypeVar, cast, overload
 
 from attrs import field, frozen
 
 from seatrial.core import system as core
 from seatrial.core.annotations import class_annotations, signature
-from seatrial.core.encoding import Json
+from seatrial.core.catalogue import property_name
+from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.core.liveness import LivenessProperty, When
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
 from seatrial.core.rule import Mutant, sentence_of
 from seatrial.core.scenario import Description, Fields
-from seatrial.core.scenario import Scenario as Asked
+from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compiled
+from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
 from seatrial.objects.message import Call, only_messages
-from seatrial.objects.process import MUTANT, NOTHING, Process, messages_of
+from seatrial.objects.process import MUTANT, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.snapshot import Thawer
-from seatrial.objects.statement import Says, Statement
+from seatrial.objects.statement import PropertyFunction, Statement
+from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
 
-S = TypeVar("S", bound=Says)
+F = TypeVar("F", bound=PropertyFunction)
+
+_OMITTED: Any = object()
+"""The argument of a decorator that is written with parentheses."""
 
 
 class Scenario:
-    """What `scenario` makes of a function: its parameters, which are the function's, and its properties."""
+    """A system with its parameters and properties. Create one with `scenario`.
+
+    Its methods are decorators that add a property. Set `never` to the names of witnesses, properties and
+    kinds of action that need not occur, and `description` to change how traces show states and messages.
+    """
 
     def __init__(self, make: Callable[..., System]) -> None:
+        if not callable(make):
+            raise WrongUsage("@scenario takes no arguments; put it on a function that returns a System")
         self.make = make
-        self.name = make.__name__.replace("_", "-")
+        self.name = property_name(make)
         self.statements: list[Statement] = []
         self.never: Collection[str] = ()
-        """Witnesses, properties and kinds of action that need not occur."""
         self.description: Description = Told()
-        """How local states and messages are shown to a reader."""
 
-    def always(self, says: S = NOTHING) -> S:
-        """State what is so in every state: a function that returns True; else False, or what is wrong."""
-        return self._say(says, Kind.ALWAYS)
+    def always(self, says: F = _OMITTED) -> F:
+        """Add an invariant, which must hold in every reachable state."""
+        return self._add(says, Kind.ALWAYS)
 
-    def each_step(self, says: S = NOTHING) -> S:
-        """State what is so of each step of a process: ``says(before: Server, after: Server)``."""
-        return self._say(says, Kind.STEP)
+    def each_step(self, says: F = _OMITTED) -> F:
+        """Add a property of every step that changes a process: ``def f(before: Server, after: Server)``."""
+        return self._add(says, Kind.STEP)
 
-    def sometimes(self, says: S = NOTHING) -> S:
-        """State a witness, which must be reachable: without it, what holds may hold as nothing happens."""
-        return self._say(says, Kind.SOMETIMES)
+    def sometimes(self, says: F = _OMITTED) -> F:
+        """Add a witness. Unless some reachable state satisfies it, the verdict is vacuous."""
+        return self._add(says, Kind.SOMETIMES)
 
     @overload
-    def eventually(self, says: S) -> S: ...
+    def eventually(self, says: F, *, after: PropertyFunction | None = None) -> F: ...
     @overload
-    def eventually(self, *, after: Says) -> Callable[[S], S]: ...
-    def eventually(self, says: Any = None, *, after: Says | None = None) -> Any:
-        """State what comes about in the end; with `after`, whenever that was so."""
-        if says is None:
-            return lambda function: self._say(function, When.LEADS_TO, after)
-        return self._say(says, When.EVENTUALLY)
+    def eventually(self, *, after: PropertyFunction | None = None) -> Callable[[F], F]: ...
+    def eventually(self, says: Any = _OMITTED, *, after: PropertyFunction | None = None) -> Any:
+        """Add a goal that every fair run must reach; with ``after=``, whenever that function is true."""
+        return self._add(says, When.EVENTUALLY if after is None else When.LEADS_TO, after)
 
-    def always_eventually(self, says: S = NOTHING) -> S:
-        """State what comes about again and again, for ever."""
-        return self._say(says, When.ALWAYS_EVENTUALLY)
+    def always_eventually(self, says: F = _OMITTED) -> F:
+        """Add a goal that every fair run must reach infinitely often."""
+        return self._add(says, When.ALWAYS_EVENTUALLY)
 
-    def eventually_always(self, says: S = NOTHING) -> S:
-        """State what comes about in the end, and then stays so."""
-        return self._say(says, When.EVENTUALLY_ALWAYS)
+    def eventually_always(self, says: F = _OMITTED) -> F:
+        """Add a goal that must hold from some point on in every fair run."""
+        return self._add(says, When.EVENTUALLY_ALWAYS)
 
-    def _say(self, says: S, when: Kind | When, after: Says | None = None) -> S:
-        if says is NOTHING:
-            name = self.make.__name__
-            raise WrongUsage(
-                f"a property of {name} is marked with parentheses (expected @{name}.always, say)"
-            )
-        self.statements.append(Statement(says, when, after))
-        return says
+    def _add(self, function: F, when: Kind | When, after: PropertyFunction | None = None) -> F:
+        if function is _OMITTED:
+            return cast("F", partial(self._add, when=when, after=after))
+        given: list[object] = [function] if after is None else [function, after]
+        for value in given:
+            if not callable(value):
+                raise WrongUsage(f"a property or trigger of {self.name} is {value!r}; pass a function")
+            register_function(value)
+        name = property_name(function)
+        if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
+            earlier = sum(property_name(statement.says) == name for statement in self.statements)
+            name += f"-{earlier + 1}" if earlier else ""
+        self.statements.append(Statement(name, function, when, after))
+        return function
+
+    def name_of(self, prop: object) -> str:
+        """Return the name of a property that is given as its function or by name."""
+        names = (statement.name for statement in self.statements if statement.says is prop)
+        return next(names, property_name(prop))
+
+    def arguments(self, parameters: Mapping[str, Any]) -> dict[str, Any]:
+        """Convert parameters from their command-line names and integer values to the function's own."""
+        return {
+            name: type(parameter.default)(parameters[name.replace("_", "-")])
+            for name, parameter in signature(self.make).parameters.items()
+        }
 
     def system(self, parameters: Mapping[str, Any], mutant: type | None = None) -> System:
-        """Make the system; objects of the class that a `mutant` overrides are the mutant's."""
-        given = {
-            name: one.default.__class__(parameters[name.replace("_", "-")])  # a switch is True or False
-            for name, one in signature(self.make).parameters.items()
-        }
-        before = MUTANT.set(mutant)
+        """Build the system, with `mutant` in place of its base class."""
+
+        def attempt(call: Callable[..., Any]) -> System:
+            system = call(self.make, **self.arguments(parameters))
+            if not isinstance(system, System):
+                found = "None" if system is None else f"a {type(system).__name__}"
+                raise WrongUsage(f"{self.name} returns {found}; end it with `return System(...)`")
+            return system
+
+        token = MUTANT.set(mutant)
         try:
-            made: object = self.make(**given)
+            system = evaluate(attempt, _initial_states, is_setup=True)
         except Mistake as error:
             raise WrongUsage(str(error)) from None
         finally:
-            MUTANT.reset(before)
-        if not isinstance(made, System):
-            raise WrongUsage(f"{self.name} returns {made!r} (expected return System(…))")
-        if mutant is not None and not any(type(one) is mutant for one in made.places.values()):
-            base = mutant.__bases__[0].__name__
-            raise WrongUsage(f"{mutant.__name__} takes nobody's place: {self.name} has no {base}")
-        return made
+            MUTANT.reset(token)
+        if mutant is not None and not any(isinstance(process, mutant) for process in system.places.values()):
+            raise WrongUsage(
+                f"{mutant.__name__} replaces no process, because {self.name} has no "
+                f"{mutant.__bases__[0].__name__}; derive the mutant from a class in the System"
+            )
+        return system
 
-    def as_scenario(self) -> Asked:
-        """Return the scenario as the engines take it, with its default parameters."""
+    def as_scenario(self) -> CoreScenario:
+        """Compile the scenario for the engines, with its default parameters."""
         parameters = tuple(map(_parameter, signature(self.make).parameters.values()))
-        return _made(self, parameters, {one.name: one.default for one in parameters})
+        return _compile(self, parameters, {parameter.name: parameter.default for parameter in parameters})
 
 
-def scenario(make: Callable[..., System] = NOTHING) -> Scenario:
-    """Make a scenario of a function that returns a `System`; its arguments are parameters, with numbers."""
-    if make is NOTHING:
-        raise WrongUsage("@scenario() has parentheses (expected @scenario)")
-    return Scenario(make)
+def scenario(make: Callable[..., System] = _OMITTED) -> Scenario:
+    """Turn a function that returns a `System` into a `Scenario`.
+
+    Each parameter needs an int or bool default. It becomes a command-line option and an argument of `check`.
+    """
+    return cast("Scenario", Scenario) if make is _OMITTED else Scenario(make)
+
+
+def _initial_states(system: System) -> object:
+    """Return the initial states in a form that is comparable between two builds of a system."""
+    return {
+        name: [encode(getattr(state, field)) for field in state.names_]
+        for name, state in system.start.items()
+    }
 
 
 def _parameter(given: Any) -> Parameter:
     if not isinstance(given.default, int):
         found = "has no default" if given.default is given.empty else f"is {given.default!r}"
-        raise WrongUsage(f"the parameter {given.name} {found} (expected an integer: {given.name}=1)")
-    most = 1 if isinstance(given.default, bool) else None
+        raise WrongUsage(
+            f"the parameter {given.name} {found}; give it an int or bool default: {given.name}=1"
+        )
+    maximum = 1 if isinstance(given.default, bool) else None
     name = given.name.replace("_", "-")
-    return Parameter(name, name.replace("-", " "), int(given.default), most=most)
+    return Parameter(name, name.replace("-", " "), int(given.default), most=maximum)
 
 
-def _made(written: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> Asked:
-    """Return a scenario with the properties that it has for some values of its parameters."""
-    system = written.system(values)
-    by_name = {name.replace("-", "_"): value for name, value in values.items()}
-    stated = [one for statement in written.statements for one in statement.stated(system, by_name)]
-    return _Asked(
-        name=written.name,
-        sentence=sentence_of(written.make) or written.name,
+def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:
+    """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
+    system, arguments = source.system(values), source.arguments(values)
+    properties = [prop for statement in source.statements for prop in statement.compile(system, arguments)]
+    return _Compiled(
+        name=source.name,
+        sentence=sentence_of(source.make) or source.name,
         parameters=parameters,
-        build=lambda given, mutant: compiled(written.system(given, mutant)),
-        properties=tuple(one for one in stated if isinstance(one, Property)),
-        liveness=tuple(one for one in stated if isinstance(one, LivenessProperty)),
+        build=lambda given, mutant: compiled(source.system(given, mutant)),
+        properties=tuple(prop for prop in properties if isinstance(prop, Property)),
+        liveness=tuple(prop for prop in properties if isinstance(prop, LivenessProperty)),
         protocol=Process,
-        description=written.description,
-        never=tuple(written.never),
-        written=written,
-        kinds={name: type(place) for name, place in system.places.items()},
+        description=source.description,
+        never=(source.never,) if isinstance(source.never, str) else tuple(source.never),
+        source=source,
+        classes={name: type(process) for name, process in system.places.items()},
     )
 
 
 @frozen
-class _Asked(Asked):
-    """A scenario of objects: a mutant is a subclass of one of its classes, whatever it overrides."""
+class _Compiled(CoreScenario):
+    """A compiled Python model. Any subclass of one of its process classes can be a mutant."""
 
-    written: Any = field(default=None, eq=False)
-    kinds: Mapping[str, type] = field(factory=dict, eq=False)
-    """The class of each process, by its name."""
+    source: Any = field(default=None, eq=False)
+    classes: Mapping[str, type] = field(factory=dict, eq=False)
+    """The class of each process, by name."""
 
     def said(self, message: Json) -> Json:
         match message:
             case {"destination": str(to), "payload": {"method": str(method), "arguments": list(arguments)}}:
-                pairs = (one for one in arguments if isinstance(one, list) and len(one) == 2)
+                pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
                 given = {str(name): value for name, value in pairs}
-                kind = self.kinds.get(to, Process)
+                cls = self.classes.get(to, Process)
                 if (
-                    method not in messages_of(kind)
-                    or given.keys() - signature(getattr(kind, method)).parameters
+                    method not in messages_of(cls)
+                    or given.keys() - signature(getattr(cls, method)).parameters
                 ):
                     raise WrongUsage(f"{to} takes no message {method}({', '.join(given)})")
                 return given.get("message") if method == "receive" else None  # see Process.send
         return None
 
     def never_received(self, system: core.System) -> Sequence[str]:
-        objects = next(one.system_ for one in system.initial_locals if isinstance(one, State))
-        there = {type(one) for one in objects.places.values() if isinstance(one, Process)}
-        known = {(kind, name): said for kind in there for name, said in only_messages(kind).items()}
-        received = {known.get(one) for one in objects.received}
-        return sorted(set(known.values()) - received)
+        objects = next(state.system_ for state in system.initial_locals if isinstance(state, State))
+        classes = {type(process) for process in objects.places.values() if isinstance(process, Process)}
+        handlers = {(cls, name): label for cls in classes for name, label in only_messages(cls).items()}
+        received = {handlers.get(key) for key in objects.received}
+        return sorted(set(handlers.values()) - received)
 
-    def at(self, values: Mapping[str, Any]) -> Asked:
-        return _made(self.written, self.parameters, values)
+    def at(self, values: Mapping[str, Any]) -> CoreScenario:
+        return _compile(self.source, self.parameters, values)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]
         changed = [name for name in own if name in known]
         if not changed:
-            raise TypeError("it overrides nothing (expected a method or a field of its base class)")
+            raise TypeError("it overrides nothing; override a method or a field of its base class")
         return Mutant(name, sentence_of(protocol), "", protocol, rule=changed[0])
 
 
 @frozen
 class Told(Description):
-    """Tells the local state of a process by its fields."""
+    """The default description of a Python model, which shows each process by its fields."""
 
     def is_background(self, identity: str) -> bool:
         return identity == "environment"

@@ -159,7 +159,7 @@ def test_a_message_that_a_property_forbids_is_told() -> None:
     ("says", "told"),
     [
         (asserts, "VACUOUS.* this never occurred: asserts"),
-        (lambda lamp: 1 // lamp.is_on, "is wrong: ZeroDivisionError"),
+        (lambda lamp: 1 // lamp.is_on, "it raised ZeroDivisionError"),
         (lambda lamp: "", "returned ''"),
     ],
     ids=["assert", "exception", "no sentence"],

@@ -223,5 +223,5 @@ def test_symmetry_finds_a_mutant() -> None:
 
 def test_a_mutant_that_overrides_nothing() -> None:
     """A class that changes nothing is no mutant."""
-    with pytest.raises(WrongUsage, match=re.escape("it overrides nothing (expected a method or a field")):
+    with pytest.raises(WrongUsage, match=re.escape("it overrides nothing; override a method or a field")):
         check(lease_lock, mutant=Client)

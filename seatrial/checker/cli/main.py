@@ -11,7 +11,7 @@ from importlib import import_module
 
 import click
 
-from seatrial.checker.cli.streams import complain, configure_streams
+from seatrial.checker.cli.streams import brief_warnings, complain, configure_streams
 from seatrial.core.errors import WrongUsage, unknown
 
 WRONG_USAGE, INCOMPLETE, INTERRUPTED = 2, 20, 130
@@ -89,7 +89,8 @@ def main(arguments: Sequence[str] | None = None) -> None:
     configure_streams()
     code = WRONG_USAGE
     try:
-        code = seatrial.main(args=arguments, prog_name="seatrial", standalone_mode=False)
+        with brief_warnings():
+            code = seatrial.main(args=arguments, prog_name="seatrial", standalone_mode=False)
     except click.exceptions.NoArgsIsHelpError as error:
         sys.stderr.write(f"{error.format_message()}\n")
     except (click.exceptions.Abort, KeyboardInterrupt):

@@ -3,7 +3,13 @@
 import codecs
 import re
 import sys
+import warnings
+from collections.abc import Iterator
+from contextlib import contextmanager
 from io import TextIOWrapper
+from typing import Any
+
+from seatrial.core.errors import ModelWarning
 
 _ASCII = {
     "→": "->", "←": "<-", "≥": ">=", "≤": "<=", "≠": "!=", "…": "...", "“": '"', "”": '"', "·": "*",
@@ -30,6 +36,22 @@ def configure_streams() -> None:
 def printable(text: str) -> str:
     """Escape control characters, so that text from a file cannot send commands to a terminal."""
     return _CONTROL.sub(lambda match: repr(match[0])[1:-1], text)
+
+
+@contextmanager
+def brief_warnings() -> Iterator[None]:
+    """Print each ModelWarning as one line, without Python's source excerpt."""
+    default = warnings.showwarning
+
+    def show(message: Warning | str, *args: Any, **kwargs: Any) -> None:
+        if isinstance(message, ModelWarning):
+            complain(f"warning: {message}")
+        else:
+            default(message, *args, **kwargs)
+
+    with warnings.catch_warnings(action="default", category=ModelWarning):
+        warnings.showwarning = show
+        yield
 
 
 def complain(sentence: str) -> None:

@@ -32,6 +32,7 @@ from hypothesis.stateful import (
 
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
+from seatrial.core.errors import CheckFailed
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System, World
 
@@ -51,7 +52,7 @@ GO_ON = st.integers(0, 9)
 """Whether a burst goes on: it ends at 0, towards which Hypothesis shrinks."""
 
 
-class Violated(AssertionError):  # noqa: N818  # the property is violated, nothing is in error
+class Violated(CheckFailed):  # the property is violated, nothing is in error
     """A run came to a state, or took a step, that violates a property."""
 
     def __init__(self, violation: Violation) -> None:

@@ -14,7 +14,13 @@ from seatrial.checker.trace.file import Trace, canonical, encode_action, load, r
 from seatrial.checker.trace.mutant import built
 from seatrial.checker.trace.step import steps_of
 from seatrial.checker.trace.vocabulary import check_known
-from seatrial.core.catalogue import find_mutant, find_property, find_scenario, recorded_scenario
+from seatrial.core.catalogue import (
+    find_mutant,
+    find_properties,
+    find_property,
+    find_scenario,
+    recorded_scenario,
+)
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.migrations import in_first_format
@@ -118,7 +124,11 @@ def _replay(trace: Trace) -> Replay:
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(trace.parameters)
     scenario = evolve(scenario.at(parameters), hunts=scenario.hunts)
-    stated = None if trace.property == DEADLOCK else find_property(scenario, trace.property)
+    candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
+    if len(candidates) > 1:  # recorded when the liveness property applied to one process only
+        replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
+        return max(replays, key=lambda again: (again.finding == trace.finding, again.finding is not None))
+    stated = candidates[0]
     trace = evolve(trace, property=DEADLOCK if stated is None else stated.name)  # by its name of today
     system, _ = built(scenario, parameters, mutant)
     try:

@@ -14,6 +14,7 @@ from shlex import quote
 
 from seatrial.core.catalogue import built_in_scenario, current_reference, is_command, scenarios
 from seatrial.core.errors import WrongUsage
+from seatrial.core.local import PREFIX
 from seatrial.core.modules import as_typed, is_path, split_reference
 
 _MODEL_MODULE = re.compile(r"seatrial\.(model|properties|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII)
@@ -32,6 +33,11 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
                 f"{source} is damaged: {f'{module}:{attribute}'!r} is not of the form module:name"
             )
     missing = dict.fromkeys(module for module, _ in references if not _is_available(module))
+    if PREFIX.removesuffix(":") in missing:
+        raise WrongUsage(
+            f"{source} was recorded for a scenario or mutant that cannot be imported; call "
+            "replay(report.trace), or define it at the top level of a module and record the trace again"
+        )
     driver = driver_of(scenario)
     if driver is not None and driver not in drivers:
         raise WrongUsage(

@@ -1,0 +1,177 @@
+"""Evaluate a property function on frozen states, under the determinism guard."""
+
+from collections.abc import Callable, Mapping, Sequence
+from itertools import product
+from operator import itemgetter
+from typing import Any
+
+from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.guard import raised
+from seatrial.core.liveness import When
+from seatrial.core.process import Message
+from seatrial.core.property import Finding, Kind
+from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, Binding
+from seatrial.objects.bytecode import layers
+from seatrial.objects.determinism import evaluate
+from seatrial.objects.inflight import view_of
+from seatrial.objects.looks import Look, Memo, describe_state, describe_step
+from seatrial.objects.origin import location
+from seatrial.objects.preflight import Preflight
+from seatrial.objects.process import NotNow, no_field
+from seatrial.objects.results import Interpreter
+from seatrial.objects.snapshot import Freezer
+from seatrial.objects.system import State, System
+
+States = Mapping[str, State]
+
+_Result = tuple[bool, str]
+"""Whether the function is satisfied, and its message, which may be empty."""
+
+
+def located(name: str, function: Callable[..., Any], text: object) -> str:
+    """Prefix a message with the name of a property and where its function is defined."""
+    where = "".join(f" ({location(layer.__code__)})" for layer in layers(function)[-1:])
+    return f"property {name}{where}: {text}"
+
+
+class Predicate:
+    """The function of a property or trigger. Its checks return a finding, or raise WrongUsage to refuse it.
+
+    A finding says how a property is violated, or how a witness (`Kind.SOMETIMES`) is reached.
+    """
+
+    def __init__(self, name: str, function: Callable[..., Any], when: Kind | When, system: System) -> None:
+        self._name, self._function, self._when, self._system = name, function, when, system
+        self.preflight = Preflight(function, system)
+        self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is Kind.SOMETIMES)
+
+    def title(self, subject: str) -> str:
+        """Return how findings refer to the property: ``“is free” of lock``."""
+        return f"“{self._name.replace('-', ' ')}” of {subject}"
+
+    def state_check(self, binding: Binding) -> Callable[[States], Finding]:
+        """Return a memoized check of local states, which are passed by process name."""
+        memo, subject, scope = Memo(), ", ".join(binding.names), self.preflight.scope(binding.names)
+
+        def check(states: States) -> Finding:
+            known: tuple[Finding] | None = memo.find(states)
+            if known is not None:
+                return known[0]
+            used = {name: states[name] for name in scope}
+            system = next(iter(states.values())).system_
+            result, looks = self._evaluate(
+                binding, used, lambda reads: system.thaw(used.values(), looks=reads)
+            )
+            finding = self._finding(result, subject, lambda: describe_state(used, looks))
+            memo.add(used, [*looks, *product(used, self.preflight.assigned)], finding)
+            return finding
+
+        return check
+
+    def step_check(self, binding: Binding) -> Callable[[State, State], Finding]:
+        """Return a memoized check of one process before and after a step."""
+        memos = {name: Memo() for name in self._system.places}
+
+        def check(before: State, after: State) -> Finding:
+            if before.links_ != after.links_ and _visible(before) == _visible(after):
+                return None  # only the sequence numbers of ordered links changed
+            name, states = after.place_, {BEFORE: before, AFTER: after}
+            known: tuple[Finding] | None = memos[name].find(states)
+            if known is not None:
+                return known[0]
+
+            def thaw(reads: list[Look]) -> dict[str, Any]:
+                # The process exists twice, so its references to itself point to neither copy.
+                return {
+                    side: state.system_.thaw([state], meet=False, looks=reads)[name]
+                    for side, state in states.items()
+                }
+
+            result, looks = self._evaluate(binding, states, thaw)
+            finding = self._finding(result, f"a step of {name}", lambda: describe_step(before, after, looks))
+            fields = [*(field for _, field in looks), *self.preflight.assigned]
+            memos[name].add(states, [(side, field) for field in fields for side in states], finding)
+            return finding
+
+        return check
+
+    def message_check(self, binding: Binding) -> Callable[[Message], Finding]:
+        """Return a check of one message in flight."""
+
+        def check(message: Message) -> Finding:
+            def attempt(call: Callable[..., Any]) -> _Result:
+                view = view_of(message, self._system.places)
+                original = Freezer().freeze(view.arguments)
+                result = self._call(call, binding, {MESSAGE: view})
+                if Freezer().freeze(view.arguments) != original:
+                    raise _mutation("the message")
+                return result
+
+            subject = f"{message.payload} from {message.source} to {message.destination}"
+            return self._finding(self._guarded(attempt, [message]), subject, str)
+
+        return check
+
+    def _evaluate(
+        self, binding: Binding, states: States, thaw: Callable[[list[Look]], Mapping[str, Any]]
+    ) -> tuple[_Result, list[Look]]:
+        """Return the result, and what was read under any set order that the guard tried."""
+        looks: list[Look] = []
+
+        def attempt(call: Callable[..., Any]) -> _Result:
+            reads: list[Look] = []
+            objects = thaw(reads)
+            result = self._call(call, binding, objects)
+            looks.extend(reads)
+            for key, state in states.items():
+                objects[key].looks_ = None
+                if state.system_.freeze(objects[key], state) != state:
+                    raise _mutation(state.place_)
+            return result
+
+        return self._guarded(attempt, [*binding.singles, *states.values()]), looks
+
+    def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
+        try:
+            return evaluate(attempt, itemgetter(0), question=(self, *inputs))
+        except Mistake as error:
+            raise WrongUsage(located(self._name, self._function, error)) from error
+
+    def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[str, Any]) -> _Result:
+        args, kwargs = binding.fill(objects)
+        try:
+            result = call(self._function, *args, **kwargs)
+            return self._interpreter.is_satisfied(result), str(result) if isinstance(result, str) else ""
+        except AssertionError as error:
+            message = str(error).partition("\n")[0]
+            return False, "" if message.startswith("assert ") else message  # pytest adds the comparison
+        except NotNow:
+            raise Mistake("require() works only in a step; write `if not condition: return True`") from None
+        except (Exception, SystemExit) as error:  # noqa: BLE001  # the user's code
+            return self._failure(error)
+        except BaseException as error:
+            if type(error).__name__ != "Failed":  # from pytest.fail; pytest is not a dependency
+                raise
+            return False, str(error)
+
+    def _failure(self, error: BaseException) -> _Result:
+        """Turn an exception into a violation. Only safety properties can be violated by a single state."""
+        if isinstance(refusal := no_field(error), Mistake | WrongUsage):
+            raise refusal
+        if self._when not in {Kind.ALWAYS, Kind.STEP}:
+            raise Mistake(f"it raised {raised(error)}; it must return a result in every reachable state")
+        return False, f"{self._name} raised {raised(error)}"
+
+    def _finding(self, result: _Result, subject: str, describe: Callable[[], str]) -> Finding:
+        is_satisfied, message = result
+        if self._when is Kind.SOMETIMES:
+            return (message or f"seen of {subject}") if is_satisfied else None
+        return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"
+
+
+def _mutation(subject: str) -> Mistake:
+    return Mistake(f"it changes {subject}; a property may only read, so work on a copy")
+
+
+def _visible(state: State) -> list[Any]:
+    return [getattr(state, field) for field in ("is_stopped_", *state.names_)]

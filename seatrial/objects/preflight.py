@@ -1,0 +1,128 @@
+"""Inspect a property's code before the search: reject what cannot work, and find the processes it reads."""
+
+import ast
+import inspect
+import sys
+from collections.abc import Callable, Collection, Iterator, Sequence
+from textwrap import dedent
+from typing import Any
+
+from seatrial.core.errors import Mistake, expected
+from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
+from seatrial.objects.origin import is_user_class
+from seatrial.objects.process import Place, places_of
+from seatrial.objects.system import System
+
+
+class Preflight:
+    """What the code of a property and of its helpers shows without running it."""
+
+    def __init__(self, function: Callable[..., Any], system: System) -> None:
+        self._system = system
+        self.bodies = Body.of(function, _model_classes(system))
+        self._reachable = list(reachable(self.bodies))
+        self._attributes = {pair for body in self._reachable for pair in _attribute_reads(body)}
+        ops = [op for body in self._reachable for op in body.instructions]
+        self.assigned = [op.argval for op in ops if op.opname == "STORE_ATTR"]
+        """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
+        if {"setattr", "__setattr__", "__getattribute__"}.intersection(map(loaded_name, ops)):
+            self.assigned.append("__dict__")
+
+    def validate(self, processes: Collection[str]) -> None:
+        """Raise Mistake if the property, applied to these processes, would not check what it appears to."""
+        lazy = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
+        if self.bodies and self.bodies[0].code.co_flags & lazy:
+            raise Mistake("a generator or coroutine does not run when called; use a plain def with return")
+        if sys.flags.optimize and any(map(_lost_assertions, self._reachable)):
+            raise Mistake("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
+        places = self._system.places
+        labels = [
+            places_of(type(places[name])) for name in processes if "at" in self._system.start[name].names_
+        ]
+        if labels and all(labels):  # otherwise `at` may be an ordinary field
+            known = sorted({label for process in places.values() for label in places_of(type(process))})
+            for label in sorted({label for body in self._reachable for label in _labels_tested(body)}):
+                if label not in known:
+                    raise Mistake(f"no thread is ever at {label!r} ({expected(label, known)})")
+
+    def scope(self, processes: Sequence[str]) -> tuple[str, ...]:
+        """Return these processes and those that the code may read through them, as in ``client.lock.free``.
+
+        This is an estimate. Reading a process outside it is refused, so it cannot change a verdict.
+        """
+        system, found = self._system, list(processes)
+        for name in found:
+            reached = set[str]()
+            for field, following in self._attributes:
+                if field in system.known[name]:
+                    peers = system.known[name][field]
+                    reached.update([peers] if isinstance(peers, str) else peers)
+                elif field in system.start[name].names_:
+                    reached.update(
+                        other for other, state in system.start.items() if following in state.names_
+                    )
+            found.extend([other for other in system.places if other in reached and other not in found])
+        return tuple(found)
+
+
+def _model_classes(system: System) -> tuple[type, ...]:
+    """Return the user's classes whose methods a property may call: of processes and of what they contain."""
+    values: list[Any] = list(system.places.values())
+    seen = set(map(id, values))
+    for value in values:
+        if isinstance(value, dict | list | tuple):
+            children = [*(value.values() if isinstance(value, dict) else value)]
+        elif isinstance(value, type) or not is_user_class(type(value)):
+            continue
+        else:
+            module = getattr(sys.modules.get(type(value).__module__), "__dict__", {})
+            children = [*getattr(value, "__dict__", {}).values()]
+            children += [
+                cls for cls in module.values() if isinstance(cls, type) and not issubclass(cls, Place)
+            ]
+        values.extend([child for child in children if id(child) not in seen])
+        seen.update(map(id, children))
+    classes = (cls for value in values for cls in (value if isinstance(value, type) else type(value)).__mro__)
+    return tuple(cls for cls in dict.fromkeys(classes) if is_user_class(cls))
+
+
+def _attribute_reads(body: Body) -> Iterator[tuple[str, str]]:
+    """Yield each attribute that is read, except for its length, with the attribute read from it, if any."""
+    ops = body.instructions
+    for index, op in enumerate(ops):
+        if op.opname in ATTRIBUTE_LOADS:
+            following = ops[index + 1]
+            callee = body.callee(index + 1 + (following.opname == "PRECALL"))
+            if callee is None or loaded_name(callee) != "len":
+                yield op.argval, following.argval if following.opname in ATTRIBUTE_LOADS else ""
+
+
+def _labels_tested(body: Body) -> Iterator[str]:
+    """Yield the strings in tests such as ``thread.at in {"inside"}``, which hashing hides at run time."""
+    ops = body.instructions
+    for index, op in enumerate(ops):
+        if op.opname != "CONTAINS_OP" and not (op.opname == "COMPARE_OP" and op.argval in {"==", "!="}):
+            continue
+        middle = body.start(index - 1)
+        sides = ops[body.start(middle - 1) : middle], ops[middle:index]
+        for subject, other in (sides, sides[::-1]):
+            attributes = {part.argval for part in subject if part.opname in ATTRIBUTE_LOADS}
+            if attributes != {"at"} or subject[-1].opname not in {"LOAD_ATTR", "BUILD_SET"}:
+                continue
+            literal = ("LOAD_CONST", "LOAD_GLOBAL", "LOAD_DEREF", "BUILD_SET", "SET_UPDATE")
+            for part in other if all(part.opname in literal for part in other) else ():
+                value = part.argval if part.opname == "LOAD_CONST" else body.variables.get(loaded_name(part))
+                if isinstance(value, set | frozenset | dict):
+                    yield from (label for label in value if isinstance(label, str))
+                elif isinstance(value, str) and "BUILD_SET" in {subject[-1].opname, other[-1].opname}:
+                    yield value
+
+
+def _lost_assertions(body: Body) -> bool:
+    """Return whether the source has an assert statement but the bytecode does not. pytest keeps them."""
+    try:
+        tree = ast.parse(dedent(inspect.getsource(body.code)))
+    except (OSError, SyntaxError):
+        return False
+    is_rewritten = "@pytest_ar" in body.function.__globals__
+    return not is_rewritten and any(isinstance(node, ast.Assert) for node in ast.walk(tree))

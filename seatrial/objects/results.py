@@ -1,0 +1,198 @@
+"""Decide what the result of a property means.
+
+Two results are ambiguous. None is success if the function only asserts, and a bug if it forgot to return.
+A witness may return a string because it is reached, or to say why it is not. The function's return
+statements decide both, once, so the meaning does not depend on which states an engine visits first.
+"""
+
+import dis
+from collections.abc import Iterator, Sequence
+from enum import Enum, auto
+from functools import cached_property
+from inspect import isawaitable, isroutine
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name
+
+_COMPARISONS = {"COMPARE_OP", "CONTAINS_OP", "IS_OP", "UNARY_NOT"}
+_PREDICATES = {"all", "any", "bool", "isinstance", "isdisjoint", "issubset", "issuperset", "startswith"}
+_FORMATTING = {"BUILD_STRING", "FORMAT_SIMPLE", "FORMAT_VALUE", "FORMAT_WITH_SPEC"}
+
+
+class _Value(Enum):
+    """What is known about the value of an expression."""
+
+    NONE = auto()
+    TRUE = auto()
+    FALSE = auto()
+    BOOLEAN = auto()
+    TEXT = auto()
+    FALLBACK_TEXT = auto()  # the right side of ``condition or "text"``
+    UNKNOWN = auto()
+
+
+class Interpreter:
+    """Interprets the results of one function. `is_condition` is true for witnesses and triggers."""
+
+    def __init__(self, bodies: Sequence[Body], *, is_condition: bool) -> None:
+        self._bodies = bodies
+        self._is_condition = is_condition
+
+    def is_satisfied(self, result: object) -> bool:
+        """Return whether a result means success. Raises Mistake if it has no clear meaning."""
+        if result is True or result is False:
+            return result
+        if result is None and self._none_is_success:
+            return True
+        if isinstance(result, Iterator) or isroutine(result) or isawaitable(result):
+            raise Mistake(
+                f"it returned a {type(result).__name__}, which is always true; call a method with (), and "
+                "pass an iterator to all() or any()"
+            )
+        if isinstance(result, str) and result:
+            return self._is_condition and not self._text_is_failure
+        if self._is_condition and (result is not None or self._returns != {_Value.NONE}):
+            return bool(result)
+        if type(result).__module__ == "numpy" and type(result).__name__ in {"bool", "bool_"}:
+            return bool(result)
+        if result is None:
+            raise Mistake(
+                "it returned None; return the condition as a bool on every path, or end with `return True` "
+                "if it only asserts"
+            )
+        raise Mistake(
+            f"it returned {result!r}; return True, False or a failure message, for example with bool()"
+        )
+
+    @cached_property
+    def _returns(self) -> set[_Value]:
+        return {value for body in self._bodies[-1:] for _, value in _returns(body, ())}
+
+    @cached_property
+    def _text_is_failure(self) -> bool:
+        others = self._returns - {_Value.TEXT}
+        has_text = _Value.TEXT in self._returns
+        return _Value.FALLBACK_TEXT in others or (
+            has_text and bool(others) and others <= {_Value.TRUE, _Value.BOOLEAN}
+        )
+
+    @cached_property
+    def _none_is_success(self) -> bool:
+        failures = {_Value.NONE, _Value.FALSE} | (set() if self._is_condition else {_Value.TEXT})
+        for body in self._bodies:
+            last = max(_assertion_lines(body, ()), default=None)
+            # A return that may mean success must be an early exit: otherwise None is its missing else.
+            if (
+                last is not None
+                and not _discards_condition(body)
+                and all(
+                    value in failures or (value is not _Value.UNKNOWN and line < last)
+                    for line, value in _returns(body, ())
+                )
+            ):
+                return True
+        return False
+
+
+def _line(op: dis.Instruction) -> int:
+    return (op.positions and op.positions.lineno) or 0
+
+
+def _is_library_assertion(body: Body, load: dis.Instruction) -> bool:
+    """Recognize ``assertEqual``, ``assert_allclose``, ``pytest.fail`` and the like."""
+    name = loaded_name(load)
+    return (name.startswith("assert") or name == "fail") and all(
+        not helper.is_user_code for helper in body.resolve(load)
+    )
+
+
+def _helpers(body: Body, load: dis.Instruction, callers: tuple[Body, ...]) -> list[Body]:
+    return [helper for helper in body.resolve(load) if helper not in {body, *callers} and helper.is_user_code]
+
+
+def _assertion_lines(body: Body, callers: tuple[Body, ...]) -> Iterator[int]:
+    """Yield the lines that assert or raise, or call a helper that does so and returns nothing."""
+    for index, op in enumerate(body.instructions):
+        load, path = body.callee(index), (*callers, body)
+        if op.opname == "RAISE_VARARGS" or (load and _is_library_assertion(body, load)):
+            yield _line(op)
+        for helper in _helpers(body, load, callers) if load else ():
+            returns = {value for _, value in _returns(helper, path)}
+            is_procedure = returns <= {_Value.NONE} or returns == {_Value.TRUE}
+            if is_procedure and any(_assertion_lines(helper, path)) and not _discards_condition(helper):
+                yield _line(op)
+
+
+def _discards_condition(body: Body) -> bool:
+    """Return whether a statement computes a condition and ignores it, as when ``return`` is missing."""
+    return any(
+        body.instructions[index].opname in ATTRIBUTE_LOADS
+        or _values(body, index, ()) & {_Value.BOOLEAN, _Value.FALSE}
+        for index, following in enumerate(body.instructions[1:])
+        if following.opname == "POP_TOP"
+    )
+
+
+def _returns(body: Body, callers: tuple[Body, ...]) -> Iterator[tuple[int, _Value]]:
+    """Yield the line and the possible values of each return."""
+    for index, op in enumerate(body.instructions):
+        if op.opname == "RETURN_CONST":
+            yield _line(op), _constant(op.argval)
+        elif op.opname == "RETURN_VALUE":
+            yield from ((_line(op), value) for value in _incoming(body, index, callers))
+
+
+def _incoming(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
+    """Return the values that may be on top of the stack just before an instruction."""
+    ops = body.instructions
+    if [op.opname for op in ops[index - 2 : index]] == ["SWAP", "POP_TOP"]:  # leaving a for loop
+        return _incoming(body, index - 2, callers)
+    falls_through = not ops[index - 1].opname.startswith(("RETURN_", "JUMP_FORWARD", "JUMP_BACKWARD"))
+    values = _values(body, index - 1, callers) if falls_through else set()
+    if _Value.TEXT in values:
+        start = body.start(index - 1)
+        previous = " ".join(op.opname for op in ops[:start][-2:])
+        if previous.endswith(("JUMP_IF_TRUE_OR_POP", "POP_JUMP_IF_TRUE POP_TOP")) and values == {_Value.TEXT}:
+            values = {_Value.FALLBACK_TEXT}
+    for source, op in enumerate(ops[:index]):
+        if op.opcode not in dis.hasjrel or not ops[index - 1].offset < op.argval <= ops[index].offset:
+            continue
+        if op.opname == "JUMP_FORWARD":
+            values |= _incoming(body, source, callers)
+        elif "IF_TRUE" in op.opname:
+            values.add(_Value.TRUE)
+        else:
+            operand = source - (2 if ops[source - 1].opname == "COPY" else 1)
+            values.add(_Value.FALSE if ops[operand].opname in _COMPARISONS else _Value.UNKNOWN)
+    return values
+
+
+def _values(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
+    """Return the possible values of the expression that ends at an instruction."""
+    op, load = body.instructions[index], body.callee(index)
+    name = loaded_name(load) if load else ""
+    if op.opname in {"LOAD_CONST", "LOAD_COMMON_CONSTANT"}:
+        return {_constant(op.argval)}
+    if op.opname in _COMPARISONS or name in _PREDICATES:
+        return {_Value.BOOLEAN}
+    if load and _is_library_assertion(body, load):
+        return {_Value.NONE}
+    if load and (helpers := _helpers(body, load, callers)):
+        return {value for helper in helpers for _, value in _returns(helper, (*callers, body))}
+    is_text = op.opname in _FORMATTING or name in {"format", "join", "repr", "str"}
+    if op.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
+        is_text = _constant(body.variables.get(op.argval)) is _Value.TEXT
+    elif op.opname == "BINARY_OP" and op.argrepr in {"+", "%"}:
+        operands = index - 1, body.start(index - 1) - 1
+        is_text = any(_Value.TEXT in _values(body, operand, callers) for operand in operands)
+    return {_Value.TEXT if is_text else _Value.UNKNOWN}
+
+
+def _constant(value: object) -> _Value:
+    if value is None:
+        return _Value.NONE
+    if isinstance(value, str):
+        return _Value.TEXT if value else _Value.FALSE
+    if isinstance(value, bool):
+        return _Value.TRUE if value else _Value.FALSE
+    return _Value.UNKNOWN
