@@ -23,6 +23,7 @@ __all__ = [
     "WrongUsage",
     "check",
     "may",
+    "remote",
     "replay",
     "require",
     "scenario",
@@ -37,7 +38,8 @@ if TYPE_CHECKING:
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.message import InFlight
-    from seatrial.objects.process import Durable, Process, Shared, may, require, timeout, will
+    from seatrial.objects.marks import may, timeout, will
+    from seatrial.objects.process import Durable, Process, Shared, remote, require
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
 else:
@@ -48,7 +50,8 @@ else:
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),
         "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),
         "seatrial.objects.message": ("InFlight",),
-        "seatrial.objects.process": ("Durable", "Process", "Shared", "may", "require", "timeout", "will"),
+        "seatrial.objects.process": ("Durable", "Process", "Shared", "remote", "require"),
+        "seatrial.objects.marks": ("may", "timeout", "will"),
         "seatrial.objects.scenario": ("Scenario", "scenario"),
         "seatrial.objects.system": ("System",),
     }

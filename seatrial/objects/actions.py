@@ -7,7 +7,7 @@ from typing import Any
 
 from seatrial.core import system as core
 from seatrial.core.encoding import encode, words
-from seatrial.core.faults import ENVIRONMENT, budget
+from seatrial.core.faults import budget
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import Action, ActionKind, Stutter
@@ -15,7 +15,6 @@ from seatrial.objects.choices import choices_of
 from seatrial.objects.faults import Surroundings, arrival, faults_of, parts_of
 from seatrial.objects.limits import field_bounds, network_of
 from seatrial.objects.marks import MAY, TIMEOUT, deeds_of, marks_of, mode_of
-from seatrial.objects.process import messages_of
 from seatrial.objects.reaction import Do, Reactions
 from seatrial.objects.system import State, System
 from seatrial.objects.values import Who
@@ -37,7 +36,7 @@ def compiled(system: System) -> core.System:
             ),
         )
     return core.System(
-        processes=(*map(ProcessId, system.places), *([ENVIRONMENT] if has_environment else [])),
+        processes=(*map(ProcessId, system.places), *([system.environment] if has_environment else [])),
         initial_locals=(*system.start.values(), *([Surroundings()] if has_environment else [])),
         react=reactions.react,
         kinds=(*kinds, *faults_of(system)),
@@ -58,7 +57,7 @@ def fairness_of(system: System) -> Fairness:
 
 
 def _has_messages(system: System) -> bool:
-    return any(map(messages_of, {type(process) for process in system.places.values()}))
+    return any(system.handlers.values())
 
 
 def _kind_names(system: System) -> Mapping[tuple[type, str], str]:

@@ -6,9 +6,10 @@ from itertools import combinations, product
 from attrs import evolve, frozen
 
 from seatrial.core.errors import WrongUsage
-from seatrial.core.faults import ENVIRONMENT, Carry, Cut, Environment, Heal, Partition, Reunite, Spend
+from seatrial.core.faults import Carry, Cut, Environment, Heal, Partition, Reunite, Spend
 from seatrial.core.process import Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
+from seatrial.objects.links import Dequeue
 from seatrial.objects.process import Process
 from seatrial.objects.reaction import Crash, Miss, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
@@ -36,9 +37,11 @@ def parts_of(system: System, name: str, event: Event) -> Parts:
 def arrival(system: System, message: Message, event: type[Receive] = Receive) -> Action:
     """Return the action that delivers a message. It is disabled while the link is down."""
     parts = parts_of(system, message.destination, event(message))
+    if system.has_queues:
+        parts = ((message.source, Dequeue(message, stays=event is ReceiveOnce)), *parts)
     link = frozenset((message.source, message.destination))
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
-        parts += ((ENVIRONMENT, Carry(link)),)
+        parts += ((system.environment, Carry(link)),)
     sentence = f"{message.destination} gets {message.payload} from {message.source}"
     return Action("deliver", parts, message, sentence=sentence, fair=True)
 
@@ -49,18 +52,22 @@ def faults_of(system: System) -> Iterator[ActionKind]:
 
     def lost(message: Message) -> Action:
         sentence = f"{message.payload} from {message.source} to {message.destination} is lost"
-        missed = ((message.destination, Miss(message)),) if system.numbers else ()
-        return Action("lose", (*missed, *_cost("losses")), message, sentence=sentence)
+        missed: Parts = ((message.destination, Miss(message)),) if system.numbers else ()
+        if system.has_queues:
+            missed = ((message.source, Dequeue(message)),)
+        return Action("lose", (*missed, *_cost(system, "losses")), message, sentence=sentence)
 
     def doubled(message: Message) -> Action:
         once = arrival(system, message, ReceiveOnce)
-        parts = (*once.parts, *_cost("duplicates"))
+        parts = (*once.parts, *_cost(system, "duplicates"))
         sentence = f"{once}, and will again"
         return evolve(once, kind="duplicate", parts=parts, consumes=False, fair=False, sentence=sentence)
 
     def failing(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
         actions = [
-            Action(kind, (*parts_of(system, name, event), *_cost(counter)), sentence=f"{name} {phrase}")
+            Action(
+                kind, (*parts_of(system, name, event), *_cost(system, counter)), sentence=f"{name} {phrase}"
+            )
             for name in processes
         ]
         return ActionKind(kind, f"a process {phrase}", tuple(actions))
@@ -70,26 +77,26 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         "stops": lambda: [failing("stop", Stop(), "stops", "stops for ever")],
         "losses": lambda: [ActionKind("lose", "a message is lost", about=lost)],
         "duplicates": lambda: [ActionKind("duplicate", "a message arrives, and will again", about=doubled)],
-        "cuts": lambda: _cuts(processes),
-        "partitions": lambda: _partitions(processes),
+        "cuts": lambda: _cuts(system, processes),
+        "partitions": lambda: _partitions(system, processes),
     }
     for counter, limit in system.faults.items():
         if limit:
             yield from kinds[counter]()
 
 
-def _cost(counter: str) -> Parts:
-    return ((ENVIRONMENT, Spend(counter)),)
+def _cost(system: System, counter: str) -> Parts:
+    return ((system.environment, Spend(counter)),)
 
 
-def _cuts(processes: Sequence[ProcessId]) -> list[ActionKind]:
+def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
     """Return the kinds that cut and heal one link."""
     kinds = []
     for kind, event, phrase in (("cut", Cut, "fails"), ("heal", Heal, "is back")):
         actions = [
             Action(
                 kind,
-                ((ENVIRONMENT, event(frozenset(ends))),),
+                ((system.environment, event(frozenset(ends))),),
                 sentence=f"the link {' to '.join(ends)} {phrase}",
             )
             for ends in combinations(processes, 2)
@@ -102,7 +109,7 @@ MAX_PARTITIONED = 16
 """Each way to split the processes in two is an action, so every process doubles their number."""
 
 
-def _partitions(processes: Sequence[ProcessId]) -> list[ActionKind]:
+def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
     """Return the kinds that split the processes into two groups and reunite them."""
     if len(processes) > MAX_PARTITIONED:
         raise WrongUsage(
@@ -116,9 +123,9 @@ def _partitions(processes: Sequence[ProcessId]) -> list[ActionKind]:
             here, there = (first, *joined), [name for name in others if name not in joined]
             links = frozenset(frozenset(pair) for pair in product(here, there))
             sentence = f"the network separates {', '.join(here)} from {', '.join(there)}"
-            parts = ((ENVIRONMENT, Partition(links)), *_cost("partitions"))
+            parts = ((system.environment, Partition(links)), *_cost(system, "partitions"))
             actions.append(Action("partition", parts, sentence=sentence))
-    whole = Action("reunite", ((ENVIRONMENT, Reunite()),), sentence="the network is whole again")
+    whole = Action("reunite", ((system.environment, Reunite()),), sentence="the network is whole again")
     return [
         ActionKind("partition", "the network separates two groups", tuple(actions)),
         ActionKind("reunite", str(whole), (whole,)),

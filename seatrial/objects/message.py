@@ -1,27 +1,40 @@
-"""Messages: to call a method of another process is to send it one."""
+"""Messages, and the references to other processes through which they are sent."""
 
-import dis
+import sys
 from collections.abc import Callable, Mapping
 from functools import cache, partial
-from inspect import Signature, unwrap
-from itertools import pairwise
-from types import FunctionType
-from typing import Any, Never
+from inspect import BoundArguments, Parameter, Signature, unwrap
+from itertools import islice, pairwise
+from traceback import walk_stack
+from types import FunctionType, MethodType
+from typing import Any, Final, Never
 
 from attrs import frozen
 
 from seatrial.core.annotations import signature
 from seatrial.core.encoding import words
-from seatrial.core.errors import Mistake, expected
-from seatrial.core.process import Message, ProcessId
-from seatrial.objects.process import Shared, deeds_of, fields_of, messages_of
-from seatrial.objects.snapshot import Freezer, Thawer
-from seatrial.objects.values import Named
+from seatrial.core.errors import Mistake
+from seatrial.objects.field_types import has_qualifier
+from seatrial.objects.fields import class_attribute, fields_of, scope_of
+from seatrial.objects.marks import deeds_of
+from seatrial.objects.process import (
+    REFERENCE,
+    STEP,
+    Place,
+    Shared,
+    Unreadable,
+    is_method,
+    messages_of,
+    name_of,
+    set_role,
+)
+from seatrial.objects.snapshot import Freezer
+from seatrial.objects.usage import instructions_of, usage_of
 
 
 @frozen(cache_hash=True)
 class Call:
-    """What a message says: a method, and its arguments by name. On an ordered link it has a number."""
+    """The payload of a message: a method, its arguments by name, and a sequence number on an ordered link."""
 
     method: str
     arguments: tuple[tuple[str, Any], ...] = ()
@@ -31,28 +44,79 @@ class Call:
         return f"{self.method}({', '.join(words(value) for _, value in self.arguments)})"
 
 
-signature_of: Callable[[FunctionType], Signature] = cache(signature)
+POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
+
+UNBOUND = ("*", "**")
+"""The names under which a message holds arguments that only the handler's decorator can interpret."""
 
 
-def _only_messages(kind: type) -> Mapping[str, str]:
-    """Return the methods of a class that only a message calls: each with its name and the class that has it.
+class Handler:
+    """Converts between the arguments of a call and the named arguments of a message."""
 
-    Of its other methods, it calls some itself, and some return a value, which no message does.
-    """
-    own = [one for base in kind.__mro__ for one in vars(base).values() if isinstance(one, FunctionType)]
-    used = {
-        two.argval
-        for one in own
-        for first, two in pairwise(dis.get_instructions(unwrap(one)))
-        if "LOAD_FAST" in first.opname and first.argrepr.split()[-1] == "self"  # 3.13 fuses two loads
-    }
+    def __init__(self, cls: type, name: str) -> None:
+        self._name = name
+        method = class_attribute(cls, name)
+        self._is_decorated = not isinstance(method, FunctionType) or hasattr(method, "__wrapped__")
+        parameters = list(signature(method).parameters.values()) if callable(method) else []
+        if parameters and parameters[0].kind in POSITIONAL:
+            del parameters[0]
+        self.signature = Signature(parameters)
+        self._positional = tuple(parameter.name for parameter in parameters if parameter.kind in POSITIONAL)
+        self._arity = len(parameters) if len(parameters) == len(self._positional) else None
+
+        def send(process: Place, /, *args: Any, **kwargs: Any) -> Sent:
+            return self._send(name_of(process), args, kwargs)
+
+        send.__name__ = name  # a bound method is copied by this name
+        self.send = send
+
+    def _send(self, destination: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> "Sent":
+        if STEP.outbox is None:
+            raise Mistake(
+                f"{self._name} is sent to {destination} outside a step; a property may only read, and takes "
+                "the processes that it reads as parameters"
+            )
+        freezer, where = Freezer(message=True), f"an argument of {destination}.{self._name}()"
+        arguments = [(name, freezer.freeze(value, where)) for name, value in self._bind(args, kwargs)]
+        STEP.outbox.append((destination, Call(self._name, tuple(arguments))))
+        return Sent(f"{self._name} to {destination}")
+
+    def _bind(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        if not kwargs and len(args) == self._arity:
+            return zip(self._positional, args, strict=True)
+        try:
+            return self.signature.bind(*args, **kwargs).arguments.items()
+        except TypeError as error:
+            if self._is_decorated:
+                return zip(UNBOUND, (args, kwargs), strict=True)
+            raise TypeError(f"{self._name}({', '.join(self.signature.parameters)}): {error}") from None
+
+    def unbind(self, arguments: Any) -> tuple[Any, Mapping[str, Any]]:
+        """Return the positional and keyword arguments for the named arguments of a message."""
+        names = tuple(arguments)
+        if names == self._positional:
+            return arguments.values(), {}
+        if names == UNBOUND:
+            return arguments["*"], arguments["**"]
+        bound = BoundArguments(self.signature, arguments)
+        return bound.args, bound.kwargs
+
+
+handler_of: Callable[[type, str], Handler] = cache(Handler)
+
+
+def _only_messages(cls: type) -> Mapping[str, str]:
+    """Return the qualified names of the methods that return nothing and that the class does not call."""
     found = {}
-    for name in messages_of(kind):
-        steps = list(dis.get_instructions(getattr(kind, name)))
-        returns = {one.argval for one, two in pairwise(steps) if two.opname == "RETURN_VALUE"}
-        returns |= {one.argval for one in steps if one.opname == "RETURN_CONST"}
-        if name not in used and returns <= {None}:
-            owner = next(base for base in reversed(kind.__mro__) if name in vars(base))
+    for name in messages_of(cls):
+        method = unwrap(class_attribute(cls, name))
+        if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
+            continue
+        body = instructions_of(method.__code__)
+        results = {item.argval for item, following in pairwise(body) if following.opname == "RETURN_VALUE"}
+        results |= {item.argval for item in body if item.opname == "RETURN_CONST"}
+        if results <= {None}:
+            owner = next(base for base in reversed(cls.__mro__) if name in vars(base))
             found[name] = f"{owner.__name__}.{name}"
     return found
 
@@ -61,80 +125,123 @@ only_messages: Callable[[type], Mapping[str, str]] = cache(_only_messages)
 
 
 class Sent:
-    """What a message returns: nothing that could be used."""
+    """The result of sending a message. It can be discarded or returned; any other use is refused."""
 
-    def __init__(self, what: str) -> None:
-        self._what = what
+    def __init__(self, description: str) -> None:
+        self._description = description
 
     def _refuse(self, *_: object) -> Never:
-        raise Mistake(
-            f"{self._what} is a message and brings no answer (expected one to be sent back as a message)"
-        )
+        raise Mistake(f"{self._description} is a message and has no result; send the reply as a message")
 
-    __bool__ = __iter__ = __len__ = __getitem__ = __add__ = __hash__ = _refuse
-    __eq__ = __ne__ = __lt__ = __gt__ = __le__ = __ge__ = _refuse
-
-    def __getattr__(self, _: str) -> Never:
-        self._refuse()
+    __dict__ = property(_refuse)  # type: ignore[assignment]  # so that no snapshot is taken
+    __bool__ = __iter__ = __len__ = __getitem__ = __hash__ = __call__ = __index__ = __neg__ = _refuse
+    __eq__ = __ne__ = __lt__ = __gt__ = __le__ = __ge__ = __reduce_ex__ = __getattr__ = __str__ = _refuse
+    __add__ = __sub__ = __mul__ = __truediv__ = __floordiv__ = __mod__ = __and__ = __or__ = _refuse
+    __radd__ = __rsub__ = __rmul__ = __rtruediv__ = __rfloordiv__ = __rmod__ = __rand__ = __ror__ = _refuse
 
 
-class Peer(Named):
-    """Another process, as one knows it: to call a method of it is to send it a message.
+COMPARISONS = frozenset({"__eq__", "__ne__", "__hash__", "__lt__", "__le__", "__gt__", "__ge__"})
 
-    `outbox_` takes what is sent, with the name of who gets it; where it is None, nobody may send.
+
+def _is_comparing() -> bool:
+    """Return whether an attribute is read for a user's comparison, hash or formatting method."""
+    callers = islice(walk_stack(sys._getframe(2)), 6)  # noqa: SLF001  # documented
+    return STEP.is_formatting or any(frame.f_code.co_name in COMPARISONS for frame, _ in callers)
+
+
+class Reference:
+    """Attribute access to a process from outside: methods send messages, and fields are private.
+
+    Args:
+        process: The instance that was passed to `System`.
+        fields: The names of all its fields.
+        constants: The immutable fields that no method assigns. Others may read those that are named in upper
+            case or `Final`, and comparison methods may read all.
+        handlers: The methods that can be sent.
     """
 
-    __slots__ = ("kind_", "outbox_")
+    def __init__(
+        self, process: Place, fields: set[str], constants: dict[str, Any], handlers: set[str]
+    ) -> None:
+        cls = type(process)
+        self._process, self._name, self._handlers = process, name_of(process), handlers
+        self._fields = {*fields, "is_stopped", "__dict__"}
+        self.constants = constants
+        self._public = {name for name in constants if name.isupper()} | {
+            name
+            for name, field in fields_of(cls).items()
+            if has_qualifier(field.hint, scope_of(field.owner), Final)
+        }
+        self._read, self._changed = set[str](), set[str]()
+        self.detached: Place = object.__new__(cls)
+        """An instance that remains a reference even during the process's own step."""
+        object.__setattr__(self.detached, "name_", self._name)
+        set_role(self.detached, REFERENCE, partial(self._get, self.detached), self._set)
+        self.attach()
 
-    kind_: type
-    outbox_: list[tuple[ProcessId, Call]] | None
+    def attach(self) -> None:
+        """Make the process itself a reference."""
+        set_role(self._process, REFERENCE, self._get_original, self._set)
 
-    def __init__(self, name: str, kind: type, outbox: list[tuple[ProcessId, Call]] | None) -> None:
-        for slot, value in {"name_": name, "kind_": kind, "outbox_": outbox}.items():
-            object.__setattr__(self, slot, value)
+    def _get_original(self, name: str) -> Any:
+        if name == "name_":
+            return self._name
+        if name == "__dict__" and STEP.outbox is None:
+            return object.__getattribute__(self._process, name)
+        return self._get(self._process, name)
 
-    def __setattr__(self, name: str, value: object) -> None:
-        raise Mistake(
-            f"{self}.{name} is set by another process (expected a message that makes {self} set it)"
-        )
+    def _get(self, instance: Place, name: str) -> Any:
+        cls = type(self._process)
+        if name in self._handlers and not STEP.is_formatting:
+            return MethodType(handler_of(cls, name).send, instance)
+        if name in self._fields:
+            return self._get_field(name)
+        if not name.startswith("__") and is_method(class_attribute(cls, name)) and not _is_comparing():
+            self._refuse_shared()
+            if name in deeds_of(cls):
+                problem = "is an action; call a method without @may, @will or @timeout"
+            elif name.startswith("_"):
+                problem = "is private; remove the leading underscore"
+            else:
+                problem = "is not a message handler; define one with another name"
+            raise Mistake(f"{name} is sent to {self._name}, and {problem}")
+        return object.__getattribute__(instance, name)
 
-    def __getattr__(self, name: str) -> Any:
-        if name.startswith("__"):
-            raise AttributeError(name)
-        if issubclass(self.kind_, Shared):
+    def _get_field(self, name: str) -> Any:
+        if name in self.constants and (name in self._public or _is_comparing()):
+            self._read.add(name)
+            self._check_constant(name)
+            return self.constants[name]
+        if STEP.is_formatting:
+            raise Unreadable
+        if STEP.outbox is None:
+            raise Mistake(f"it reads {self._name}.{name}; make {self._name} a parameter of the property")
+        self._refuse_shared()
+        remedy = "send the value in a message"
+        if _is_comparing():
+            remedy = "compare only fields that never change, or use @dataclass(eq=False)"
+        raise Mistake(f"{self._name}.{name} is read by another process; {remedy}")
+
+    def note_change(self, name: str) -> None:
+        """Record that a supposed constant was changed, for example by `setattr`."""
+        self._changed.add(name)
+        self._check_constant(name)
+
+    def _check_constant(self, name: str) -> None:
+        if name in self._read and name in self._changed:
+            raise Mistake(f"{self._name}.{name} changes and is read by another process; send it in a message")
+
+    def _set(self, name: str, _: object) -> Never:
+        if STEP.outbox is None:
+            raise Mistake(f"{self._name}.{name} is set outside a step; set it before creating the System")
+        self._refuse_shared()
+        raise Mistake(f"{self._name}.{name} is set by another process; send a message whose handler sets it")
+
+    def _refuse_shared(self) -> None:
+        if isinstance(self._process, Shared):
             raise Mistake(
-                f"{self} is shared, and known from a message (expected {self} in a field from the start)"
+                f"{self._name} is shared, but not with this process; keep it in a field from the start"
             )
-        if name.startswith("_"):
-            raise Mistake(f"{name} is sent to {self}, and is private (expected a name without an underscore)")
-        if name in fields_of(self.kind_) and self.outbox_ is None:
-            raise Mistake(f"it reads {self}.{name} (expected {self} as an argument of the property)")
-        method = getattr(self.kind_, name, None)
-        if isinstance(method, FunctionType) and name not in deeds_of(self.kind_):
-            return partial(self._send, name, method)
-        if name in fields_of(self.kind_):
-            raise Mistake(
-                f"{self}.{name} is read by another process (expected {self} to tell it in a message)"
-            )
-        if isinstance(method, FunctionType):
-            raise Mistake(f"{name} is sent to {self}, which does that of its own accord (expected a message)")
-        known = expected(name, messages_of(self.kind_))
-        raise Mistake(f"{name} is sent to {self}, which takes no such message ({known})")
-
-    def _send(self, name: str, method: FunctionType, *given: Any, **named: Any) -> Sent:
-        if self.outbox_ is None:
-            raise Mistake(f"{name} is sent to {self} by a property (expected one that only looks)")
-        try:
-            _, *arguments = signature_of(method).bind(self, *given, **named).arguments.items()
-        except TypeError as error:
-            taken = ", ".join(list(signature_of(method).parameters)[1:])
-            raise Mistake(
-                f"{name} is sent to {self} with wrong arguments: {error} (expected {name}({taken}))"
-            ) from None
-        freezer, what = Freezer(), f"what {name} says to {self}"
-        said = tuple([(argument, freezer.freeze(value, what)) for argument, value in arguments])
-        self.outbox_.append((ProcessId(self.name_), Call(name, said)))
-        return Sent(f"{name} to {self}")
 
 
 @frozen
@@ -145,11 +252,3 @@ class InFlight:
     arguments: Mapping[str, Any]
     source: str
     destination: str
-
-    @classmethod
-    def of(cls, message: Message) -> "InFlight":
-        """Return a message as a property sees it; processes are in it by their names."""
-        call: Any = message.payload
-        thawer = Thawer(str)
-        said = {name: thawer.thaw(value) for name, value in call.arguments}
-        return cls(call.method, said, str(message.source), str(message.destination))

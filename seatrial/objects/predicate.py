@@ -124,7 +124,6 @@ class Predicate:
             result = self._call(call, binding, objects)
             looks.extend(reads)
             for key, state in states.items():
-                objects[key].looks_ = None
                 if state.system_.freeze(objects[key], state) != state:
                     raise _mutation(state.place_)
             return result

@@ -10,8 +10,8 @@ from typing import Any
 from seatrial.core.errors import Mistake, expected
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
 from seatrial.objects.origin import is_user_class
-from seatrial.objects.process import Place, places_of
-from seatrial.objects.system import System
+from seatrial.objects.process import Place
+from seatrial.objects.system import System, places_of
 
 
 class Preflight:
@@ -55,8 +55,7 @@ class Preflight:
             reached = set[str]()
             for field, following in self._attributes:
                 if field in system.known[name]:
-                    peers = system.known[name][field]
-                    reached.update([peers] if isinstance(peers, str) else peers)
+                    reached.update(system.known[name][field])
                 elif field in system.start[name].names_:
                     reached.update(
                         other for other, state in system.start.items() if following in state.names_

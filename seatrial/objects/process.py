@@ -1,274 +1,383 @@
-"""Processes as a user writes them: classes with fields; a method is a message, or what a process may do."""
+"""The base classes of a model: `Process` and `Shared`."""
 
-import re
 import sys
-from collections.abc import Callable, Iterator, Mapping
+import threading
+from collections.abc import Callable, Mapping
 from contextvars import ContextVar
 from copy import deepcopy
-from dataclasses import MISSING, Field, dataclass, field, fields
-from functools import cache, partial
-from types import FunctionType, SimpleNamespace
-from typing import (
-    TYPE_CHECKING,
-    Annotated,
-    Any,
-    TypeVar,
-    get_args,
-    get_origin,
-    get_type_hints,
-)
+from functools import cache, cached_property, partial, wraps
+from types import MemberDescriptorType
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.annotations import class_annotations
 from seatrial.core.errors import Mistake, WrongUsage, expected
-from seatrial.objects.thread import DONE, make_thread
-from seatrial.objects.values import At, Named
+from seatrial.objects.field_types import Durable as Durable  # noqa: PLC0414  # public here
+from seatrial.objects.fields import (
+    UNKNOWN,
+    Slot,
+    Unknown,
+    class_attribute,
+    class_location,
+    constructor_of,
+    declare,
+    default_of,
+    fields_of,
+    user_bases,
+)
+from seatrial.objects.marks import deeds_of
+from seatrial.objects.snapshot import copy_default
+from seatrial.objects.thread import make_thread
+from seatrial.objects.usage import is_passing_self
+from seatrial.objects.values import Named
 
 T = TypeVar("T")
-M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
 
 
-class NotNow(BaseException):  # no error: what `require` raises, and ``except Exception`` may not catch
-    """Nothing has happened."""
+class NotNow(BaseException):
+    """Raised by `require` to abandon a step."""
+
+
+class Unreadable(BaseException):
+    """Raised when the ``__str__`` or ``__repr__`` of another process needs more than its constants."""
+
+
+class _Step(threading.local):
+    """The step that is running. Between steps, `outbox` is None."""
+
+    outbox: list[Any] | None = None
+    references: Mapping[str, Any]
+    is_disabled = False
+    is_formatting = False
+
+
+STEP = _Step()
 
 
 def require(condition: object) -> None:
-    """Go on only if this is so. Else nothing has happened, and a message stays on its way."""
+    """Disable the current step unless the condition is true.
+
+    A disabled step has no effect, and its message stays in flight. An ``except`` clause does not change that.
+    """
     if not condition:
+        STEP.is_disabled = True
         raise NotNow
 
 
-Durable = Annotated[T, "durable"]
-"""The type of a field that outlives a crash: ``log: Durable[list[int]] = []``."""
+def remote(process: T) -> T:
+    """Return a reference to a process, or to the process of that name, on which every call sends a message.
 
-
-NOTHING: Any = None
-"""What a decorator gets that is written with parentheses and has no arguments."""
-
-# What a process does of its own accord
-
-MAY, WILL, TIMEOUT = "may", "will", "timeout"
-
-
-def may(method: M = NOTHING) -> M:
-    """Mark what a process may do of its own accord, or never."""
-    return _marked(method, MAY)
-
-
-def will(method: M = NOTHING) -> M:
-    """Mark what a process does in the end, if it stays possible (weak fairness)."""
-    return _marked(method, WILL)
-
-
-def timeout(method: M = NOTHING) -> M:
-    """Mark what a process does once no message can arrive any more: the time-out is longer than any way."""
-    return _marked(method, TIMEOUT)
-
-
-def _marked(method: M, does: str) -> M:
-    if method is NOTHING:
-        raise WrongUsage(f"@{does}() has parentheses (expected @{does})")
-    method.does = does  # type: ignore[attr-defined]  # a function takes any attribute
-    return method
-
-
-def _deeds_of(kind: type) -> Mapping[str, Any]:
-    """Return what a class does of its own accord: the marked methods by name, in the order of writing.
-
-    Who overrides one need not mark it again.
+    A call on the process itself is otherwise direct. Use ``remote(self).retry()`` to send yourself a message.
     """
-    found: dict[str, Any] = {}
-    for base in reversed(kind.__mro__):
-        found |= {name: method for name, method in vars(base).items() if hasattr(method, "does")}
-    return found
+    if STEP.outbox is None:
+        raise Mistake("only an action or a handler can send a message; send it from a @will action")
+    name = _sort_key(process)
+    if name not in STEP.references:
+        raise Mistake(f"it sends to {process!r}, an unknown process ({expected(name, STEP.references)})")
+    return STEP.references[name]  # type: ignore[no-any-return]
 
-
-deeds_of: Callable[[type], Mapping[str, Any]] = cache(_deeds_of)
-
-
-def _places_of(kind: type) -> frozenset[str]:
-    """Return where the thread of a class can be, and those of its bases; nothing if there is none."""
-    methods = [one for base in kind.__mro__ for one in vars(base).values() if hasattr(one, "stops")]
-    return frozenset(at for one in methods for at in (*one.stops, DONE))
-
-
-places_of: Callable[[type], frozenset[str]] = cache(_places_of)
-
-
-# Fields
-
-
-class Unknown:
-    """The value of a field until its system says who or what it is."""
-
-
-UNKNOWN = Unknown()
 
 MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
-"""The class, if any, that now takes the place of the one that it overrides."""
+"""The class that replaces its base class while a system is built."""
 
-OWN = frozenset({"name_", "others_", "looks_"})
-"""What every process has, and is no part of its state."""
+RESERVED = frozenset({
+    "name_", "is_stopped", "reader_", "writer_", "role_",
+    "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "shown_",
+})  # fmt: skip
+"""The attributes of every process and of its frozen state."""
+
+NEW, ACTING, REFERENCE, VIEW = "new", "acting", "reference", "view"
+"""The roles of an instance: under construction, in its own step, seen by others, or given to a property."""
 
 
 class Place(Named):
-    """What has a name and fields in a system. Its subclasses are dataclasses."""
+    """The common base of processes and shared objects.
 
-    __slots__ = ("is_stopped", "looks_", "others_")
+    Attribute access depends on the role of the instance, and goes through its `reader_` and `writer_`. During
+    its own step these are the methods of `object`, so no Python code runs.
+    """
+
+    __slots__ = ("is_stopped", "reader_", "role_", "writer_")
 
     is_stopped: bool
-    """Whether it has stopped for ever: for properties."""
-    others_: Mapping[str, Any]
-    looks_: list[tuple[str, str]] | None
-    """Where it is noted which fields are read, if that is wanted."""
+    """Whether the process has stopped permanently. For use in properties."""
+    role_: str
 
-    def __init_subclass__(cls) -> None:
-        super().__init_subclass__()
-        cls.__annotations__ = class_annotations(cls)  # a plain dict, to which fields are added
-        make_thread(cls)
-        said, known = cls.__annotations__, getattr(cls, "__dataclass_fields__", {})
-        for name, value in list(vars(cls).items()):
-            if (
-                name.startswith("__")
-                or "ClassVar" in str(said.get(name))
-                or callable(value)
-                or hasattr(value, "__get__")
-                or isinstance(value, Field)
-            ):
-                continue
-            if isinstance(value, Place):
-                known_as = f"{name}: {type(value).__name__}"
-                raise WrongUsage(
-                    f"{cls.__name__}.{name} is a process (expected {known_as}, which the system fills in)"
-                )
-            said.setdefault(name, known[name].type if name in known else type(value))
-            if type(value).__hash__ is None:  # as that of a list
-                setattr(cls, name, field(default_factory=partial(deepcopy, value)))
-        for name, hint in said.items():
-            if name not in vars(cls) and "ClassVar" not in str(hint):
-                # Whom it knows is not given in the order of the arguments: its system fills that in.
-                setattr(cls, name, field(default=UNKNOWN, kw_only=_is_of_places(cls, hint)))
-        # An __init__ written by hand is kept, that of a base class, too.
-        inits: list[Any] = [vars(base).get("__init__") for base in own_bases(cls)]
-        is_written = any(one is not None and not hasattr(one, "is_made") for one in inits)
-        told, own = cls.__doc__, dict(vars(cls))
-        dataclass(eq=False, repr=False, init=not is_written)(cls)
-        cls.__doc__ = told  # it has put the signature there
-        for name in own.keys() - vars(cls).keys():  # for a user's own @dataclass, which `System` refuses
-            setattr(cls, name, own[name])
-        if not is_written:
-            made: Any = vars(cls)["__init__"]
-            made.is_made = True
-
-    if TYPE_CHECKING:  # a type checker would ask for whom it knows, which its system fills in
-
-        def __init__(self, *given: Any, **named: Any) -> None: ...
-
+    if TYPE_CHECKING:
         at: Any
-        """Where the method with `yield` is: the name that the `yield` has, as "inside", or "yield 2"."""
+        """The position of the thread: the label of its ``yield``, such as "inside", or "yield 2"."""
 
-    def __new__(cls, *_: Any, **__: Any) -> Any:
-        mutant = MUTANT.get()
-        made: Any = object.__new__(mutant if mutant is not None and cls in mutant.__bases__ else cls)
-        made.looks_ = None
-        return made
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        if cls.__module__ != __name__:
+            cls.__annotations__ = class_annotations(cls)  # a plain dict, to which a thread adds its fields
+            make_thread(cls)
+        declare(cls, sys._getframe(1))  # noqa: SLF001  # documented
 
-    def __getattribute__(self, name: str) -> Any:
-        looks = object.__getattribute__(self, "looks_")
-        if looks is not None and name not in OWN:
-            looks.append((object.__getattribute__(self, "name_"), name))
-            if name == "at" and places_of(type(self)):
-                at = At(object.__getattribute__(self, name))
-                at.places_ = places_of(type(self))
-                return at
-        return object.__getattribute__(self, name)
+    def __new__(cls, /, *_: Any, **__: Any) -> Any:
+        actual = _with_mutant(cls, MUTANT.get())
+        _prepare(actual)
+        process: Place = object.__new__(actual)
+        set_role(process, NEW, partial(_read_new, process), partial(_write_new, process))
+        return process
+
+    def __init__(self, /, *args: Any, **kwargs: Any) -> None:
+        bases = type(self).__mro__
+        if any(_has_own_constructor(base) for base in bases[bases.index(Named) : -1]):
+            super().__init__(*args, **kwargs)
+        else:
+            constructor_of(type(self))(self, *args, **kwargs)
+
+    def __delattr__(self, name: str) -> None:
+        if self.role_ is REFERENCE:
+            setattr(self, name, None)  # refused
+        super().__delattr__(name)
+
+    def __repr__(self) -> str:
+        return type(self).__name__ if role_of(self) is NEW else name_of(self)
+
+    __str__ = __repr__
 
     def __eq__(self, other: object) -> bool:
-        """Compare the names; of one process before and after a step, the fields."""
-        is_itself = isinstance(other, Place) and self is not other and hasattr(self, "name_")
-        if is_itself and super().__eq__(other):
-            return vars(self) == vars(other)
-        return super().__eq__(other)
+        """Compare by name, or by fields for the same process before and after a step."""
+        if self is other:
+            return True
+        if role_of(self) is NEW:
+            return NotImplemented
+        if isinstance(other, Place):
+            if role_of(other) is NEW or name_of(self) != name_of(other):
+                return False
+            return vars(self) == vars(other) if role_of(self) is role_of(other) is VIEW else True
+        if isinstance(other, str) and other == name_of(self):
+            raise Mistake(
+                f"the process {other} is compared with its name {other!r}, which is never equal to it; "
+                "use str(process) to compare names"
+            )
+        return NotImplemented
 
-    __hash__ = Named.__hash__
+    def __hash__(self) -> int:
+        return object.__hash__(self) if role_of(self) is NEW else hash(name_of(self))
 
+    def __lt__(self, other: object) -> bool:
+        return _sort_key(self) < _sort_key(other)
 
-def own_bases(cls: type) -> list[type]:
-    """Return a class and its bases, up to those that users inherit from."""
-    return [base for base in cls.__mro__ if issubclass(base, Place) and base.__module__ != Place.__module__]
+    def __le__(self, other: object) -> bool:
+        return self < other or _sort_key(self) == _sort_key(other)
 
+    def __copy__(self) -> Self:
+        return _copy(self, dict)  # type: ignore[no-any-return]
 
-def _is_of_places(cls: type, hint: Any) -> bool:
-    """Return whether a type is a class of places, or a list of them."""
-    try:
-        kind, _ = kind_in(cls, hint, {})
-    except NameError:  # a class that comes later in the module; what is no place is imported before
-        return True
-    return isinstance(kind, type) and issubclass(kind, Place)
-
-
-def kind_in(cls: type, hint: Any, known: Mapping[str, type]) -> tuple[Any, bool]:
-    """Return the type that the annotation of a field names, and whether the field is a list of it.
-
-    Raises NameError for what is neither in the module of the class nor `known`.
-    """
-    here = vars(sys.modules[cls.__module__])
-    annotated = SimpleNamespace(__annotations__={"it": hint})
-    found = get_type_hints(annotated, here, {**known, cls.__name__: cls}, include_extras=True)["it"]
-    return (get_args(found)[0], True) if get_origin(found) is list else (found, False)
+    def __deepcopy__(self, memo: dict[int, Any]) -> Self:
+        return _copy(self, partial(deepcopy, memo=memo), memo)  # type: ignore[no-any-return]
 
 
-def fields_of(kind: type) -> Mapping[str, "Field[Any]"]:
-    """Return the fields of a class of places, by name."""
-    return {one.name: one for one in fields(kind)}
+# Python binds a special method through its descriptor, and that of a slot yields the slot's value.
+_reader, _writer, _role = (vars(Place)[slot] for slot in ("reader_", "writer_", "role_"))
+Place.__getattribute__ = _reader  # type: ignore[method-assign]
+Place.__setattr__ = _writer  # type: ignore[method-assign]
+
+name_of: Callable[[Place], str] = vars(Named)["name_"].__get__
+role_of: Callable[[Place], str] = _role.__get__
 
 
-def _durable_fields(kind: type) -> frozenset[str]:
-    """Return the names of the fields that outlive a crash; a subclass may say it anew."""
-    return frozenset(
-        name
-        for name, one in fields_of(kind).items()
-        if "durable" in getattr(one.type, "__metadata__", ()) or re.match(r"(\w+\.)*Durable\[", str(one.type))
-    )
+def set_role(
+    process: Place, role: str, reader: Callable[[str], Any], writer: Callable[[str, Any], None]
+) -> None:
+    """Set the role of an instance and the functions that access its attributes."""
+    _role.__set__(process, role)
+    _reader.__set__(process, reader)
+    _writer.__set__(process, writer)
 
 
-durable_fields: Callable[[type], frozenset[str]] = cache(_durable_fields)
+def _sort_key(value: object) -> str:
+    return Place.__repr__(value) if isinstance(value, Place) else str(value)
 
 
-def initial(one: "Field[Any]") -> Any:
-    """Return the default value of a field, UNKNOWN if it has none."""
-    return one.default if one.default_factory is MISSING else one.default_factory()
+def _copy(process: Place, copy_fields: Callable[[Any], Any], memo: dict[int, Any] | None = None) -> Any:
+    """Copy a process that is not in a system yet. Afterwards it keeps its identity, as a class does."""
+    if role_of(process) is not NEW:
+        if role_of(process) is not REFERENCE and _is_copied_for_its_fields(process):
+            raise Mistake(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
+        return process
+    twin = Place.__new__(type(process))
+    if memo is not None:
+        memo[id(process)] = twin
+    vars(twin).update(copy_fields(vars(process)))
+    return twin
+
+
+def _is_copied_for_its_fields(process: Place) -> bool:
+    """Return whether the caller of `copy` wants a snapshot: it passes ``self`` or a shared object."""
+    caller = sys._getframe(4)  # noqa: SLF001  # documented
+    if caller.f_globals.get("__name__") in {"copy", "dataclasses"}:  # the process is inside a container
+        return False
+    return isinstance(process, Shared) or is_passing_self(caller)
+
+
+# Construction
+
+
+def mutant_base(mutant: type) -> type:
+    """Return the class that a mutant replaces."""
+    return next((base for base in mutant.__bases__ if issubclass(base, Place)), mutant.__bases__[0])
+
+
+@cache
+def _with_mutant(cls: Any, mutant: Any) -> Any:
+    """Return the class to instantiate. A subclass of the mutated class inherits from the mutant too."""
+    if mutant is None or issubclass(cls, mutant):
+        return cls
+    if cls in mutant.__bases__:
+        return mutant
+    base = mutant_base(mutant)
+    if not issubclass(cls, base) or base not in user_bases(cls):
+        return cls
+    namespace = {"__module__": cls.__module__, "__qualname__": cls.__qualname__, "__doc__": cls.__doc__}
+    return type(cls)(cls.__name__, (cls, mutant), namespace)
+
+
+def _has_own_constructor(cls: type) -> bool:
+    """Return whether a class defines an ``__init__`` that no dataclass or `Protocol` generated."""
+    code = getattr(vars(cls).get("__init__"), "__code__", None)
+    return code is not None and not code.co_qualname.startswith(("__create_fn__", "_no_init"))
+
+
+@cache
+def _prepare(cls: Any) -> None:
+    """Finish a class when it is first instantiated, after its decorators have run."""
+    for base in user_bases(cls):
+        for name in (*vars(base), *class_annotations(base)):
+            value = class_attribute(cls, name)
+            if name in RESERVED:
+                raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
+            if isinstance(value, Place):
+                raise WrongUsage(
+                    f"the default of {cls.__name__}.{name} is a process; write `{name}: "
+                    f"{type(value).__name__}` and pass the process to System{class_location(cls)}"
+                )
+            if isinstance(value, MemberDescriptorType):
+                setattr(cls, name, Slot())
+    provider = next(base for base in cls.__mro__ if "__init__" in vars(base))
+    if provider is not cls and not _has_own_constructor(provider):
+        cls.__init__ = Place.__init__  # a dataclass base does not know the fields of this class
+    for name, slot in (("__getattribute__", _reader), ("__setattr__", _writer)):
+        if class_attribute(cls, name) is not slot:
+            setattr(cls, name, _with_roles(getattr(cls, name), slot))
+    for name in ("__repr__", "__str__"):
+        if getattr(cls, name) is not Place.__repr__:
+            setattr(cls, name, _named_when_remote(getattr(cls, name)))
+
+
+def _with_roles(method: Any, slot: Any) -> Any:
+    """Wrap a user's attribute hook, which may bypass `Place` by calling `object` directly."""
+
+    @wraps(method)
+    def access(process: Place, name: str, *value: Any) -> Any:
+        role = role_of(process)
+        if role is REFERENCE or name in RESERVED or (value and value[0] is UNKNOWN):
+            return slot.__get__(process)(name, *value)
+        if role is not ACTING and not value:
+            slot.__get__(process)("__dict__")  # the hook may read any field
+        return method(process, name, *value)
+
+    return access
+
+
+def _named_when_remote(method: Any) -> Any:
+    """Wrap a user's ``__str__`` or ``__repr__``, so that logging another process is never refused."""
+
+    @wraps(method)
+    def text(process: Place) -> Any:
+        if role_of(process) is not REFERENCE or STEP.is_formatting:
+            return method(process)
+        try:
+            STEP.is_formatting = True
+            return method(process)
+        except Unreadable:
+            return name_of(process)
+        finally:
+            STEP.is_formatting = False
+
+    return text
+
+
+def fill_default(process: Place, name: str) -> None:
+    """Give a field its own copy of the default, if it has one. Fields with the same default stay aliases."""
+    cls, values = type(process), vars(process)
+    default, is_shared = default_of(cls, name)
+    if default is UNKNOWN:
+        return
+    values[name] = value = copy_default(cls, default) if is_shared else default
+    if type(default).__hash__ in {None, object.__hash__} and value is not default:
+        for other in fields_of(cls):
+            if class_attribute(cls, other) is default and values.get(other, UNKNOWN) is UNKNOWN:
+                values[other] = value
+
+
+def _read_new(process: Place, name: str) -> Any:
+    cls, values = type(process), object.__getattribute__(process, "__dict__")
+    if name in fields_of(cls) and values.get(name, UNKNOWN) is UNKNOWN:
+        fill_default(process, name)
+        if values.get(name, UNKNOWN) is UNKNOWN:
+            raise AttributeError(
+                f"{cls.__name__}.{name} has no value yet; System fills in processes after __init__, so pass "
+                "it as an argument, or use it in a @will action"
+            )
+    return object.__getattribute__(process, name)
+
+
+def _write_new(process: Place, name: str, value: Any) -> None:
+    if name in RESERVED:
+        cls = type(process)
+        raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
+    if value is UNKNOWN:
+        vars(process).setdefault(name, value)
+    else:
+        object.__setattr__(process, name, value)
+
+
+def missing_attribute(error: BaseException) -> str | None:
+    """Describe an AttributeError about a process, with the nearest name. Return None for other errors."""
+    if not isinstance(error, AttributeError) or not isinstance(error.obj, Place):
+        return None
+    names = [*object.__getattribute__(error.obj, "__dict__"), *messages_of(type(error.obj))]
+    return f"{_sort_key(error.obj)} has no {error.name} ({expected(str(error.name), names)})"
 
 
 def no_field(error: BaseException) -> BaseException:
-    """Return the mistake, with the nearest name, if a place was asked for a field that it does not have."""
-    if not isinstance(error, AttributeError) or not isinstance(error.obj, Place):
-        return error
-    known = [name for name in vars(error.obj) if not name.endswith("_")]
-    return Mistake(f"{error.obj} has no {error.name} ({expected(str(error.name), known)})")
+    """Convert an AttributeError about a process to a `Mistake`, and return other errors unchanged."""
+    description = missing_attribute(error)
+    return error if description is None else Mistake(description)
 
 
 class Process(Place):
-    """What acts for itself, and knows of others only what their messages say.
+    """A participant with private fields, which communicates by messages.
 
-    A method is a message: another process that calls it sends it, and it arrives later, or never. What is
-    marked `may`, `will` or `timeout` it does itself. A field has a default; or its type is the class of a
-    process, ``lock: Lock`` or ``peers: list["Server"]``, and its system fills in whom it knows.
+    Calling a method of another process sends it a message. Methods marked `may`, `will` or `timeout` are
+    actions, which the process takes by itself. A field has a default, or is annotated with a process class,
+    as in ``lock: Lock`` or ``peers: list["Server"]``, and is then filled in by the `System`.
     """
 
     def send(self, to: object, message: object) -> None:
-        """Send a value to a process or the name of one: its method ``receive(message, sender)`` takes it."""
-        peer = self.others_.get(str(to))
-        if peer is None:
-            raise Mistake(f"{self} sends to {to!r}, an unknown process ({expected(str(to), self.others_)})")
-        peer.receive(message, self)
+        """Send a value to a process, or the name of one, which handles it in ``receive(message, sender)``."""
+        remote(to).receive(message, self)  # type: ignore[attr-defined]
 
 
 class Shared(Place):
-    """What several processes share, such as memory: each of their steps is made in one go with it."""
+    """An object that several processes access directly within their steps, such as memory."""
 
 
-def messages_of(kind: type) -> list[str]:
-    """Return the names of the messages that a class takes: its methods that others can call."""
-    own = {*vars(Process), *deeds_of(kind), "restart"}
-    public = (name for name in dir(kind) if not name.startswith("_") and name not in own)
-    return [name for name in public if isinstance(getattr(kind, name), FunctionType)]
+def is_method(value: object) -> bool:
+    """Return whether a class attribute is an instance method, however it is decorated."""
+    if isinstance(value, staticmethod | classmethod | cached_property | Unknown):
+        return False
+    return hasattr(type(value), "__get__") and not hasattr(type(value), "__set__")
+
+
+def _messages_of(cls: type) -> tuple[str, ...]:
+    """Return the names of the methods that other processes can call."""
+    names = {name for base in user_bases(cls) for name in vars(base) if not name.startswith("_")}
+    names -= {*deeds_of(cls), *fields_of(cls)}
+    return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
+
+
+messages_of: Callable[[type], tuple[str, ...]] = cache(_messages_of)

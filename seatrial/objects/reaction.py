@@ -1,63 +1,62 @@
-"""How objects react: an event calls a method of an object, which is made for it and frozen afterwards."""
+"""Run one step: load the state into the process, call its method, and freeze the result."""
 
 from collections import Counter
-from collections.abc import Coroutine, Generator, Iterable
-from contextlib import nullcontext
-from inspect import BoundArguments
+from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
+from functools import cache, partial
+from inspect import isasyncgenfunction, iscoroutinefunction
+from types import FunctionType
 from typing import Any
 
 from attrs import evolve, frozen
 
 from seatrial.core import faults
-from seatrial.core.errors import Mistake
-from seatrial.core.faults import ENVIRONMENT
-from seatrial.core.guard import AGAIN_AT_FIRST, AGAIN_EVERY, Failure, raised
+from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.guard import Failure, Refusal, raised
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
-from seatrial.objects.message import Call, signature_of
-from seatrial.objects.process import NotNow, Shared, durable_fields, no_field
-from seatrial.objects.snapshot import Freezer
-from seatrial.objects.system import State, System
-from seatrial.objects.watch import call_method, watched
+from seatrial.objects.determinism import evaluate
+from seatrial.objects.fields import class_attribute
+from seatrial.objects.links import Dequeue, Outbox, accept, dequeue, enqueue, number_messages
+from seatrial.objects.marks import call_action, deeds_of, parameters_of
+from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
+from seatrial.objects.origin import is_internal
+from seatrial.objects.process import STEP, NotNow, Place, Shared, is_method, missing_attribute, name_of
+from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.system import PLAIN, State, System
+from seatrial.objects.usage import location_of
 
 
 @frozen(cache_hash=True)
 class Do(Call):
-    """The event that a process does something of its own accord; the outside has chosen the arguments.
-
-    The step of a thread is enabled only where the thread is `at` a place.
-    """
+    """The event that a process takes an action. A thread's step is enabled only `at` its position."""
 
     at: str | None = None
 
 
 @frozen(cache_hash=True)
 class Crash:
-    """The event that a process crashes, and starts anew with what is durable."""
+    """The event that a process crashes and restarts with its durable fields."""
 
 
 @frozen(cache_hash=True)
 class Stop:
-    """The event that a process stops for ever."""
+    """The event that a process stops permanently."""
 
 
 @frozen(cache_hash=True)
 class ReceiveOnce(Receive):
-    """The event that a message arrives and will again: on an ordered link it stays the next one."""
+    """The event that a message arrives and stays in flight, still the next on an ordered link."""
 
 
 @frozen(cache_hash=True)
 class Miss:
-    """The event that the next message of an ordered link is lost."""
+    """The event that the next message on an ordered link is lost."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class With:
-    """An event together with the local states of the shared objects that a process reaches.
-
-    They are `seen` one after the other, and passed on to the process.
-    """
+    """An event on its way to a process. Each shared object that it passes adds its state to `seen`."""
 
     event: Event
     seen: tuple[State, ...] = ()
@@ -65,181 +64,193 @@ class With:
 
 @frozen(cache_hash=True)
 class Become:
-    """The event that shared objects get new local states; each takes the first, and passes on the rest."""
+    """The new states of shared objects. Each takes the first and passes on the rest."""
 
     states: tuple[State, ...]
 
 
-Links = dict[tuple[str, ProcessId], int]
-"""On ordered links, the number of the next message to or from another process."""
-
-
 class Reactions:
-    """The reactions of a system's objects: its `react` is what the engines ask."""
+    """The transition function of a system. Raises WrongUsage for an ``async`` action."""
 
     def __init__(self, system: System) -> None:
         self._system = system
-        self._asked = 0
+        for process in system.places.values():
+            for name, method in deeds_of(type(process)).items():
+                if iscoroutinefunction(method) or isasyncgenfunction(method):
+                    raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        """React as every process does."""
-        if process == ENVIRONMENT:
+        """Return the outcome of an event, or None if it is disabled or is an action without effect."""
+        system, states = self._system, (local,)
+        if process == system.environment:
             return faults.react(local, event)
-        if isinstance(event, Become):
-            return Outcome(event.states[0], passes=Become(event.states[1:]))
-        if isinstance(event, Miss):
-            links = _links_of(local)
-            is_next = self._is_next(event, links)
-            return Outcome(evolve(local, links_=_sorted(links))) if is_next else None
-        if not isinstance(event, With):
-            return self._answer(local, event, ())
-        if isinstance(self._system.places[process], Shared):
-            return Outcome(local, passes=With(event.event, (*event.seen, local)))
-        return self._answer(local, event.event, event.seen)
-
-    def _answer(self, local: State, event: Event, seen: tuple[State, ...]) -> Outcome | None:
-        """Take an event on objects that are made for it; None if it is not enabled, or changes nothing."""
-        if isinstance(event, Do) and event.at not in {None, getattr(local, "at", None)}:
-            return None
-        links = _links_of(local)
-        if local.is_stopped_ or not self._is_next(event, links):
-            return None
-        self._asked += 1
-        is_sampled = self._asked <= AGAIN_AT_FIRST or self._asked % AGAIN_EVERY == 0
-        here = {one.place_: one for one in (local, *seen)}
-        if not is_sampled:
-            return self._noted(local, event, self._ask(here, event, links))
-        outcome = self._noted(local, event, self._ask(here, event, dict(links), is_watched=True))
-        if outcome is not None and isinstance(outcome.local, Failure):
-            return outcome
-        if _is_same(outcome, self._ask(here, event, links, is_watched=True, backward=True)):
-            return outcome
-        return _failure(here, event, UNSURE)
-
-    def _noted(self, local: State, event: Event, outcome: Outcome | None) -> Outcome | None:
-        """Note which message was received."""
+        match event:
+            case Become():
+                return Outcome(event.states[0], passes=Become(event.states[1:]))
+            case Miss():
+                return _with_links(local, accept(local.links_, event.message, system.numbers))
+            case Dequeue():
+                return _with_links(local, dequeue(local.links_, event))
+            case With() if isinstance(system.places[process], Shared):
+                return Outcome(local, passes=With(event.event, (*event.seen, local)))
+            case With():
+                states, event = (local, *event.seen), event.event
+        outcome = self._step(states, event)
         if outcome is not None and isinstance(event, Receive):
-            self._system.received.add((type(self._system.places[local.place_]), call_of(event).method))
-        return outcome
+            system.received.add((type(system.places[process]), call_of(event).method))
+        return None if outcome is NO_EFFECT else outcome
 
-    def _ask(
-        self,
-        here: dict[ProcessId, State],
-        event: Event,
-        links: Links,
-        *,
-        is_watched: bool = False,
-        backward: bool = False,
-    ) -> Outcome | None:
-        """Call the method for the first of some local states; `backward` reverses sets and dicts."""
-        name, *_ = here
-        objects = self._system.thaw(here.values(), backward=backward, acts=True)
-        self._system.outbox.clear()
-        asked = type(self._system.places[name]), (event, *here.values())
+    def has_no_effect(self, local: State, event: Do, seen: tuple[State, ...]) -> bool:
+        """Return whether an action runs to its end, but changes and sends nothing."""
+        return self._step((local, *seen), event) is NO_EFFECT
 
-        def take() -> None:
-            with watched(*asked) if is_watched else nullcontext():
-                self._take(objects, objects[name], event)
-
+    def _step(self, states: tuple[State, ...], event: Event) -> Outcome | None:
+        """Run an event for the first of `states`. The others are its shared objects."""
+        local = states[0]
+        if local.is_stopped_ or (
+            isinstance(event, Do) and event.at not in (None, getattr(local, "at", None))
+        ):
+            return None
+        links = local.links_
+        if self._system.numbers and isinstance(event, Receive):
+            advanced = accept(links, event.message, self._system.numbers)
+            if advanced is None:
+                return None
+            links = links if isinstance(event, ReceiveOnce) else advanced
         try:
-            call_method(*asked, take)
-            frozen_by: dict[str, Freezer] = {}
-            after = [self._system.freeze(objects[its], one, frozen_by) for its, one in here.items()]
-            if self._system.common:
-                self._check_common(here.values(), after)
+            return evaluate(partial(self._attempt, states, event, links), _effect, question=(event, states))
+        except (Mistake, WrongUsage) as error:
+            method = call_of(event).method
+            reason = f"{local.place_} in {method}: {error}"
+            if ", line " not in reason:
+                reason += location_of(class_attribute(type(self._system.places[local.place_]), method))
+            return Outcome(Refusal(reason), passes=Become(states[1:]))
+
+    def _attempt(
+        self, states: tuple[State, ...], event: Event, links: Any, call: Callable[..., Any]
+    ) -> Outcome | None:
+        system = self._system
+        outbox: list[tuple[ProcessId, Call]] = []
+        try:
+            STEP.outbox, STEP.references, STEP.is_disabled = outbox, system.references, False
+            processes = system.activate(states)
+            self._run(processes[0], event, call)
+            if STEP.is_disabled:
+                return None
+            freezers: dict[str, Freezer] = {}
+            after = tuple([system.freeze(*pair, freezers) for pair in zip(processes, states, strict=True)])
         except NotNow:
             return None
-        except (Exception, Mistake) as error:  # noqa: BLE001  # whatever a method raises is a counterexample
-            return _failure(here, event, raised(no_field(error)))
-        sends = tuple([self._message(name, to, call, links) for to, call in self._system.outbox])
-        if isinstance(event, Do) and not sends and after == list(here.values()):
-            return None
-        mine, *left = after
-        if links:
-            mine = evolve(mine, links_=_sorted(links))
-        return Outcome(mine, sends, Become(tuple(left)))
+        except (Mistake, WrongUsage):
+            raise
+        except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
+            reason = _describe(error)
+            failure = Failure(f"{states[0].place_} fails in {call_of(event).method}: {reason}")
+            return None if STEP.is_disabled else Outcome(failure, passes=Become(states[1:]))
+        finally:
+            STEP.outbox = None
+            system.deactivate(states)
+        if isinstance(event, Do) and not outbox and after == states:
+            return NO_EFFECT
+        for pair in zip(states, after, strict=True):
+            system.check_private(*pair)
+        return self._outcome(after, outbox, links)
 
-    def _is_next(self, event: Event, links: Links) -> bool:
-        """Return whether a message is the next of its link, if links are ordered; then count it."""
-        if not self._system.numbers or not isinstance(event, Receive | Miss):
-            return True
-        way = ("from", event.message.source)
-        expected, call = links.get(way, 0), event.message.payload
-        if not isinstance(event, ReceiveOnce):
-            links[way] = (expected + 1) % self._system.numbers
-        return isinstance(call, Call) and call.number == expected
-
-    def _take(self, objects: dict[str, Any], one: Any, event: Event) -> None:
-        """Call the method that an event stands for."""
-        thawer = self._system.thawer(objects, acts=True)
+    def _run(self, process: Place, event: Event, call: Callable[..., Any]) -> None:
+        """Call the method for an event through the guard's `call`."""
         if isinstance(event, Stop):
-            one.is_stopped = True
+            object.__setattr__(process, "is_stopped", True)
             return
+        cls, payload = type(process), call_of(event)
+        name, thawer = payload.method, Thawer(self._system.places.__getitem__)
+        arguments = {
+            key: value if type(value) in PLAIN else thawer.thaw(value) for key, value in payload.arguments
+        }
         if isinstance(event, Crash):
-            start, kept = self._system.start[one.name_], durable_fields(type(one))
-            anew = {name: thawer.thaw(getattr(start, name)) for name in start.names_}
-            vars(one).update({name: value for name, value in anew.items() if name not in kept})
-            getattr(one, "restart", lambda: None)()
-            return
-        call = call_of(event)
-        method = getattr(type(one), call.method)
-        given = {name: thawer.thaw(value) for name, value in call.arguments}
-        bound = BoundArguments(signature_of(method), {"self": one, **given}) if given else None
-        answer = method(*bound.args, **bound.kwargs) if bound else method(one)
-        if isinstance(answer, Coroutine | Generator):
-            answer.close()
-            raise Mistake("it has async or yield, so that calling it does nothing (expected a plain method)")
-        if answer is not None:
-            raise Mistake(f"it returns {answer!r}, and nobody gets that (expected a message that says it)")
+            self._system.resets[name_of(process)].apply(process, thawer)
+            result = call(_function(cls, name), process) if is_method(class_attribute(cls, name)) else None
+        elif not isinstance(event, Do):
+            args, kwargs = handler_of(cls, name).unbind(arguments)
+            result = call(_function(cls, name), process, *args, **kwargs)
+        elif tuple(arguments) == _positional_parameters(cls, name):
+            result = call(_function(cls, name), process, *arguments.values())
+        else:
+            result = call(call_action, process, name, arguments)
+        if result is not None and type(result) is not Sent and not STEP.is_disabled:
+            _check_result(result, event)
 
-    def _message(self, name: ProcessId, to: ProcessId, call: Call, links: Links) -> Message:
-        """Return what is sent as a message; on an ordered link with its number."""
+    def _outcome(self, states: tuple[State, ...], outbox: Outbox, links: Any) -> Outcome:
+        local = states[0]
         if self._system.numbers:
-            number = links.get(("to", to), 0)
-            links["to", to] = (number + 1) % self._system.numbers
-            call = evolve(call, number=number)
-        return Message(name, to, call)
-
-    def _check_common(self, before: Iterable[State], after: Iterable[State]) -> None:
-        """Raise Mistake if a field has changed whose object another process has, too."""
-        for old, new in zip(before, after, strict=True):
-            for (name, field), other in self._system.common.items():
-                if name == old.place_ and getattr(old, field) != getattr(new, field):
-                    raise Mistake(
-                        f"{name}.{field} changes, and {other} has the same object (expected one for each, or "
-                        "a subclass of Shared where they really share memory)"
-                    )
+            links, outbox = number_messages(links, outbox, self._system.numbers)
+        elif self._system.has_queues:
+            links = enqueue(links, outbox)
+        sends = tuple([Message(local.place_, ProcessId(name), payload) for name, payload in outbox])
+        return Outcome(
+            local if links == local.links_ else evolve(local, links_=links), sends, Become(states[1:])
+        )
 
 
-UNSURE = (
-    "it does not always do the same (expected a method that depends on its process and its arguments alone, "
-    "and not on the order of a set or a dict)"
+NO_EFFECT = Outcome(None)
+
+NOT_PLAIN = (
+    "async methods and handlers with yield are not supported; use a plain def, or an action with yield"
 )
 
 
-def _failure(here: dict[ProcessId, State], event: Event, what: str) -> Outcome:
-    """Return the outcome that a method has failed."""
-    name, *_ = here
-    _, *seen = here.values()
-    return Outcome(Failure(f"{name} fails in {call_of(event).method}: {what}"), passes=Become(tuple(seen)))
+@cache
+def _function(cls: Any, name: str) -> Callable[..., Any]:
+    """Return a method as a function that takes the process first."""
+    method = class_attribute(cls, name)
+    if isinstance(method, FunctionType):
+        return method
+    return lambda process, /, *args, **kwargs: method.__get__(process, cls)(*args, **kwargs)
 
 
-def _is_same(one: Outcome | None, other: Outcome | None) -> bool:
-    """Return whether two outcomes are the same, whatever was sent first."""
-    if one is None or other is None:
-        return one is other
-    return (one.local, one.passes, Counter(one.sends)) == (other.local, other.passes, Counter(other.sends))
+@cache
+def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
+    return tuple(key for key, parameter in parameters_of(cls, name).items() if parameter.kind in POSITIONAL)
 
 
-def _links_of(local: State) -> Links:
-    return {(way, other): number for way, other, number in local.links_}
+def _check_result(result: object, event: Event) -> None:
+    """Raise Mistake if the body of a method has not run, or if a sender may be relying on its result."""
+    if isinstance(result, Coroutine | Generator):
+        result.close()
+    if isinstance(result, Coroutine | Generator | AsyncGenerator):
+        raise Mistake(NOT_PLAIN)
+    if isinstance(event, Receive):
+        raise Mistake(f"it returns {result!r}, which the sender never gets; send the reply as a message")
 
 
-def _sorted(links: Links) -> tuple[tuple[str, ProcessId, int], ...]:
-    return tuple(sorted((*way, number) for way, number in links.items() if number))
+def _describe(error: BaseException) -> str:
+    """Describe an exception by the last line outside seatrial that it passed."""
+    entry, last = error.__traceback__, None
+    while entry is not None:
+        if not is_internal(entry.tb_frame.f_globals.get("__name__")):
+            last = entry
+        entry = entry.tb_next
+    if last is not None:
+        last.tb_next = None
+    text, hint = raised(error), missing_attribute(error)
+    return text if hint is None else text.replace(str(error), hint)
+
+
+def _with_links(local: State, links: Any) -> Outcome | None:
+    return None if links is None else Outcome(evolve(local, links_=links))
+
+
+def _effect(outcome: Outcome | None) -> object:
+    """Return what must not depend on the order of a set: all but the order of sends and an error's text."""
+    if outcome is None or outcome is NO_EFFECT:
+        return None
+    return (
+        Failure
+        if isinstance(outcome.local, Failure)
+        else (outcome.local, outcome.passes, Counter(outcome.sends))
+    )
 
 
 def call_of(event: Event) -> Call:
     """Return the call that an event stands for."""
-    call: Any = event.message.payload if isinstance(event, Receive) else event
-    return call if isinstance(call, Call) else Call("restart")
+    payload: Any = event.message.payload if isinstance(event, Receive) else event
+    return payload if isinstance(payload, Call) else Call("restart")

@@ -21,7 +21,7 @@ from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compiled
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
-from seatrial.objects.message import Call, only_messages
+from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
 from seatrial.objects.process import MUTANT, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.snapshot import Thawer
@@ -196,10 +196,10 @@ class _Compiled(CoreScenario):
                 pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
                 given = {str(name): value for name, value in pairs}
                 cls = self.classes.get(to, Process)
-                if (
-                    method not in messages_of(cls)
-                    or given.keys() - signature(getattr(cls, method)).parameters
-                ):
+                if method not in messages_of(cls) or given.keys() - {
+                    *handler_of(cls, method).signature.parameters,
+                    *UNBOUND,
+                }:
                     raise WrongUsage(f"{to} takes no message {method}({', '.join(given)})")
                 return given.get("message") if method == "receive" else None  # see Process.send
         return None
@@ -231,7 +231,7 @@ class Told(Description):
         return identity == "environment"
 
     def fields(self, local: Any) -> Fields | None:
-        return local.shown() if isinstance(local, State) else None
+        return local.shown_() if isinstance(local, State) else None
 
     def export(self, value: Any) -> Any:
         thaw = Thawer(str).thaw  # one for all fields, in order: they may share objects
@@ -242,7 +242,7 @@ class Told(Description):
         if isinstance(value, State):
             fields = {name: thaw(getattr(value, name)) for name in value.names_}
             stopped = {"is_stopped": value.is_stopped_} if value.system_.faults["stops"] else {}
-            return SimpleNamespace(**{name: fields[name] for name, _ in value.shown()}, **stopped)
+            return SimpleNamespace(**{name: fields[name] for name, _ in value.shown_()}, **stopped)
         return value
 
     def is_down(self, local: Any) -> bool:

@@ -1,7 +1,9 @@
-"""A system of objects: who is there, by name, whom each knows, and their local states as frozen values."""
+"""A system of named processes, and the conversion between live processes and their frozen states."""
 
+import weakref
 from collections.abc import Iterable, Mapping, Sequence
-from functools import cache
+from functools import cache, cached_property
+from keyword import iskeyword
 from typing import Any, ClassVar
 
 import attrs
@@ -9,71 +11,88 @@ from attrs import frozen
 
 from seatrial.core.encoding import words
 from seatrial.core.errors import Mistake, WrongUsage, expected
+from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
 from seatrial.core.system import check_process_count
+from seatrial.objects.crash import Reset, check_can_crash
+from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.looks import Look, value_of
-from seatrial.objects.message import Call, Peer
-from seatrial.objects.process import MUTANT, UNKNOWN, Place, Shared, fields_of, initial, kind_in
+from seatrial.objects.message import Reference
+from seatrial.objects.process import (
+    ACTING,
+    MUTANT,
+    NEW,
+    VIEW,
+    Place,
+    Shared,
+    fill_default,
+    messages_of,
+    mutant_base,
+    name_of,
+    role_of,
+    set_role,
+)
 from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.survey import register_model
+from seatrial.objects.thread import DONE
+from seatrial.objects.usage import usage_of
+from seatrial.objects.values import At, Named, Unset
+from seatrial.objects.wiring import wire
 
 PLAIN = {int, str, type(None)}
-"""The types of values that are in a snapshot as they are."""
+"""The types whose values are their own snapshots."""
 
 
 @frozen(cache_hash=True)
 class State:
-    """The local state of a process. A subclass has a field for each of the process's own.
+    """The frozen state of a process. A subclass adds the fields of the process.
 
-    A name that ends in an underscore is the engine's. `links_` are the next numbers of messages on ordered
-    links, as (to or from, whom, number).
+    Names that end in an underscore are seatrial's. See `seatrial.objects.links` for `links_`.
     """
 
     names_: ClassVar[tuple[str, ...]] = ()
-    """The names of the process's own fields."""
+    """The names of the process's fields."""
 
     place_: ProcessId
     is_stopped_: bool
-    links_: tuple[tuple[str, ProcessId, int], ...]
+    links_: Any
     system_: "System" = attrs.field(eq=False, repr=False)
     has_aliases_: bool = attrs.field(eq=False, repr=False)
 
-    def shown(self) -> Sequence[tuple[str, Any]]:
-        """Return the names and values of the fields that are not the engine's."""
+    def shown_(self) -> Sequence[tuple[str, Any]]:
+        """Return the names and values of the fields that traces show."""
         return [(name, value_of(self, name)) for name in self.names_ if not name.endswith("_")]
 
     def __str__(self) -> str:
-        return ", ".join(f"{name} {words(value)}" for name, value in self.shown())
-
-
-TAKEN = {"names_", "is_stopped", "name_", "others_", "looks_", *(one.name for one in attrs.fields(State))}
-"""The names that no field can have."""
+        return ", ".join(f"{name} {words(value)}" for name, value in self.shown_())
 
 
 @cache
 def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
-    own = {field: attrs.field() for field in fields}
-    made: type[State] = attrs.make_class(name, own, (State,), frozen=True, cache_hash=True, slots=True)
-    made.names_ = fields
-    return made
+    # Without aliases, attrs would give ``term`` and ``_term`` the same parameter name.
+    attributes = {field: attrs.field(alias=f"field{index}") for index, field in enumerate(fields)}
+    cls: type[State] = attrs.make_class(name, attributes, (State,), frozen=True, cache_hash=True, slots=True)
+    cls.names_ = fields
+    return cls
 
 
 class System:
-    """Who is there, by name, what may go wrong and how often, and how far a search goes::
+    """The named processes of a model, the faults that may occur, and the limits of the search::
 
         System(lock=Lock(), clients=[Client(), Client()], crashes=1, limits={"lock.leases": 3})
 
-    Those of a list are named after it: client1, client2. In the whole run there are at most so many `crashes`
-    (a process starts anew with its `Durable` fields), `stops` (it never starts again), `losses` and
-    `duplicates` of messages, `cuts` of a link between two processes, and `partitions` of all into two groups.
+    The members of a list are named after it: client1, client2. Each fault has a budget for the whole run:
+    `crashes` (a process restarts with its `Durable` fields), `stops` (it never restarts), `losses` and
+    `duplicates` of messages, `cuts` of the link between two processes, and `partitions` into two groups.
 
-    What one process sends to another arrives in any order, unless links are `ordered`. With
-    `merge_messages`, what is on its way already is not sent once more. `limits` are numbers for ``messages``
-    in flight, for ``copies`` of one, and for the size or value of a field of a process, a list or a class: a
-    step beyond one is not taken.
+    Messages arrive in any order, unless links are `ordered`. With `merge_messages`, sending a message that is
+    already in flight has no effect. `limits` bound the ``messages`` in flight, the ``copies`` of one message,
+    and the size or value of a field of a process, a list or a class. A step beyond a limit is not taken.
     """
 
     def __init__(
         self,
+        /,
         *,
         crashes: int = 0,
         stops: int = 0,
@@ -90,212 +109,328 @@ class System:
             "crashes": crashes, "stops": stops, "losses": losses, "duplicates": duplicates, "cuts": cuts,
             "partitions": partitions,
         }  # fmt: skip
-        for fault, times in self.faults.items():
-            if not isinstance(times, int) or times < 0:
-                raise WrongUsage(f"{fault} is {times!r} (expected how often, an integer ≥ 0: {fault}=1)")
+        _check_options(self.faults, {"ordered": ordered, "merge_messages": merge_messages}, limits)
         self.limits = dict(limits or {})
         self.merge_messages = merge_messages
-        self.numbers = self.limits.get("messages", 0) + 1 if ordered else 0
-        """On ordered links the messages are numbered modulo this: no two in flight have one number."""
-        if ordered and "messages" not in self.limits:
-            raise WrongUsage('ordered links need a limit on messages (expected limits={"messages": 3}, say)')
+        self.has_queues = bool(ordered and merge_messages)
+        self.numbers = 0
+        """The modulus of sequence numbers, such that no two messages on a link have the same; 0 if unused."""
+        if ordered and not merge_messages:
+            capacity = self.limits.get("messages", self.limits.get("in-flight"))
+            if not isinstance(capacity, int):
+                raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
+            self.numbers = capacity + 1
+
         self.groups: dict[str, tuple[str, ...]] = {}
         self.places: dict[str, Place] = {}
         check_process_count(
             sum(len(group) if isinstance(group, list | tuple) else 1 for group in processes.values())
         )
         for name, given in processes.items():
-            self._name(name, given)
+            self._add(name, given)
         if not self.places:
-            raise WrongUsage("the system has no process (expected one at least: System(lock=Lock()))")
-        self.known: dict[str, dict[str, str | list[str]]] = {name: {} for name in self.places}
-        """For each place and field, whom it knows from the beginning: that is no part of its state."""
-        classes = {base.__name__: base for one in self.places.values() for base in type(one).__mro__}
-        for name, place in self.places.items():
-            self._introduce(name, place, classes)
-        self.received = set[tuple[type, str]]()
-        """Which methods were called by a message, each with the class of who got it."""
-        self.outbox: list[tuple[ProcessId, Call]] = []
-        self._peers = {name: Peer(name, type(one), self.outbox) for name, one in self.places.items()}
-        self._shown = {name: Peer(name, type(one), None) for name, one in self.places.items()}
-        self.common = self._common_objects()
-        self.start = {name: self.freeze(place) for name, place in self.places.items()}
+            raise WrongUsage("the system has no process; pass at least one, as in System(lock=Lock())")
+        self.environment = ENVIRONMENT
+        """The name of the pseudo-process that counts faults."""
+        while self.environment in self.places:
+            self.environment = ProcessId(f"{self.environment}_")
+
+        register_model(self.places.values())
+        self.known: dict[str, dict[str, list[str]]] = {name: {} for name in self.places}
+        """The processes that each field was filled in with."""
+        self._wired = {name: self._fill_fields(name) for name in self.places}
+        """Snapshots of the fields that were filled in and never change. States leave them out."""
         self.shares = {name: self._shared_by(name) for name in self.places}
+        self._common = self._common_objects()
+        self.resets: dict[str, Reset] = {}
+        for name, process in self.places.items():
+            if crashes and not isinstance(process, Shared):
+                check_can_crash(process)
+                self.resets[name] = Reset(process)
+        self._optional = {
+            name: tuple(optional_fields(type(process))) for name, process in self.places.items()
+        }
+        self._initial = {name: vars(process) for name, process in self.places.items()}
+        self.start = {name: self._initial_state(name) for name in self.places}
+        self.handlers = self._find_handlers()
+        """The messages that each process can receive."""
+        self._references = {name: self._reference(name) for name in self.places}
+        self.references = {name: reference.detached for name, reference in self._references.items()}
+        self.received = set[tuple[type, str]]()
+        """The class and method of each handler that has run."""
 
-    def _name(self, name: str, given: object) -> None:
-        many = isinstance(given, list | tuple)
-        members: Sequence[object] = given if isinstance(given, list | tuple) else (given,)
-        names = [f"{name.removesuffix('s')}{n}" for n in range(1, len(members) + 1)] if many else [name]
-        self.groups[name] = tuple(names)
-        for one, its in zip(members, names, strict=True):
-            if isinstance(one, type):
-                raise WrongUsage(f"{its} is the class {one.__name__} (expected an object: {one.__name__}())")
-            if not isinstance(one, Place):
-                raise WrongUsage(
-                    f"{its} is {one!r}, no process (expected an object of a subclass of Process)"
-                )
-            taken = [field for field in fields_of(type(one)) if field in TAKEN]
-            if taken:
-                raise WrongUsage(
-                    f"{its} has a field {taken[0]}, which every process has already (expected another name)"
-                )
-            if vars(type(one))["__dataclass_params__"].eq:
-                kind = type(one).__name__
-                raise WrongUsage(f"{kind} is marked with @dataclass (expected no mark: every Process is one)")
-            if hasattr(one, "name_"):
-                raise WrongUsage(f"{its} and {one} are one object (expected one for each)")
-            if its in self.places:
-                raise WrongUsage(f"there are two processes named {its} (expected other names)")
-            one.name_ = its
-            self.places[its] = one
+    # Construction
 
-    def _introduce(self, name: str, place: Place, there: Mapping[str, type]) -> None:
-        """Fill in whom a place knows: the one of a class, or in a list all others of it."""
-        kind = type(place)
-        for field, one in fields_of(kind).items():
-            value = vars(place).get(field, initial(one))
-            vars(place)[field] = value
-            if value is not UNKNOWN:
-                continue
-            try:
-                of, many = kind_in(kind, one.type, there)
-            except NameError as error:
-                raise WrongUsage(f"{name} knows a {error.name} as its {field}, and there is none") from None
-            if not isinstance(of, type) or not issubclass(of, Place):
-                raise WrongUsage(f"{name}.{field} has no value (expected {kind.__name__}({field}=…))")
-            who = [other for other, its in self.places.items() if isinstance(its, of) and its is not place]
-            if not many and len(who) != 1:
-                found = f"there are {len(who)}: {', '.join(who)}" if who else "there is none"
+    def _add(self, group: str, given: object) -> None:
+        members: dict[str, object] = {group: given}
+        if isinstance(given, list | tuple):
+            members = {f"{group.removesuffix('s')}{index}": member for index, member in enumerate(given, 1)}
+        self.groups[group] = tuple(members)
+        for name, process in members.items():
+            if isinstance(process, type):
+                raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
+            if not isinstance(process, Place):
+                options = [*self.faults, "ordered", "merge_messages", "limits"]
                 raise WrongUsage(
-                    f"{name} knows one {of.__name__} as its {field}, and {found} (expected one, or "
-                    f"{kind.__name__}({field}=…))"
+                    f"{name} is {process!r}, which is not a Process or a list of them, and System has no such "
+                    f"option ({expected(group, options)})"
                 )
-            self.known[name][field] = who if many else who[0]
-            del vars(place)[field]
+            if role_of(process) is not NEW:
+                raise WrongUsage(
+                    f"{name} and {name_of(process)} are one object; create each process separately, inside "
+                    "the scenario function"
+                )
+            if name in self.places:
+                raise WrongUsage(f"there are two processes named {name}; rename one")
+            object.__setattr__(process, "name_", name)
+            _make_acting(process)
+            self.places[name] = process
 
-    def _common_objects(self) -> dict[tuple[str, str], str]:
-        """Return for each field with an object that another process has, too, who that is."""
-        owners: dict[int, tuple[str, str]] = {}
-        common = {}
-        for name, place in self.places.items():
-            for field, value in vars(place).items():
+    def _fill_fields(self, name: str) -> dict[str, Any]:
+        """Give every field a value. Return snapshots of those that were wired and that no method changes."""
+        process = self.places[name]
+        values, usage, wired = vars(process), usage_of(type(process)), {}
+        for field in fields_of(type(process)):
+            if values.get(field, UNKNOWN) is UNKNOWN:
+                fill_default(process, field)
+            if values.get(field, UNKNOWN) is UNKNOWN:
+                values[field] = value = wire(name, field, self.places)
                 freezer = Freezer()
-                freezer.freeze(value, f"{name}.{field}")
-                for one in freezer.met():
-                    other = owners.setdefault(one, (name, field))
-                    if other[0] != name:
-                        common[name, field], common[other] = other[0], name
-        return common
+                snapshot = freezer.freeze(value)
+                self.known[name][field] = list(freezer.names)
+                if field not in usage.assigned and (isinstance(value, Place) or field not in usage.mutated):
+                    wired[field] = snapshot
+        return wired
 
     def _shared_by(self, name: str) -> tuple[str, ...]:
-        """Return the names of the shared objects that a place reaches, through others of them, too."""
-        found, waiting = list[str](), [name]
-        while waiting:
-            at = waiting.pop()
-            known = [one for who in self.known[at].values() for one in _listed(who)]
-            freezer = Freezer()
-            freezer.freeze(dict(vars(self.places[at])), at)
-            for one in (*known, *freezer.names):
-                if isinstance(self.places.get(one), Shared) and one not in (*found, name):
-                    found.append(one)
-                    waiting.append(one)
-        return tuple(one for one in self.places if one in found)
+        """Return the shared objects that a process reaches, directly or through other shared objects."""
+        found, pending = {name}, [name]
+        while pending:
+            current, freezer = pending.pop(), Freezer()
+            for field, value in vars(self.places[current]).items():
+                try:
+                    freezer.freeze(value, f"{current}.{field}")
+                except Mistake as error:
+                    raise WrongUsage(f"{error}{class_location(type(self.places[current]))}") from None
+            reached = {other for other in freezer.names if isinstance(self.places.get(other), Shared)}
+            pending += reached - found
+            found |= reached
+        return tuple(other for other in self.places if other in found and other != name)
 
-    # Local states
+    def _common_objects(self) -> dict[str, dict[str, str]]:
+        """Return, by process and field, another process that starts with the same mutable object."""
+        holders: dict[int, list[tuple[str, str]]] = {}
+        freezers = []  # they keep temporary objects alive, and so their ids distinct
+        for name, process in self.places.items():
+            for field, value in vars(process).items():
+                freezers.append(Freezer())
+                freezers[-1].freeze(value)
+                for identity in freezers[-1].met():
+                    holders.setdefault(identity, []).append((name, field))
+        common: dict[str, dict[str, str]] = {name: {} for name in self.places}
+        for fields in holders.values():
+            first, last = fields[0][0], fields[-1][0]
+            for name, field in fields if first != last else ():
+                common[name][field] = last if name == first else first
+        return common
 
-    def freeze(
-        self, place: Place, before: State | None = None, others: dict[str, Freezer] | None = None
-    ) -> State:
-        """Return the local state of a place. Raises Mistake unless it has the fields of the state before.
-
-        `others` are what froze other places after the same step: none may have an object that this one has.
-        """
-        name = place.name_
-        values = dict(vars(place))
-        for field, who in self.known[name].items():
-            if field in values and _names(values.pop(field)) != who:
-                raise Mistake(
-                    f"{name} changes {field}, whom it knows from the start (expected a default value)"
-                )
-        if before is not None and values.keys() != set(before.names_):
-            self._refuse_fields(name, list(values), before.names_)
+    def _initial_state(self, name: str) -> State:
+        cls = type(self.places[name])
+        values = {
+            field: value for field, value in self._initial[name].items() if field not in self._wired[name]
+        }
+        for field in self._optional[name]:
+            if field not in self._wired[name]:
+                values.setdefault(field, Unset.UNSET)
+        for field in values:
+            if not field.isidentifier() or iskeyword(field):
+                raise WrongUsage(f"{field!r} is not a valid field name; use a dict{class_location(cls)}")
         freezer = Freezer()
-        names = tuple(values) if before is None else before.names_
-        frozen_values = [freezer.freeze(values[field], f"{name}.{field}") for field in names]
-        if others is not None:
-            for other, its in others.items():
-                if set(freezer.met()).intersection(its.met()):
-                    raise Mistake(f"{name} and {other} now have one object (expected a copy, as list(…))")
-            others[name] = freezer
-        if before is None:
-            kind = type(place)  # a mutant's states are those of the class that it stands for
-            kind = kind.__bases__[0] if kind is MUTANT.get() else kind
-            made = _state_class(kind.__name__, names)
-            return made(ProcessId(name), False, (), self, freezer.has_aliases, *frozen_values)  # noqa: FBT003  # a record
-        own = (before.place_, place.is_stopped, before.links_)
-        return type(before)(*own, self, freezer.has_aliases, *frozen_values)
+        snapshots = [freezer.freeze(value) for value in values.values()]
+        named_after = mutant_base(cls) if cls is MUTANT.get() else cls
+        state_class = _state_class(named_after.__name__, tuple(values))
+        return state_class(ProcessId(name), False, (), self, freezer.has_aliases, *snapshots)  # noqa: FBT003  # a record
 
-    def _refuse_fields(self, name: str, now: Sequence[str], declared: Sequence[str]) -> None:
-        kind = type(self.places[name]).__name__
-        for field in now:
-            if field not in declared:
+    def _find_handlers(self) -> dict[str, set[str]]:
+        is_sent = any(
+            "restart" in usage_of(type(process)).read_from_others for process in self.places.values()
+        )
+        hooks = set() if is_sent else {"restart"}
+        return {
+            name: set() if isinstance(process, Shared) else {*messages_of(type(process))} - hooks
+            for name, process in self.places.items()
+        }
+
+    def _reference(self, name: str) -> Reference:
+        process, values = self.places[name], self._initial[name]
+        constants = {}
+        for field in {*self.start[name].names_}.intersection(values) - usage_of(type(process)).assigned:
+            freezer = Freezer()
+            freezer.freeze(values[field])
+            if not freezer.met() and not freezer.names:
+                constants[field] = values[field]
+        return Reference(process, {*values, *self._optional[name]}, constants, self.handlers[name])
+
+    # Steps
+
+    def activate(self, states: Sequence[State]) -> list[Place]:
+        """Load states into the processes for a step. Call `deactivate` afterwards."""
+        processes = [self.places[state.place_] for state in states]
+        for process in processes:
+            _make_acting(process)
+        for process, state in zip(processes, states, strict=True):
+            self._load(process, state, self.places)
+        return processes
+
+    def deactivate(self, states: Sequence[State]) -> None:
+        """Turn the processes of a step back into references."""
+        for state in states:
+            _set_fields(self.places[state.place_], self._initial[state.place_])
+            self._references[state.place_].attach()
+
+    def _load(self, process: Place, state: State, processes: Mapping[str, Place]) -> None:
+        name, values = state.place_, {}
+        thaw = Thawer(processes.__getitem__).thaw
+        for field in state.names_:
+            value = getattr(state, field)
+            values[field] = value if type(value) in PLAIN else thaw(value)
+        for field in self._optional[name]:
+            if values.get(field) is Unset.UNSET:
+                del values[field]
+        for field, value in self._wired[name].items():
+            values[field] = thaw(value)
+        _set_fields(process, values)
+        object.__setattr__(process, "is_stopped", state.is_stopped_)
+
+    def freeze(self, process: Place, before: State, others: dict[str, Freezer] | None = None) -> State:
+        """Return the state of a process that was loaded from `before`. Raises Mistake if it has none.
+
+        `others` collects the freezers of one step, whose processes must not share a mutable object.
+        """
+        name, values = before.place_, _get_fields(process)
+        if self._optional[name]:
+            values = dict.fromkeys(self._optional[name], Unset.UNSET) | values
+        wired, freezer, snapshots = self._wired[name], Freezer(), []
+        if len(values) != len(before.names_) + len(wired):
+            raise self._changed_fields(before, values)
+        for field in before.names_:
+            if field not in values:
+                raise self._changed_fields(before, values)
+            value = values[field]
+            snapshots.append(value if type(value) in PLAIN else freezer.freeze(value, f"{name}.{field}"))
+        for field, snapshot in wired.items():
+            if freezer.freeze(values.get(field), f"{name}.{field}") != snapshot:
                 raise Mistake(
-                    f"{name} sets {field}, which {kind} does not declare ({expected(field, declared)})"
+                    f"{name} changes or keeps an alias of {field}, which System filled in; work on a copy, or "
+                    f"assign {field} before creating the System"
                 )
-        gone = next(field for field in declared if field not in now)
-        raise Mistake(f"{name} deletes {gone} (expected {kind} to keep the fields that it declares)")
+        if others is not None:
+            for other, earlier in others.items():
+                if set(freezer.met()).intersection(earlier.met()):
+                    raise Mistake(
+                        f"{name} and {other} now share a mutable object; store a copy, such as list(…)"
+                    )
+            others[name] = freezer
+        is_stopped = object.__getattribute__(process, "is_stopped")
+        return type(before)(name, is_stopped, before.links_, self, freezer.has_aliases, *snapshots)
+
+    def _changed_fields(self, before: State, values: Mapping[str, Any]) -> Mistake:
+        name = before.place_
+        declared = [*before.names_, *self._wired[name]]
+        for field in values:
+            if field not in declared:
+                return Mistake(
+                    f"{name} sets {field}, which {type(self.places[name]).__name__} does not declare "
+                    f"({expected(field, declared)}); give it an initial value in the class or in __init__"
+                )
+        deleted = next(field for field in declared if field not in values)
+        return Mistake(f"{name} deletes {deleted}; assign None instead")
+
+    def check_private(self, before: State, after: State) -> None:
+        """Raise Mistake if a step changed something that another process can see."""
+        name = before.place_
+        for field, other in self._common[name].items():
+            if value_of(before, field) != value_of(after, field):
+                raise Mistake(
+                    f"{name}.{field} changes, and {other} has the same object; give each its own copy, or "
+                    "use a subclass of Shared for shared memory"
+                )
+        reference = self._references[name]
+        for field in reference.constants:
+            if getattr(before, field) != getattr(after, field):
+                reference.note_change(field)
+
+    # Properties
 
     def thaw(
-        self,
-        states: Iterable[State],
-        *,
-        backward: bool = False,
-        acts: bool = False,
-        meet: bool = True,
-        looks: list[Look] | None = None,
+        self, states: Iterable[State], *, meet: bool = True, looks: list[Look] | None = None
     ) -> dict[str, Any]:
-        """Return the places of local states as objects, by name; they may send only if one `acts`.
+        """Return new processes with the given states, by name, for reading.
 
-        What refers to one of them is that object, unless they do not `meet`: then it knows the name only.
-
-        With `looks`, it is noted there which of their fields are read.
+        Args:
+            states: At most one state per process.
+            meet: Whether fields that refer to these processes hold the new objects, rather than references.
+            looks: A list to which each attribute access is appended.
         """
-        made: dict[Any, Any] = {}
-        states = tuple(states)
-        for state in states:
-            one: Any = object.__new__(type(self.places[state.place_]))
-            made[state.place_] = one
-            one.looks_, one.name_, one.is_stopped = None, str(state.place_), state.is_stopped_
-            one.others_ = self._peers if acts else self._shown
-        known = made if meet else {}
-        for state in states:
-            there, thawer = vars(made[state.place_]), None
-            for field in state.names_:
-                value = getattr(state, field)
-                if type(value) in PLAIN:  # most are, and need no more
-                    there[field] = value
-                    continue
-                thawer = thawer or self.thawer(known, backward=backward, acts=acts)
-                there[field] = thawer.thaw(value)
-            for field, who in self.known[state.place_].items():
-                found = [self.named(name, known, acts=acts) for name in _listed(who)]
-                there[field] = found if isinstance(who, list) else found[0]
-        for one in made.values():
-            one.looks_ = looks
-        return made
-
-    def named(self, name: str, made: Mapping[str, Any], *, acts: bool) -> Any:
-        """Return an object that was made, or what stands for it where one knows its name only."""
-        return made[name] if name in made else (self._peers if acts else self._shown)[name]
-
-    def thawer(self, made: Mapping[str, Any], *, backward: bool = False, acts: bool = False) -> Thawer:
-        """Return what makes values that know some objects themselves, and of others the names."""
-        return Thawer(lambda name: self.named(name, made, acts=acts), backward=backward)
+        by_name: dict[str, State] = {state.place_: state for state in states}
+        views = {name: _view(type(self.places[name]), name, looks) for name in by_name}
+        processes = self.references | views if meet else self.references
+        for name, view in views.items():
+            _set_fields(view, self._initial[name])  # a user's __hash__ may run while loading
+        for name, view in views.items():
+            self._load(view, by_name[name], processes)
+        return views
 
 
-def _listed(who: str | list[str]) -> list[str]:
-    return [who] if isinstance(who, str) else who
+_get_fields, _set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict__"].__set__
+_bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 
 
-def _names(who: object) -> object:
-    return [str(one) for one in who] if isinstance(who, list) else str(who)
+def _make_acting(process: Place) -> None:
+    set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
+
+
+@cache
+def places_of(cls: type) -> frozenset[str]:
+    """Return the positions of the thread of a class and of its bases."""
+    threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
+    return frozenset(position for thread in threads for position in (*thread.stops, DONE))
+
+
+def _view(cls: type, name: str, looks: list[Look] | None) -> Place:
+    """Return an empty instance that records which attributes are read."""
+    view: Place = object.__new__(cls)
+    target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
+
+    def read(attribute: str) -> Any:
+        process = target()
+        if looks is not None and attribute != "name_":
+            looks.append((name, attribute))
+        if attribute not in _get_fields(process):
+            descriptor = class_attribute(cls, attribute)
+            if isinstance(descriptor, cached_property):
+                return descriptor.func(process)  # caching would change the state
+        value = object.__getattribute__(process, attribute)
+        if attribute == "at" and places_of(cls):
+            value = At(value)
+            value.places_ = places_of(cls)
+        return value
+
+    set_role(view, VIEW, read, lambda attribute, value: object.__setattr__(target(), attribute, value))
+    object.__setattr__(view, "name_", str(name))
+    return view
+
+
+def _check_options(faults: Mapping[str, object], switches: Mapping[str, object], limits: object) -> None:
+    for option, value in {**faults, **switches, "limits": limits}.items():
+        if any(isinstance(item, Place) for item in (value if isinstance(value, list | tuple) else [value])):
+            raise WrongUsage(f"{option} is an option of System and does not take processes; use another name")
+    for fault, budget in faults.items():
+        if not isinstance(budget, int) or budget < 0:
+            raise WrongUsage(
+                f"{fault} is {budget!r}; pass the number allowed in a run, such as {fault}=1 (unbounded and "
+                "per-process budgets are not supported)"
+            )
+    for switch, value in switches.items():
+        if not isinstance(value, int | None):
+            raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all links")

@@ -18,21 +18,6 @@ class Named:
 
     name_: str
 
-    def __str__(self) -> str:
-        return getattr(self, "name_", type(self).__name__)
-
-    __repr__ = __str__
-
-    def __eq__(self, other: object) -> bool:
-        mine = getattr(self, "name_", None)
-        return self is other or (mine is not None and mine == getattr(other, "name_", None))
-
-    def __hash__(self) -> int:
-        return hash(getattr(self, "name_", None) or id(self))
-
-    def __lt__(self, other: object) -> bool:
-        return str(self) < str(other)
-
 
 @frozen(cache_hash=True)
 class Who(Opaque):

@@ -14,7 +14,8 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
-from seatrial.objects.process import NotNow, own_bases
+from seatrial.objects.fields import user_bases as own_bases
+from seatrial.objects.process import NotNow
 from seatrial.objects.snapshot import Freezer
 
 IMPURE = {"time", "random", "_random", "secrets", "posix", "nt", "_socket", "_io", "io", "_uuid", "_thread"}

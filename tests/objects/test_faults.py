@@ -86,5 +86,5 @@ def test_what_a_fault_makes_possible(said: Any, fault: str) -> None:
 
 def test_ordered_links_need_a_limit() -> None:
     """Without a limit on messages there would be no end to their numbers."""
-    with pytest.raises(WrongUsage, match=r"ordered links need a limit on messages .expected limits="):
+    with pytest.raises(WrongUsage, match=r"ordered links need a limit on messages, such as limits="):
         check(hearsay(ordered=True))

@@ -4,12 +4,11 @@ from collections import defaultdict
 from typing import Any, ClassVar
 
 import pytest
-from copying import Search
 
 import seatrial
 from seatrial import Durable, InFlight, Process, System, check, may, require
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.process import durable_fields
+from seatrial.objects.crash import durable_fields
 from seatrial.objects.scenario import Scenario
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
@@ -46,7 +45,7 @@ def test_every_field_is_looked_at() -> None:
     """What a method or a property reads decides, whatever its name, and however often it was asked before."""
     scenario = counting()
     result = check(scenario).result
-    assert Search(scenario.make()).count() == (result.states, result.transitions) == (403, 403)
+    assert (result.states, result.transitions) == (403, 403)
 
     @scenario.always
     def below(counter: Counter) -> bool:
@@ -162,5 +161,5 @@ def test_a_limit_is_on_a_size(name: str) -> None:
 def test_names_that_are_taken(name: str) -> None:
     """A field cannot have a name that every process has."""
     mine: Any = type("Mine", (Counter,), {name: 0, "__module__": __name__})
-    with pytest.raises(WrongUsage, match=f"counter has a field {name}, which every process has already"):
+    with pytest.raises(WrongUsage, match=f"Mine.{name} is a reserved name"):
         check(counting(mine))

@@ -1,0 +1,137 @@
+"""Decide which fields survive a crash, and reset the others."""
+
+import ast
+from collections import ChainMap, deque
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from functools import cache
+from inspect import getsource
+from types import FunctionType, MemberDescriptorType, ModuleType
+from typing import Any
+
+from seatrial.core.annotations import class_annotations, signature
+from seatrial.core.errors import WrongUsage
+from seatrial.objects.field_types import Scope, is_durable, mentions_durable
+from seatrial.objects.fields import class_attribute, class_location, scope_of, user_bases
+from seatrial.objects.process import Place
+from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.usage import functions_of, location_of
+
+
+def _annotated_attributes(owner: type, function: FunctionType) -> Iterator[tuple[str, str]]:
+    """Yield the name and annotation of each ``self.name: annotation``. Only the source has them."""
+    with suppress(OSError, SyntaxError):
+        source = getsource(function.__code__)
+        for node in ast.walk(ast.parse(f"if 1:\n{source}" if source[0].isspace() else source)):
+            match node:
+                case ast.AnnAssign(target=ast.Attribute(value=ast.Name(), attr=name)):
+                    prefix = f"_{owner.__name__.lstrip('_')}" if name.startswith("__") else ""
+                    yield prefix + name, ast.unparse(node.annotation)
+
+
+def _annotations(cls: type) -> Iterator[tuple[type, str, Any, Scope]]:
+    """Yield the class, name, annotation and scope of each annotated attribute, the most derived last."""
+    functions = list(functions_of(cls))
+    for base in user_bases(cls):
+        for name, hint in class_annotations(base).items():
+            yield base, name, hint, scope_of(base)
+        for owner, function in functions:
+            if owner is base:
+                for name, hint in _annotated_attributes(base, function):
+                    yield base, name, hint, ChainMap(dict(scope_of(base)), function.__globals__)
+
+
+def _durable_fields(cls: type) -> frozenset[str]:
+    """Return the fields that survive a crash. An annotation in the body of a subclass overrides its base."""
+    durable: dict[str, type] = {}
+    for base, name, hint, scope in _annotations(cls):
+        if is_durable(hint, scope):
+            durable[name] = base
+        elif durable.get(name) is not base and name in class_annotations(base):
+            durable.pop(name, None)
+    return frozenset(durable)
+
+
+durable_fields: Callable[[type], frozenset[str]] = cache(_durable_fields)
+
+
+def check_can_crash(process: Place) -> None:
+    """Raise WrongUsage for a `Durable` that would have no effect, or a ``restart`` that cannot be called."""
+    cls = type(process)
+    durable, location = durable_fields(cls), class_location(cls)
+    for _, name, hint, scope in _annotations(cls):
+        if name not in durable and mentions_durable(hint, scope) and not is_durable(hint, scope):
+            raise WrongUsage(
+                f"only a part of {cls.__name__}.{name} is Durable; mark a whole field, as in "
+                f"Durable[list[int]]{location}"
+            )
+    freezer = Freezer()
+    freezer.freeze(tuple(value for name, value in vars(process).items() if name in durable))
+    surviving = set(freezer.met())
+    freezer.freeze(tuple(vars(process).values()))
+    for value in freezer.objects():
+        if id(value) not in surviving and durable_fields(type(value)):
+            raise WrongUsage(
+                f"{type(value).__name__}.{min(durable_fields(type(value)))} is Durable, but is not a field of "
+                f"a process; keep that data in a Durable field of {cls.__name__} instead{location}"
+            )
+    restart = class_attribute(cls, "restart")
+    if isinstance(restart, FunctionType):
+        try:
+            signature(restart, follow_wrapped=False).bind(process)
+        except TypeError:
+            raise WrongUsage(
+                f"{cls.__name__}.restart is called without arguments after a crash; rename it, or give its "
+                f"parameters defaults{location_of(restart)}"
+            ) from None
+
+
+def _parts(value: Any) -> Mapping[Any, Any]:
+    """Return the items and attributes of a value by position, key or name."""
+    if isinstance(value, Place | type | FunctionType | ModuleType):
+        return {}
+    parts: dict[Any, Any] = {}
+    if isinstance(value, dict):
+        parts |= {("item", key): item for key, item in dict.items(value)}
+    elif isinstance(value, list | tuple | deque):
+        parts |= dict(enumerate(value))
+    for base in type(value).__mro__:
+        for name, slot in vars(base).items() if "__slots__" in vars(base) else ():
+            if isinstance(slot, MemberDescriptorType) and hasattr(value, name):
+                parts[name] = getattr(value, name)
+    return {**parts, **getattr(value, "__dict__", {})}
+
+
+def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, Any]:
+    """Map the id of each initial object to the object that is now at the same path, shortest path first."""
+    survivors: dict[int, Any] = {}
+    pending = deque([(initial, current)])
+    while pending:
+        old, new = pending.popleft()
+        if id(old) not in survivors:
+            survivors[id(old)] = new
+            parts = _parts(new)
+            pending.extend((part, parts[key]) for key, part in _parts(old).items() if key in parts)
+    return survivors
+
+
+class Reset:
+    """Returns the volatile fields of a process to the values that they have when this is created."""
+
+    def __init__(self, process: Place) -> None:
+        self._names = durable_fields(type(process))
+        freezer, values = Freezer(), vars(process).items()
+        self._durable = {name: freezer.freeze(value) for name, value in values if name in self._names}
+        self._volatile = {name: freezer.freeze(value) for name, value in values if name not in self._names}
+        self._has_aliases = freezer.has_aliases
+
+    def apply(self, process: Place, thawer: Thawer) -> None:
+        """Reset a process. References into `Durable` fields lead to the surviving objects."""
+        values = vars(process)
+        kept = {name: value for name, value in values.items() if name in self._names}
+        if self._has_aliases:
+            initial = {name: thawer.thaw(value) for name, value in self._durable.items()}
+            thawer.substitute(_survivors(initial, kept))
+        kept |= {name: thawer.thaw(value) for name, value in self._volatile.items()}
+        values.clear()
+        values.update(kept)

@@ -1,0 +1,99 @@
+"""Find out from bytecode how the methods of a class use attributes.
+
+The results only decide what is supported. Each conclusion is checked again when a step runs.
+"""
+
+import dis
+from collections.abc import Callable, Iterator
+from functools import cache
+from inspect import unwrap
+from itertools import pairwise
+from pathlib import Path
+from types import CodeType, FrameType, FunctionType
+from typing import NamedTuple
+
+from seatrial.objects.marks import definitions_of
+from seatrial.objects.origin import is_internal, original_code
+
+MUTATORS = frozenset({
+    "add", "append", "appendleft", "clear", "difference_update", "discard", "extend", "insert",
+    "intersection_update", "pop", "popitem", "popleft", "remove", "reverse", "rotate", "sort", "update",
+})  # fmt: skip
+
+
+class Usage(NamedTuple):
+    """Attribute names by their use outside the constructor."""
+
+    assigned: set[str]
+    mutated: set[str]
+    """Changed in place, or stored in another attribute."""
+    read_from_self: set[str]
+    read_from_others: set[str]
+
+
+def functions_of(cls: type) -> Iterator[tuple[type, FunctionType]]:
+    """Yield the functions that users wrote for a class, including wrapped ones, each with its class."""
+    for name in dict.fromkeys(name for base in cls.__mro__[:-1] for name in vars(base)):
+        for base, layer in definitions_of(cls, name):
+            function = layer.fset if isinstance(layer, property) else layer
+            if isinstance(function, FunctionType) and not is_internal(base.__module__):
+                yield base, function
+
+
+def instructions_of(code: CodeType) -> list[dis.Instruction]:
+    """Return the instructions of a function as the user wrote it."""
+    return [item for item in dis.get_instructions(original_code(code)) if item.opname != "EXTENDED_ARG"]
+
+
+def _nested(code: CodeType) -> Iterator[CodeType]:
+    yield code
+    for constant in original_code(code).co_consts:
+        if isinstance(constant, CodeType):
+            yield from _nested(constant)
+
+
+def _usage_of(cls: type) -> Usage:
+    usage = Usage(set(), set(), set(), set())
+    for _, function in functions_of(cls):
+        if function.__name__ in {"__init__", "__post_init__"}:
+            continue
+        receiver = list(function.__code__.co_varnames[:1])
+        body = [item for code in _nested(function.__code__) for item in instructions_of(code)]
+        for index, item in enumerate(body):
+            if item.opname == "STORE_ATTR":
+                usage.assigned.add(item.argval)
+            elif item.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
+                if body[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
+                    usage.read_from_self.add(item.argval)
+                elif all(earlier.argval != "super" for earlier in body[max(index - 3, 0) : index]):
+                    usage.read_from_others.add(item.argval)
+                if _mutates(body[index + 1 : index + 3]):
+                    usage.mutated.add(item.argval)
+    return usage
+
+
+def _mutates(following: list[dis.Instruction]) -> bool:
+    """Return whether two instructions change the value that was just loaded, or keep an alias of it."""
+    first, last = following[0], following[-1]
+    if first.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
+        return first.argval in MUTATORS
+    return first.opname.startswith("LOAD") and last.opname in {"STORE_ATTR", "STORE_SUBSCR", "DELETE_SUBSCR"}
+
+
+usage_of: Callable[[type], Usage] = cache(_usage_of)
+
+
+def is_passing_self(frame: FrameType) -> bool:
+    """Return whether the last argument of a frame's current call is written as its first parameter."""
+    code = frame.f_code
+    position = list(code.co_positions())[frame.f_lasti // 2]
+    return any(
+        "CALL" in call.opname and call.positions == position and (argument.argval,) == code.co_varnames[:1]
+        for argument, call in pairwise(instructions_of(code))
+    )
+
+
+def location_of(method: object) -> str:
+    """Return `` (file, line N)`` for the definition of a method, or nothing if it has no code."""
+    code = getattr(unwrap(method), "__code__", None) if callable(method) else None
+    return "" if code is None else f" ({Path(code.co_filename).name}, line {code.co_firstlineno})"
