@@ -5,7 +5,6 @@ from importlib import import_module
 from typing import Any
 
 import pytest
-from copying import Search
 
 from seatrial import check, examples
 from seatrial.checker.check import check as search
@@ -45,9 +44,8 @@ def test_it_holds(name: str) -> None:
 
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_no_state_is_missed(name: str) -> None:
-    """A search that copies the objects finds as many states and transitions; so do both engines."""
+    """Both engines find the states and transitions that tests/oracle confirms."""
     small, counted, _ = EXAMPLES[name]
-    assert counted == Search(scenario_of(name).make(**small)).count()
     for engine in (Engine(), Engine(REFERENCE)):
         result = search(scenario_of(name), small, engine=engine).result
         assert counted == (result.states, result.transitions)

@@ -1,0 +1,91 @@
+"""Binding and evaluating properties, and deciding liveness from the definition of weak fairness."""
+
+from itertools import product
+from typing import get_origin
+
+from oracle_api import InFlight, hints, member_class, signature
+
+
+def bindings(world, *functions):
+    """Yield each assignment of distinct processes, by name, to the parameters annotated with a class."""
+    domains = {
+        name: [member._name for member in world.instances(hint)]
+        for function in functions
+        for name, hint in hints(function).items()
+        if member_class(hint) is hint
+    }
+    for names in product(*domains.values()):
+        if len(set(names)) == len(names):
+            yield dict(zip(domains, names, strict=True))
+
+
+def results(function, world, binding, **given):
+    """Yield whether a property is satisfied: once, or for each message if it has an `InFlight` parameter."""
+    domains = []
+    for name in signature(function).parameters:
+        hint = hints(function).get(name)
+        if name in given or name in binding:
+            domains.append([given.get(name) or world.members[binding[name]]])
+        elif hint is InFlight:
+            domains.append(world.messages)
+        elif name in world.named:
+            domains.append([world.named[name]])
+        else:
+            assert get_origin(hint) is list
+            domains.append([world.instances(member_class(hint))])
+    for arguments in product(*domains):
+        try:
+            result = function(*arguments)
+        except AssertionError:
+            result = False
+        yield result is True or result is None
+
+
+def in_state(function, world):
+    return [result for binding in bindings(world, function) for result in results(function, world, binding)]
+
+
+def in_step(function, before, after):
+    return [
+        result
+        for process in after.instances(hints(function)["after"])
+        for result in results(function, after, {}, before=before.members[process._name], after=process)
+    ]
+
+
+def liveness(nodes, kind, goal, trigger):
+    """Return "violated", "undetermined", "holds" or "untriggered". `nodes` starts with the initial state."""
+    verdicts = {"untriggered"}
+    for binding in bindings(nodes[0].world, goal, trigger or goal):
+        bad = {node for node in nodes if not all(results(goal, node.world, binding))}
+        if trigger:
+            starts = [node for node in nodes if all(results(trigger, node.world, binding))]
+        else:
+            starts = nodes[:1] if kind == "eventually" else nodes
+        region = set(nodes) if kind == "eventually_always" else _reachable(starts, bad)
+        if any(component & bad and _is_fair(component) for component in _components(region)):
+            return "violated"
+        if any(node.is_cut_short for node in (region if kind == "eventually" and not trigger else nodes)):
+            verdicts.add("undetermined")
+        if starts:
+            verdicts.add("holds")
+    return min(verdicts, key=["undetermined", "holds", "untriggered"].index)
+
+
+def _reachable(starts, region):
+    found, frontier = set(), set(starts) & region
+    while frontier:
+        found |= frontier
+        frontier = {target for node in frontier for _, target in node.edges} & region - found
+    return found
+
+
+def _components(region):
+    reach = {node: _reachable([node], region) for node in region}
+    return {frozenset(other for other in reach[node] if node in reach[other]) for node in region}
+
+
+def _is_fair(component):
+    """Return whether a run that tours a component for ever takes every obligation that stays enabled."""
+    taken = {obligation for node in component for obligation, target in node.edges if target in component}
+    return set.intersection(*(node.obligations for node in component)) <= taken

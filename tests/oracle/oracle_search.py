@@ -1,0 +1,155 @@
+"""Breadth-first search that executes the whole path again for every step it tries."""
+
+from dataclasses import dataclass, field
+
+from oracle_api import FAULTS, Disabled, Refused
+from oracle_properties import in_state, in_step, liveness
+from oracle_world import World, actions, describe
+
+
+@dataclass(frozen=True)
+class Outcome:
+    verdict: str
+    states: int | None = None
+    """None after an exception: the semantics do not define the state that it leaves."""
+    length: int | None = None
+    """Steps in the shortest run to a safety violation or a deadlock."""
+    violated: tuple[str, ...] = ()
+    witnesses: tuple[str, ...] = ()
+    detail: str = field(default="", compare=False)
+
+
+@dataclass(eq=False)
+class Node:
+    world: World
+    path: tuple
+    edges: list = field(default_factory=list)
+    obligations: set = field(default_factory=set)
+    """What is enabled here and subject to fairness."""
+    is_cut_short: bool = False
+    """Whether a limit forbids a step that is subject to fairness."""
+
+
+class Search:
+    def __init__(self, scenario):
+        self.scenario = scenario
+        self.nodes, self.depth, self.transitions = {}, 0, 0
+        self.violated, self.witnesses, self.occurred = set(), set(), set()
+        self.initial_globals = self._globals()
+
+    def run(self, *, deadlock=False, max_states=float("inf")):
+        """Return the outcome. It is incomplete if a level, number `self.depth`, exceeds `max_states`."""
+        level = [self._visit(World(self.scenario), ())]
+        while level and not self.violated:
+            if len(self.nodes) > max_states:
+                return self._outcome("incomplete")
+            known = len(self.nodes)
+            try:
+                can_move = [self._expand(node) for node in level]
+            except Refused as error:
+                return Outcome("refused", detail=str(error))
+            if deadlock and not all(can_move):
+                return self._outcome("deadlock", self.depth)
+            level = list(self.nodes.values())[known:]
+            self.depth += 1
+        return self._outcome("violated", self.depth) if self.violated else self._exhausted()
+
+    def _globals(self):
+        namespace = self.scenario.build.__globals__
+        return [describe(value, {}) for name, value in namespace.items() if name.isupper()]
+
+    def _properties(self, *kinds):
+        return [prop for prop in self.scenario.properties if prop[0] in kinds]
+
+    def _visit(self, world, path):
+        state = world.state()
+        if state not in self.nodes:
+            self.nodes[state] = Node(world, path)
+            for _, function, _ in self._properties("always"):
+                self._record(function, in_state(function, world))
+            for _, function, _ in self._properties("sometimes"):
+                if any(in_state(function, world)):
+                    self.witnesses.add(function.__name__)
+        return self.nodes[state]
+
+    def _record(self, function, results):
+        if results:
+            self.occurred.add(function.__name__)
+        if not all(results):
+            self.violated.add(function.__name__)
+
+    def _execute(self, path):
+        """Return the world after a path, or None if its last step raises an exception."""
+        try:
+            return World(self.scenario, path)
+        except (Exception, SystemExit):  # noqa: BLE001  # whatever the model raises
+            return None
+        finally:
+            if self._globals() != self.initial_globals:
+                raise Refused("a change of a global variable")
+
+    def _expand(self, node):
+        """Try every step, and return whether any but a fault is enabled."""
+        enabled, state = set(), node.world.state()
+        for step in node.world.candidates():
+            kind, path = step[0], (*node.path, step)
+            mode, obligation = _classify(node.world, step)
+            if mode == "timeout" and "deliver" in enabled:
+                continue
+            try:
+                world = self._execute(path)
+            except Disabled:
+                continue
+            if world and kind == "act" and not world.has_sent and world.state() == state:
+                node.edges.append((obligation, node))  # not a step, but it satisfies fairness
+                continue
+            enabled.add(kind)
+            node.obligations |= {obligation} - {None}
+            if world is None:
+                self.violated.add("no_failure")
+            elif world.is_within_limits():
+                self.transitions += 1
+                self.occurred.add(step[2] if kind == "act" else kind)
+                node.edges.append((obligation, self._visit(world, path)))
+                for _, function, _ in self._properties("each_step"):
+                    self._record(function, in_step(function, node.world, world))
+            elif obligation:
+                node.is_cut_short = True
+        return bool(enabled - set(FAULTS))
+
+    def _exhausted(self):
+        nodes = list(self.nodes.values())
+        verdicts = {
+            goal.__name__: liveness(nodes, kind, goal, trigger)
+            for kind, goal, trigger in self._properties(
+                "eventually", "always_eventually", "eventually_always"
+            )
+        }
+        self.violated = {name for name in verdicts if verdicts[name] == "violated"}
+        self.occurred |= self.witnesses | {name for name in verdicts if verdicts[name] == "holds"}
+        if self.violated:
+            return self._outcome("liveness violated")
+        if "undetermined" in verdicts.values():
+            return self._outcome("undetermined")
+        world = nodes[0].world
+        expected = {function.__name__ for _, function, _ in self.scenario.properties}
+        expected |= {name for member in world.members.values() for name in actions(type(member))}
+        expected |= {fault for fault in FAULTS if world.budgets[fault]}
+        missing = expected - self.occurred - set(self.scenario.never)
+        return self._outcome("vacuous" if missing else "holds", detail=" ".join(missing))
+
+    def _outcome(self, verdict, length=None, detail=""):
+        states = None if "no_failure" in self.violated else len(self.nodes)
+        violated = () if verdict == "deadlock" else tuple(sorted(self.violated))
+        return Outcome(verdict, states, length, violated, tuple(sorted(self.witnesses)), detail)
+
+
+def _classify(world, step):
+    """Return the decorator of a step and the fairness obligation that it discharges. Either may be None."""
+    match step:
+        case "deliver", index:
+            return None, describe(world.messages[index], {})
+        case "act", name, action, processes, _:
+            mode = actions(type(world.members[name]))[action]
+            return mode, None if mode == "may" else (name, action, processes)
+    return None, None

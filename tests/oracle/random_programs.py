@@ -1,0 +1,281 @@
+"""A Hypothesis strategy for the source of small models. Failing programs shrink."""
+
+from dataclasses import dataclass
+from textwrap import indent
+
+from hypothesis import strategies as st
+from program_features import FEATURES
+
+IMPORTS = """from typing import ClassVar, Literal
+from seatrial import Durable, InFlight, Process, Shared, System, may, require, scenario, timeout, will"""
+
+ENVIRONMENTS = [
+    {},
+    {"crashes": 1},
+    {"stops": 1},
+    {"losses": 1},
+    {"duplicates": 1},
+    {"cuts": 1},
+    {"partitions": 1},
+    {"ordered": True},
+    {"merge_messages": True},
+    {"crashes": 2},
+]
+NETWORK = {"losses", "duplicates", "cuts", "partitions", "ordered", "merge_messages"}
+
+
+@dataclass(frozen=True, repr=False)
+class Program:
+    definitions: str
+    members: tuple
+    options: dict
+    properties: str
+    deadlock: bool
+    features: tuple
+
+    @property
+    def source(self):
+        arguments = ", ".join([*self.members, *(f"{name}={value}" for name, value in self.options.items())])
+        build = f"@scenario\ndef s(most=1):\n    return System({arguments})\ns.never = ['deliver']"
+        return f"{self.definitions}\n{build}\n{self.properties}\n# deadlock: {self.deadlock}\n"
+
+    def __repr__(self):
+        return f"\n{self.source}"
+
+    def _repr_pretty_(self, printer, cycle):
+        printer.text(repr(self))
+
+
+@st.composite
+def programs(draw, features=tuple(FEATURES), environments=({}, {}, {}, *ENVIRONMENTS)):
+    """Draw a program with up to four of the `features`, in one of the `environments`."""
+    # One draw for all decisions is much faster than one for each. Zero selects the simplest option.
+    return _Writer(iter(draw(st.binary(min_size=160, max_size=160))), features, environments).program()
+
+
+def block(header, *lines):
+    return f"{header}:\n" + indent("\n".join(filter(None, lines)) or "pass", "    ")
+
+
+class _Writer:
+    def __init__(self, decisions, features, environments):
+        self.decisions = decisions
+        self.options = dict(self.pick(*environments))
+        chosen = [self.pick(*features) for _ in range(4)][: self.pick(1, 2, 3, 4)]
+        chosen += [need for name in chosen for need in FEATURES[name].needs]
+        if NETWORK & set(self.options):
+            chosen.append("messages")
+        if "durable" in chosen:
+            self.options.setdefault("crashes", 1)
+        self.features = {name: FEATURES[name] for name in chosen}
+        sizes = (2, 2, 2, 3) if {"messages", "inheritance", "bindings"} & set(chosen) else (1, 1, 2)
+        self.names = ["node1", "node2", "node3"][: self.pick(*sizes)]
+
+    def pick(self, *options):
+        return options[next(self.decisions, 0) % len(options)]
+
+    def options_of(self, feature, *options):
+        return options if feature in self.features else ()
+
+    def parts(self, kind):
+        return [getattr(feature, kind) for feature in self.features.values()]
+
+    def fragments(self, kind):
+        return [fragment for part in self.parts(kind) for fragment in part]
+
+    def condition(self, subject="self"):
+        basic = ("self.n == 1", "self.n == 2", "self.slot is not None")
+        return self.pick(*basic, *self.fragments("conditions")).replace("self", subject)
+
+    def value(self):
+        return self.pick("self.n", *self.fragments("values"))
+
+    def update(self):
+        counter = self.pick("self.n = 1", "self.n = int(not self.n)", "self.n = min(self.n + 1, 2)")
+        store = f"self.slot = {self.value()}"
+        special = self.pick(*self.fragments("updates") or [store])
+        return self.pick(counter, special, special, store)
+
+    def statement(self):
+        update, condition = self.update(), self.condition()
+        return self.pick(
+            "",
+            update,
+            update,
+            block(f"if {condition}", update),
+            f"require(not ({condition}))\n{update}",
+            f"self.n = int(not ({condition}))",
+        )
+
+    def send(self):
+        if "messages" not in self.features:
+            return ""
+        call = self.pick("peer.put({}, self)", "peer.put(sender=self, value={})", "self.send(peer, {})")
+        guard = self.pick("", "require(not self.sent); self.sent = True\n", "require(not self.n)\n")
+        return guard + block("for peer in self.peers", call.format(self.value()))
+
+    def method(self, mark, header, *lines):
+        decorators = self.pick([mark], *self.options_of("decorators", [mark, "@traced"], ["@traced", mark]))
+        return "\n".join([*filter(None, decorators), block(f"def {header}", *lines)])
+
+    def mark(self):
+        return self.pick("@will", "@may", "@will", "@timeout")
+
+    def choice(self):
+        parameters, body = self.pick(
+            ("flag: bool", block("if flag", self.update())),
+            ("*, flag: bool = False", "self.n = 1 + flag"),
+            ("k: Literal[0, 2], flag: bool", "require(k or flag); self.n = k"),
+            ("other: 'Node'", "self.slot = other"),
+            *self.options_of("enums", ("role: Role", "self.role = role")),
+            *self.options_of("messages", ("other: 'Node', flag: bool", "if flag:\n    other.put(1, self)")),
+        )
+        return self.method(self.mark(), f"choose(self, {parameters})", "require(self.active)", body)
+
+    def thread_block(self, depth):
+        if not depth:
+            return self.pick(
+                f"{self.update()}\nyield",
+                "old = self.n\nyield\nself.n = (old + 1) % 3",
+                f"held = {self.value()}\nyield\nself.slot = held",
+                "yield\nrequire(any(self.n == k for k in range(2)))",
+            )
+        inner, condition = self.thread_block(depth - 1), self.condition()
+        return self.pick(
+            inner,
+            block(f"for i{depth} in range(2)", inner, self.pick("", f"self.n = i{depth}")),
+            block(f"while not ({condition})", inner, "yield" * (depth > 1)),
+            block(f"if {condition}", self.pick("return", "yield")) + "\n" + block("else", inner),
+            block(f"for _{depth} in (0, 1)", inner, block(f"if {condition}", self.pick("break", "continue"))),
+        )
+
+    def thread(self):
+        lines = [self.pick("", "yield 'idle'"), "require(self.active)", self.thread_block(self.pick(0, 1, 2))]
+        lines += ["yield 'busy'", self.statement()]
+        return self.mark() + "\n" + block("def run(self)", *self.pick(lines, [block("while True", *lines)]))
+
+    def methods(self):
+        yield self.method(
+            self.mark(), "step(self)", "require(self.active)", self.send(), self.update(), self.statement()
+        )
+        if "threads" in self.features:
+            yield self.thread()
+        elif self.pick(0, 1):
+            yield self.method(self.mark(), "turn(self)", self.update(), self.pick("require(self.active)", ""))
+        if "choices" in self.features:
+            yield self.choice()
+        if "messages" in self.features:
+            store = self.pick("self.slot = value", "self.slot = value", "self.slot = sender", "")
+            reply = self.pick("", "sender.ack()", "self.ack()")
+            yield self.method("", "put(self, value, sender)", store, self.statement(), reply)
+            yield "def receive(self, value, sender):\n    self.put(value, sender)"
+            yield self.method("", "ack(self)", self.pick("self.sent = False", self.update()))
+        if "crashes" in self.options and self.pick(0, 1):
+            yield block("def restart(self)", f"self.n = int({self.condition()})")
+
+    def classes(self):
+        bodies = {"Node": [], "init": [], "Base": [], "Mixin": []}
+        homes = [
+            "Node",
+            *self.options_of("inheritance", "Base"),
+            *self.options_of("mixins", "Mixin", "Mixin"),
+        ]
+        fields = {"n": "0", "slot": "None", "sent": "False"}
+        for part in self.parts("fields"):
+            fields |= part
+        for name, value in fields.items():
+            hint = self.pick("", *self.options_of("durable", ": Durable[object]", ": Durable[object] | None"))
+            home = self.pick(*homes, "init")
+            bodies[home].append(f"{'self.' * (home == 'init')}{name}{hint} = {value}")
+        for method in self.methods():
+            bodies[self.pick(*homes)].append(method)
+        init = block(
+            "def __init__(self, active)", "self.active = active", *bodies["init"], *self.parts("init")
+        )
+        yield block("class Mixin", *bodies["Mixin"])
+        yield block("class Base(Process)", *bodies["Base"])
+        yield block(
+            "class Node(Mixin, Base)", "peers: list['Node']", *self.parts("members"), init, *bodies["Node"]
+        )
+        if "inheritance" in self.features:
+            override = self.method(
+                self.pick("", "@may", "@will"), "step(self)", "super().step()", self.statement()
+            )
+            yield block("class Special(Node)", override)
+
+    def members(self):
+        classes = [self.pick("Node", *self.options_of("inheritance", "Special")) for _ in self.names]
+        calls = [f"{cls}({index == 0 or self.pick(0, 0, 1) == 1})" for index, cls in enumerate(classes)]
+        named = [f"{name}={call}" for name, call in zip(self.names, calls, strict=True)]
+        group = [f"nodes=[{', '.join(calls)}]"]
+        return (*self.pick(named, named, group), *self.options_of("shared", "memory=Memory()"))
+
+    def predicate(self):
+        """Return the parameters and the expression of a state predicate."""
+        condition, name = self.condition(), self.pick("node1", *self.names)
+        of_p, of_first, of_second = (
+            condition.replace("self", subject) for subject in ("p", "node1", "node2")
+        )
+        return self.pick(
+            (name, condition.replace("self", name)),
+            ("p: Node", of_p),
+            ("everyone: list[Node]", f"any({of_p} for p in everyone)"),
+            *self.options_of("threads", ("node1", "node1.at == 'busy'")),
+            *self.options_of(
+                "bindings",
+                ("node1: Node, node2: Node", f"{of_second} and not ({of_first})"),
+                ("p: Node, node1, most", "p.n + node1.n > most"),
+            ),
+        )
+
+    def property(self, index):
+        kind = self.pick(
+            "always",
+            "always",
+            "each_step",
+            "sometimes",
+            "eventually",
+            "after",
+            "always_eventually",
+            "eventually_always",
+        )
+        parameters, claim = self.predicate()
+        if kind == "always":
+            in_flight = ("message: InFlight", "message.method != 'ack' and message.arguments['value'] != 1")
+            parameters, claim = self.pick(
+                *[(parameters, f"not ({claim})")] * 3, *self.options_of("messages", in_flight)
+            )
+        elif kind == "each_step":
+            condition = self.condition("{0}")
+            parameters, claim = self.pick(
+                (
+                    "before: Node, after: Node",
+                    f"{condition.format('after')} or not ({condition.format('before')})",
+                ),
+                *self.options_of(
+                    "bindings", ("before: Node, after: Node, most", "after.n - before.n < most")
+                ),
+            )
+        elif kind == "after":
+            name = self.pick(*self.names)
+            subject = "p" if parameters.startswith("p:") else name
+            kind = f"eventually(after=lambda {subject}: not ({self.condition(subject)}))"
+        else:
+            claim = self.pick(claim, claim, f"not ({claim})")
+        endings = [f"return {claim}", *self.options_of("assertions", f"assert {claim}", f"expect({claim})")]
+        if kind != "sometimes":
+            endings.append(f"return ({claim}) or 'it is not so'")
+        return f"@s.{kind}\n" + block(f"def claim{index}({parameters})", self.pick(*endings))
+
+    def program(self):
+        limits = {name: limit for part in self.parts("limits") for name, limit in part.items()}
+        if "messages" in self.features:
+            limits["messages"] = self.pick(len(self.names) - 1, 2)
+            limits |= self.pick({}, {}, {"copies": 1})
+        members, deadlock = self.members(), self.pick(0, 0, 0, 1) == 1
+        properties = "\n".join(self.property(index) for index in range(self.pick(1, 1, 2)))
+        definitions = "\n".join(
+            [IMPORTS, *filter(None, dict.fromkeys(self.parts("module"))), *self.classes()]
+        )
+        options = self.options | {"limits": limits}
+        return Program(definitions, members, options, properties, deadlock, tuple(self.features))

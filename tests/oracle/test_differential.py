@@ -1,0 +1,65 @@
+"""On random programs, both engines agree with the oracle."""
+
+import ast
+import sys
+from collections import Counter
+from pathlib import Path
+
+import pytest
+from differential import ENGINES, examples, run_oracle, run_seatrial
+from hypothesis import assume, given, seed
+from program_features import FEATURES
+from random_programs import ENVIRONMENTS, programs
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+
+def assert_agreement(program):
+    expected, depth = run_oracle(program)
+    for engine in ENGINES:
+        assert expected == run_seatrial(program, depth, engine), engine.name
+    return expected.verdict
+
+
+def compare(strategy, number, random_seed):
+    """Compare `number` distinct programs, and assert that their verdicts are varied."""
+    verdicts = {}
+
+    @seed(random_seed)
+    @examples(number)
+    @given(strategy)
+    def agree(program):
+        assume(program.source not in verdicts)
+        verdicts[program.source] = assert_agreement(program)
+
+    agree()
+    counts = Counter(verdicts.values())
+    assert counts.total() == number
+    assert all(counts[verdict] for verdict in ("holds", "violated", "liveness violated", "deadlock")), counts
+    assert counts["refused"] < number / 8, counts
+    assert counts["incomplete"] < number / 2, counts
+
+
+def test_random_programs():
+    """The verdict, the state count, the shortest length, the violated properties and the witnesses agree."""
+    compare(programs(), 80, 0)
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize(
+    "shard", [pytest.param(n, marks=pytest.mark.xdist_group(f"oracle{n}")) for n in range(len(ENVIRONMENTS))]
+)
+def test_ten_thousand_programs(shard):
+    """Each shard has an environment of its own, so no program is in two."""
+    features = [name for name in FEATURES if ENVIRONMENTS[shard] or "durable" not in name]  # it adds crashes
+    compare(programs(features, [ENVIRONMENTS[shard]]), 10_000 // len(ENVIRONMENTS), shard)
+
+
+def test_the_oracle_is_independent():
+    """The interpreter imports only itself and the standard library."""
+    interpreter = {path.stem: path for path in Path(__file__).parent.glob("oracle_*.py")}
+    nodes = [node for path in interpreter.values() for node in ast.walk(ast.parse(path.read_bytes()))]
+    imported = {node.module for node in nodes if isinstance(node, ast.ImportFrom)}
+    imported |= {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}
+    assert "oracle_api" in imported
+    assert {name.partition(".")[0] for name in imported} <= {*interpreter, *sys.stdlib_module_names}

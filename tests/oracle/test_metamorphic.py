@@ -1,0 +1,121 @@
+"""Changes to a program whose effect on the outcome is known without an oracle."""
+
+import os
+import pickle
+import re
+import subprocess
+import sys
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from differential import run_seatrial, sample
+from oracle_api import FAULTS
+from program_features import FEATURES
+from random_programs import programs
+
+from seatrial.checker.search.engines import REFERENCE, Engine
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+DEPTH = 6
+SYMMETRIC = [name for name in FEATURES if name not in {"ordering", "impurity"}]
+
+
+@pytest.fixture(scope="module", params=[8, pytest.param(80, marks=pytest.mark.deep)])
+def number(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def baseline(number):
+    """Return programs with two processes, each with its outcome."""
+    strategy = programs(SYMMETRIC).filter(lambda program: "".join(program.members).count("node") == 2)
+    found = [(program, run_seatrial(program, DEPTH)) for program in sample(strategy, number)]
+    assert "refused" not in {outcome.verdict for _, outcome in found}
+    return found
+
+
+def rename_processes(program):
+    def rename(text):
+        return text.replace("node1", "z").replace("node2", "a")
+
+    return replace(
+        program, members=tuple(map(rename, program.members)), properties=rename(program.properties)
+    )
+
+
+def reorder_arguments(program):
+    return replace(program, members=program.members[::-1], options=dict(reversed(program.options.items())))
+
+
+def add_log_lines(program):
+    line = r'\g<0>        logging.getLogger("model").warning(f"{self} has {self.slot!r}"); print(self.n)\n'
+    definitions = re.sub(r"def (step|turn|put|ack|choose)\(.*\n", line, program.definitions)
+    return replace(program, definitions=f"import logging\n{definitions}")
+
+
+@pytest.mark.parametrize("change", [rename_processes, reorder_arguments, add_log_lines])
+def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
+    for program, outcome in baseline:
+        assert program.source != change(program).source
+        assert outcome == run_seatrial(change(program), DEPTH), change(program)
+
+
+def test_the_hash_seed_keeps_the_outcome(number):
+    drawn = sample(programs(["sets", "dataclasses", "references"], [{}]), number)
+    script = """
+import pickle, sys
+from differential import run_seatrial
+pickle.dump([run_seatrial(program, 4) for program in pickle.load(sys.stdin.buffer)], sys.stdout.buffer)"""
+    expected = [run_seatrial(program, 4) for program in drawn]
+    for hash_seed in "12":
+        output = subprocess.check_output(
+            [sys.executable, "-c", script],
+            input=pickle.dumps(drawn),
+            cwd=Path(__file__).parent,
+            env=os.environ | {"PYTHONHASHSEED": hash_seed},
+        )
+        assert expected == pickle.loads(output)  # noqa: S301  # the output of the script above
+
+
+@pytest.mark.parametrize("verdict", ["violated", "deadlock", "liveness violated"])
+def test_a_larger_fault_budget_hides_nothing(number, verdict):
+    """The counterexample remains, unless the search ends at a safety violation that is no longer."""
+    compared = 0
+    for drawn in sample(programs(["plain", "durable", "messages"], [{}]), 20 * number):
+        program = replace(drawn, deadlock=verdict == "deadlock")
+        if program.deadlock:
+            program = replace(program, properties="")
+        before = run_seatrial(program, DEPTH)
+        if before.verdict != verdict:
+            continue
+        fault = FAULTS[compared % len(FAULTS)]
+        larger = replace(program, options=program.options | {fault: program.options.get(fault, 0) + 1})
+        after = run_seatrial(larger)
+        assert after.verdict in {verdict, "violated"}, larger
+        assert before.length is None or after.length <= before.length, larger
+        compared += 1
+        if compared == max(len(FAULTS), number // 2):
+            return
+    pytest.fail(f"only {compared} programs have this verdict")
+
+
+def test_a_mutant_is_like_an_edit_of_its_base_class(baseline):
+    override = "    def step(self):\n        require(self.active)\n        self.n = 2 - self.n\n"
+    for program, _ in baseline:
+        mutated = replace(program, definitions=f"{program.definitions}\nclass Mutant(Node):\n{override}")
+        edited = re.sub(r"    def step\(self\):\n(        .*\n?)+", override, program.definitions, count=1)
+        expected = run_seatrial(replace(program, definitions=edited), DEPTH)
+        assert expected == run_seatrial(mutated, DEPTH), mutated
+
+
+def test_symmetry_reduction_keeps_the_verdict(number):
+    saved_states = 0
+    invariant = "@s.always\ndef claim(a: Node, b: Node):\n    return a.n + b.n < 3"
+    for drawn in sample(programs(["aliases", "enums", "sentinels", "messages"], [{}]), number):
+        program = replace(drawn, members=("nodes=[Node(True), Node(True)]",), properties=invariant)
+        full, reduced = (run_seatrial(program, 4, Engine(REFERENCE, symmetric=on)) for on in (False, True))
+        assert replace(full, states=reduced.states) == reduced, program
+        saved_states += full.states - reduced.states
+    assert saved_states > 0
