@@ -3,7 +3,6 @@
 import ast
 from collections import ChainMap, deque
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import suppress
 from functools import cache
 from inspect import getsource
 from types import FunctionType, MemberDescriptorType, ModuleType
@@ -13,20 +12,29 @@ from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.fields import class_attribute, class_location, scope_of, user_bases
+from seatrial.objects.origin import is_generated
 from seatrial.objects.process import Place
 from seatrial.objects.snapshot import Freezer, Thawer
 from seatrial.objects.usage import functions_of, location_of
 
 
+@cache
+def _syntax_nodes(definition: Any) -> list[ast.AST]:
+    """Return the syntax nodes of a class or function, or none if its source is unavailable."""
+    try:
+        source = getsource(definition)
+        return list(ast.walk(ast.parse(f"if 1:\n{source}" if source[0].isspace() else source)))
+    except (OSError, SyntaxError, TypeError):
+        return []
+
+
 def _annotated_attributes(owner: type, function: FunctionType) -> Iterator[tuple[str, str]]:
     """Yield the name and annotation of each ``self.name: annotation``. Only the source has them."""
-    with suppress(OSError, SyntaxError):
-        source = getsource(function.__code__)
-        for node in ast.walk(ast.parse(f"if 1:\n{source}" if source[0].isspace() else source)):
-            match node:
-                case ast.AnnAssign(target=ast.Attribute(value=ast.Name(), attr=name)):
-                    prefix = f"_{owner.__name__.lstrip('_')}" if name.startswith("__") else ""
-                    yield prefix + name, ast.unparse(node.annotation)
+    for node in _syntax_nodes(function):
+        match node:
+            case ast.AnnAssign(target=ast.Attribute(value=ast.Name(), attr=name)):
+                prefix = f"_{owner.__name__.lstrip('_')}" if name.startswith("__") else ""
+                yield prefix + name, ast.unparse(node.annotation)
 
 
 def _annotations(cls: type) -> Iterator[tuple[type, str, Any, Scope]]:
@@ -55,6 +63,27 @@ def _durable_fields(cls: type) -> frozenset[str]:
 durable_fields: Callable[[type], frozenset[str]] = cache(_durable_fields)
 
 
+def check_durable_syntax(classes: list[type]) -> None:
+    """Raise WrongUsage if `Durable` is called, or may be in an ``__init__`` that has no source."""
+    for cls in classes:
+        for node in (node for base in user_bases(cls) for node in _syntax_nodes(base)):
+            match node:
+                case ast.Call(func=ast.Subscript(value=ast.Name(id="Durable"))):
+                    raise WrongUsage(
+                        f"`{ast.unparse(node)}` has no effect; Durable is an annotation, as in "
+                        f"`term: Durable[int] = 0`{class_location(cls)}"
+                    )
+    if any(map(durable_fields, classes)):
+        return
+    for cls, function in (pair for pairs in map(functions_of, classes) for pair in pairs):
+        is_constructor = function.__name__ == "__init__" and not is_generated(function.__code__)
+        if is_constructor and "Durable" in function.__globals__ and not _syntax_nodes(function):
+            raise WrongUsage(
+                f"Durable is imported, but {cls.__name__}.__init__ has no source to find it in; annotate the "
+                f"field in the class body, or save the model in a file{location_of(function)}"
+            )
+
+
 def check_can_crash(process: Place) -> None:
     """Raise WrongUsage for a `Durable` that would have no effect, or a ``restart`` that cannot be called."""
     cls = type(process)
@@ -72,7 +101,7 @@ def check_can_crash(process: Place) -> None:
     for value in freezer.objects():
         if id(value) not in surviving and durable_fields(type(value)):
             raise WrongUsage(
-                f"{type(value).__name__}.{min(durable_fields(type(value)))} is Durable, but is not a field of "
+                f"{type(value).__name__}.{min(durable_fields(type(value)))} is Durable but not a field of "
                 f"a process; keep that data in a Durable field of {cls.__name__} instead{location}"
             )
     restart = class_attribute(cls, "restart")

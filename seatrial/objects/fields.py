@@ -73,7 +73,7 @@ def declare(cls: Any, frame: FrameType) -> None:
         model = _as_dataclass(cls, fields, init=False)
         cls.__dataclass_fields__ = _GeneratedFields(model.__dataclass_fields__)
         cls.__dataclass_params__ = model.__dataclass_params__
-        cls.__match_args__ = vars(cls).get("__match_args__", model.__match_args__)
+        cls.__match_args__ = vars(cls).get("__match_args__", model.__match_args__)  # type: ignore[misc]
 
 
 def scope_of(cls: type) -> Scope:
@@ -166,7 +166,7 @@ def _fields_of(cls: type) -> Mapping[str, Field]:
 fields_of: Callable[[type], Mapping[str, Field]] = cache(_fields_of)
 
 
-def _may_be_wired(field: Field) -> bool:
+def may_be_wired(field: Field) -> bool:
     """Return whether an annotation is a process class or a list of one. Undefined names come later."""
     scope = scope_of(field.owner)
     hint = resolve(field.hint, scope)
@@ -187,7 +187,7 @@ def _as_dataclass(cls: type, fields: Mapping[str, Field], *, init: bool) -> Any:
         keywords: dict[str, Any] = {"default": default if pseudo_type else UNKNOWN}
         if field.options is not None:
             keywords |= {"init": field.options.init, "kw_only": field.options.kw_only}
-        elif default is UNKNOWN and _may_be_wired(field):
+        elif default is UNKNOWN and may_be_wired(field):
             keywords["kw_only"] = True
         specifications.append((name, pseudo_type or Any, dataclasses.field(**keywords)))
     namespace = {"__doc__": cls.__name__}  # spares computing a signature
@@ -217,13 +217,12 @@ class Slot(Unknown):
     """Replaces the descriptor of a slot, so that all fields are stored in the instance dictionary."""
 
 
-def default_of(cls: type, name: str) -> tuple[Any, bool]:
-    """Return the default of a field, or UNKNOWN, and whether all instances would share the object."""
-    options = fields_of(cls)[name].options
-    if options is None:
-        values = (vars(base).get(name, UNKNOWN) for base in cls.__mro__)
-        defaults = (value for value in values if not isinstance(value, Unknown | MemberDescriptorType))
-        return next(defaults, UNKNOWN), True
-    if options.default_factory is not MISSING:
-        return options.default_factory(), False
-    return UNKNOWN if options.default is MISSING else options.default, True
+def defaults_of(cls: type) -> dict[str, Any]:
+    """Return the current class-level values of the fields that have one."""
+    defaults = {}
+    for name, field in fields_of(cls).items():
+        declared = [vars(base).get(name, MISSING) for base in reversed(cls.__mro__)]
+        for value in declared if field.options is None else [field.options.default]:
+            if value is not MISSING and not isinstance(value, Unknown | MemberDescriptorType):
+                defaults[name] = value
+    return defaults

@@ -133,7 +133,7 @@ class Sent:
     def _refuse(self, *_: object) -> Never:
         raise Mistake(f"{self._description} is a message and has no result; send the reply as a message")
 
-    __dict__ = property(_refuse)  # type: ignore[assignment]  # so that no snapshot is taken
+    __dict__ = property(_refuse)  # so that no snapshot is taken
     __bool__ = __iter__ = __len__ = __getitem__ = __hash__ = __call__ = __index__ = __neg__ = _refuse
     __eq__ = __ne__ = __lt__ = __gt__ = __le__ = __ge__ = __reduce_ex__ = __getattr__ = __str__ = _refuse
     __add__ = __sub__ = __mul__ = __truediv__ = __floordiv__ = __mod__ = __and__ = __or__ = _refuse
@@ -158,6 +158,7 @@ class Reference:
         constants: The immutable fields that no method assigns. Others may read those that are named in upper
             case or `Final`, and comparison methods may read all.
         handlers: The methods that can be sent.
+
     """
 
     def __init__(

@@ -5,6 +5,7 @@ import threading
 from collections.abc import Callable, Mapping
 from contextvars import ContextVar
 from copy import deepcopy
+from dataclasses import MISSING
 from functools import cache, cached_property, partial, wraps
 from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
@@ -20,12 +21,13 @@ from seatrial.objects.fields import (
     class_location,
     constructor_of,
     declare,
-    default_of,
+    defaults_of,
     fields_of,
+    may_be_wired,
     user_bases,
 )
 from seatrial.objects.marks import deeds_of
-from seatrial.objects.snapshot import copy_default
+from seatrial.objects.snapshot import PLAIN, copy_default
 from seatrial.objects.thread import make_thread
 from seatrial.objects.usage import is_passing_self
 from seatrial.objects.values import Named
@@ -80,7 +82,7 @@ MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 """The class that replaces its base class while a system is built."""
 
 RESERVED = frozenset({
-    "name_", "is_stopped", "reader_", "writer_", "role_",
+    "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
     "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "shown_",
 })  # fmt: skip
 """The attributes of every process and of its frozen state."""
@@ -96,7 +98,7 @@ class Place(Named):
     its own step these are the methods of `object`, so no Python code runs.
     """
 
-    __slots__ = ("is_stopped", "reader_", "role_", "writer_")
+    __slots__ = ("defaults_", "is_stopped", "reader_", "role_", "writer_")
 
     is_stopped: bool
     """Whether the process has stopped permanently. For use in properties."""
@@ -106,6 +108,9 @@ class Place(Named):
         at: Any
         """The position of the thread: the label of its ``yield``, such as "inside", or "yield 2"."""
 
+        def __lt__(self, other: Any) -> bool: ...
+        def __le__(self, other: Any) -> bool: ...
+
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
         if cls.__module__ != __name__:
@@ -113,10 +118,11 @@ class Place(Named):
             make_thread(cls)
         declare(cls, sys._getframe(1))  # noqa: SLF001  # documented
 
-    def __new__(cls, /, *_: Any, **__: Any) -> Any:
+    def __new__(cls: Any, /, *_: Any, **__: Any) -> Any:
         actual = _with_mutant(cls, MUTANT.get())
         _prepare(actual)
         process: Place = object.__new__(actual)
+        object.__setattr__(process, "defaults_", {})
         set_role(process, NEW, partial(_read_new, process), partial(_write_new, process))
         return process
 
@@ -156,12 +162,6 @@ class Place(Named):
 
     def __hash__(self) -> int:
         return object.__hash__(self) if role_of(self) is NEW else hash(name_of(self))
-
-    def __lt__(self, other: object) -> bool:
-        return _sort_key(self) < _sort_key(other)
-
-    def __le__(self, other: object) -> bool:
-        return self < other or _sort_key(self) == _sort_key(other)
 
     def __copy__(self) -> Self:
         return _copy(self, dict)  # type: ignore[no-any-return]
@@ -259,9 +259,37 @@ def _prepare(cls: Any) -> None:
     provider = next(base for base in cls.__mro__ if "__init__" in vars(base))
     if provider is not cls and not _has_own_constructor(provider):
         cls.__init__ = Place.__init__  # a dataclass base does not know the fields of this class
+    _adapt_special_methods(cls)
+
+
+def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Place, object], Any]:
+    def by_name(process: Place, other: object) -> Any:
+        if _has_own_order(type(process)):
+            return NotImplemented
+        return compare(_sort_key(process), _sort_key(other))
+
+    return by_name
+
+
+ORDERINGS = {name: _ordering(getattr(str, name)) for name in ("__lt__", "__le__", "__gt__", "__ge__")}
+"""The default order. It is added late, because `functools.total_ordering` would build on it."""
+
+
+def _has_own_order(cls: type) -> bool:
+    return any(getattr(cls, name) not in {ours, getattr(object, name)} for name, ours in ORDERINGS.items())
+
+
+def _adapt_special_methods(cls: type) -> None:
+    """Let the user's special methods take precedence over those of `Place`, but respect roles."""
+    written = {name: value for base in user_bases(cls) for name, value in vars(base).items()}
+    for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__"}:
+        setattr(cls, name, written[name])  # it may be in a mixin that follows Process
+    if not _has_own_order(cls):
+        for name, method in ORDERINGS.items():
+            setattr(cls, name, method)
     for name, slot in (("__getattribute__", _reader), ("__setattr__", _writer)):
-        if class_attribute(cls, name) is not slot:
-            setattr(cls, name, _with_roles(getattr(cls, name), slot))
+        if name in written:
+            setattr(cls, name, _with_roles(written[name], slot))
     for name in ("__repr__", "__str__"):
         if getattr(cls, name) is not Place.__repr__:
             setattr(cls, name, _named_when_remote(getattr(cls, name)))
@@ -301,16 +329,18 @@ def _named_when_remote(method: Any) -> Any:
 
 
 def fill_default(process: Place, name: str) -> None:
-    """Give a field its own copy of the default, if it has one. Fields with the same default stay aliases."""
-    cls, values = type(process), vars(process)
-    default, is_shared = default_of(cls, name)
-    if default is UNKNOWN:
+    """Give a field its own copy of the default, if it has one."""
+    cls = type(process)
+    options, defaults = fields_of(cls)[name].options, object.__getattribute__(process, "defaults_")
+    if options is not None and options.default_factory is not MISSING:
+        vars(process)[name] = options.default_factory()
         return
-    values[name] = value = copy_default(cls, default) if is_shared else default
-    if type(default).__hash__ in {None, object.__hash__} and value is not default:
-        for other in fields_of(cls):
-            if class_attribute(cls, other) is default and values.get(other, UNKNOWN) is UNKNOWN:
-                values[other] = value
+    if not defaults:  # copied together, so that aliases among them are kept
+        defaults.update(defaults_of(cls))
+        if not all(type(value) in {*PLAIN, bool} for value in defaults.values()):
+            defaults.update(copy_default(cls, dict(defaults)))
+    if name in defaults:
+        vars(process)[name] = defaults[name]
 
 
 def _read_new(process: Place, name: str) -> Any:
@@ -318,9 +348,11 @@ def _read_new(process: Place, name: str) -> Any:
     if name in fields_of(cls) and values.get(name, UNKNOWN) is UNKNOWN:
         fill_default(process, name)
         if values.get(name, UNKNOWN) is UNKNOWN:
-            raise AttributeError(
-                f"{cls.__name__}.{name} has no value yet; System fills in processes after __init__, so pass "
-                "it as an argument, or use it in a @will action"
+            if not may_be_wired(fields_of(cls)[name]):
+                raise AttributeError(f"{cls.__name__}.{name} has no value yet")
+            raise Mistake(
+                f"{cls.__name__}.{name} is used before System fills it in; pass it as an argument, or use it "
+                "in a @will action"
             )
     return object.__getattribute__(process, name)
 

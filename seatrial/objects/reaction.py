@@ -20,8 +20,8 @@ from seatrial.objects.marks import call_action, deeds_of, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
 from seatrial.objects.process import STEP, NotNow, Place, Shared, is_method, missing_attribute, name_of
-from seatrial.objects.snapshot import Freezer, Thawer
-from seatrial.objects.system import PLAIN, State, System
+from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
+from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
 
 
@@ -161,7 +161,8 @@ class Reactions:
         if isinstance(event, Stop):
             object.__setattr__(process, "is_stopped", True)
             return
-        cls, payload = type(process), call_of(event)
+        cls: type = type(process)
+        payload = call_of(event)
         name, thawer = payload.method, Thawer(self._system.places.__getitem__)
         arguments = {
             key: value if type(value) in PLAIN else thawer.thaw(value) for key, value in payload.arguments

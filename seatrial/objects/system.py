@@ -1,7 +1,7 @@
 """A system of named processes, and the conversion between live processes and their frozen states."""
 
 import weakref
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache, cached_property
 from keyword import iskeyword
 from typing import Any, ClassVar
@@ -14,7 +14,7 @@ from seatrial.core.errors import Mistake, WrongUsage, expected
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
 from seatrial.core.system import check_process_count
-from seatrial.objects.crash import Reset, check_can_crash
+from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.looks import Look, value_of
 from seatrial.objects.message import Reference
@@ -32,15 +32,12 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
-from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
 from seatrial.objects.thread import DONE
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
 from seatrial.objects.wiring import wire
-
-PLAIN = {int, str, type(None)}
-"""The types whose values are their own snapshots."""
 
 
 @frozen(cache_hash=True)
@@ -142,6 +139,8 @@ class System:
         """Snapshots of the fields that were filled in and never change. States leave them out."""
         self.shares = {name: self._shared_by(name) for name in self.places}
         self._common = self._common_objects()
+        if crashes:
+            check_durable_syntax(list(dict.fromkeys(map(type, self.places.values()))))
         self.resets: dict[str, Reset] = {}
         for name, process in self.places.items():
             if crashes and not isinstance(process, Shared):
@@ -172,7 +171,7 @@ class System:
             if not isinstance(process, Place):
                 options = [*self.faults, "ordered", "merge_messages", "limits"]
                 raise WrongUsage(
-                    f"{name} is {process!r}, which is not a Process or a list of them, and System has no such "
+                    f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({expected(group, options)})"
                 )
             if role_of(process) is not NEW:
@@ -321,7 +320,7 @@ class System:
         for field, snapshot in wired.items():
             if freezer.freeze(values.get(field), f"{name}.{field}") != snapshot:
                 raise Mistake(
-                    f"{name} changes or keeps an alias of {field}, which System filled in; work on a copy, or "
+                    f"{name} changes or keeps an alias of {field}, which System filled in; use a copy, or "
                     f"assign {field} before creating the System"
                 )
         if others is not None:
@@ -371,6 +370,7 @@ class System:
             states: At most one state per process.
             meet: Whether fields that refer to these processes hold the new objects, rather than references.
             looks: A list to which each attribute access is appended.
+
         """
         by_name: dict[str, State] = {state.place_: state for state in states}
         views = {name: _view(type(self.places[name]), name, looks) for name in by_name}
@@ -390,11 +390,13 @@ def _make_acting(process: Place) -> None:
     set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
 
 
-@cache
-def places_of(cls: type) -> frozenset[str]:
+def _places_of(cls: type) -> frozenset[str]:
     """Return the positions of the thread of a class and of its bases."""
     threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
+
+
+places_of: Callable[[type], frozenset[str]] = cache(_places_of)
 
 
 def _view(cls: type, name: str, looks: list[Look] | None) -> Place:

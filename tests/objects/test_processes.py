@@ -6,6 +6,7 @@ from textwrap import dedent
 
 import pytest
 
+from seatrial import Durable, Process, System
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.core.errors import WrongUsage
@@ -70,10 +71,12 @@ DECLARATIONS = {
     "post init": "class P(Once):\n n: InitVar[int] = 0\n def __post_init__(self, n): self.log = [0] * n",
     "default in init": "class P(Once):\n log = [0]\n def __init__(self): self.log.pop()",
     "hashable": "class P(Once):\n box = Box([])\n log = property(lambda self: self.box.item)",
+    "aliased defaults": "class P(Once):\n log = []\n box = Box(log)\n"
+    " def __init__(self): assert self.box.item is self.log",
     "cached": "class P(Once):\n @functools.cached_property\n def log(self): return []",
     "getattr": "class P(Once):\n data = {'log': []}\n def __getattr__(self, name): return self.data[name]",
     "setattr": "class P(Once):\n log = []\n def __setattr__(self, *args): object.__setattr__(self, *args)",
-    "getattribute": "class P(Once):\n log = []\n def __getattribute__(self, n): return object.__getattribute__(self, n)",
+    "reader": "class P(Once):\n log = []\n def __getattribute__(*a): return object.__getattribute__(*a)",
     "falsy": "class P(Once):\n log = []\n def __len__(self): return 0\n def __eq__(self, other): return True",
     "colliding names": "class P(Once):\n log = []\n _log = shown = self = name = send = field0 = 0",
 }  # fmt: skip
@@ -153,7 +156,8 @@ def test_comparison_by_constant_fields():
 )
 def test_handlers(handler, call):
     """A message arrives in a later step, whatever its handler is called or wrapped in."""
-    source = f"class Q(Process):\n {handler}: assert name == 1\nclass P(Once):\n q: Q\n def _run(self): return {call}"
+    source = f"class Q(Process):\n {handler}: assert name == 1\n"
+    source += f"class P(Once):\n q: Q\n def _run(self): return {call}"
     assert states(source, "p=P(), q=Q()") == 3
 
 
@@ -268,7 +272,7 @@ def test_aliases_survive_a_crash(disk, path):
 )
 def test_invalid_classes(source, reason):
     """These are refused before the search."""
-    with pytest.raises(WrongUsage, match=rf"{reason}"):
+    with pytest.raises(WrongUsage, match=reason):
         run(source, "p=P(), crashes=1")
 
 
@@ -307,3 +311,39 @@ def test_ordered_links_merge(engine):
     assert states(source, system, engine) == 4
     assert "[1]" in run(source, f"{system}, losses=1", engine).trace.finding
     assert "[2, 2]" in run(source, f"{system}, duplicates=1", engine).trace.finding
+
+
+@pytest.mark.parametrize("decorator", ["", "@functools.total_ordering"])
+def test_own_order_replaces_the_default(decorator):
+    """Python derives ``<`` from ``>``, and a mixin after `Process` can define ``__str__``."""
+    source = f"""
+    class Ranked:
+        def __str__(self): return str(self.RANK)
+    {decorator}
+    class P(Once, Ranked):
+        other: "P"
+        RANK: int
+        def __gt__(self, other): return self.RANK > other.RANK
+        def _run(self): assert str(min(self, self.other)) == "1"
+    """
+    assert states(source, "p=P(RANK=2), q=P(RANK=1)") == 4
+
+
+def test_shared_methods_are_not_messages():
+    """A model need not exempt deliveries that cannot occur."""
+    source = "class M(Shared):\n def get(self): pass\nclass P(Once):\n m: M\n def _run(self): self.m.get()"
+    assert states(source, "p=P(), m=M()") == 2
+
+
+def test_durable_is_never_ignored():
+    """Spellings that leave no trace at run time are refused."""
+
+    class Called(Process):
+        term = Durable[int](0)
+
+    with pytest.raises(WrongUsage, match="is an annotation"):
+        System(p=Called(), crashes=1)
+    names = {"Durable": Durable, "Process": Process}
+    exec("class P(Process):\n def __init__(self): self.n: Durable = 0", names)  # noqa: S102  # no source
+    with pytest.raises(WrongUsage, match="no source"):
+        System(p=names["P"](), crashes=1)
