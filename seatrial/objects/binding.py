@@ -195,6 +195,8 @@ class Binder:
         return {process for name in roles for process in self._named(name)}.issuperset(instances)
 
     def _annotated(self, name: str, instances: tuple[str, ...]) -> Sequence[str]:
+        if not instances and name in self._system.places:  # as after redefining a class in a notebook
+            return [name]
         if not instances:
             raise Mistake(f"no process matches the annotation of {name}; add one to the System, or change it")
         if not self._named(name) or instances == (name,):

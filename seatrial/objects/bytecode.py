@@ -35,7 +35,7 @@ class Body:
     """The code of a function or of one nested in it. `classes` are searched for the methods that it calls."""
 
     code: CodeType
-    function: FunctionType
+    function: Any
     classes: tuple[type, ...] = field(eq=False)
 
     @classmethod

@@ -86,7 +86,8 @@ class Interpreter:
                 last is not None
                 and not _discards_condition(body)
                 and all(
-                    value in failures or (value is not _Value.UNKNOWN and line < last)
+                    value in failures
+                    or (not self._is_condition and value is not _Value.UNKNOWN and line < last)
                     for line, value in _returns(body, ())
                 )
             ):
@@ -145,8 +146,9 @@ def _returns(body: Body, callers: tuple[Body, ...]) -> Iterator[tuple[int, _Valu
 def _incoming(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
     """Return the values that may be on top of the stack just before an instruction."""
     ops = body.instructions
-    if [op.opname for op in ops[index - 2 : index]] == ["SWAP", "POP_TOP"]:  # leaving a for loop
-        return _incoming(body, index - 2, callers)
+    for cleanup in (["SWAP", "POP_TOP"], ["SWAP", "POP_TOP", "POP_TOP"]):  # leaving a for loop
+        if [op.opname for op in ops[index - len(cleanup) : index]] == cleanup:
+            return _incoming(body, index - len(cleanup), callers)
     falls_through = not ops[index - 1].opname.startswith(("RETURN_", "JUMP_FORWARD", "JUMP_BACKWARD"))
     values = _values(body, index - 1, callers) if falls_through else set()
     if _Value.TEXT in values:

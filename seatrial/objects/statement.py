@@ -86,9 +86,9 @@ class Statement:
             )
         predicate.preflight.validate(names - {MESSAGE})
         if binder.warnings and not self._warned:
-            self._warned.update(binder.warnings)
             text = located(self.name, self.says, binder.warnings[0])
             warnings.warn(text, ModelWarning, stacklevel=1)
+            self._warned.add(text)
         return bindings
 
     def _property(self, shape: Shape, of: type, check: Callable[..., Finding], sees: Sees = None) -> Property:

@@ -101,6 +101,7 @@ def test_invariant(body):
         "return (p.x == N and 'reached') or (p.x == 9 and 'also reached')",
         "return 'reached' if p.x == N else None",
         "return p.x == N and p.role",
+        "if p.x == N:\n  return True\nassert p.x >= 0",
         "assert p.x >= 0\nif p.x == N:\n  return 'reached'",
         "assert p.x >= 0\nreturn p.x == N or p.leader",
     ],
