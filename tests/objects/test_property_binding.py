@@ -1,7 +1,7 @@
 """How the parameters of a property are bound."""
 
 from collections.abc import Sequence
-from functools import partial
+from functools import cached_property, partial
 from typing import Annotated
 
 import pytest
@@ -178,3 +178,19 @@ def test_known_thread_labels_in_a_set():
     assert "violated" == verdict(
         "always", lambda t: t.at not in {"inside", "done"}, lambda: System(t=Worker())
     )
+
+
+class Totals(Process):
+    count = 0
+
+    @cached_property
+    def double(self):
+        return 2 * self.count
+
+    @may
+    def add(self):
+        self.count = 1
+
+
+def test_reading_a_cached_property_is_not_a_change():
+    assert "violated" == verdict("always", lambda p: p.double == 0, lambda: System(p=Totals()))
