@@ -19,6 +19,7 @@ GROUPS = {
         "will",
         "timeout",
         "require",
+        "remote",
         "System",
     ),
     "A scenario, and what is said of it": ("scenario", "Scenario", "InFlight"),
