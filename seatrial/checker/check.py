@@ -158,7 +158,7 @@ def idle_in(
         *uncalled,
         *(kind for kind in kinds_of(case) if not taken.get(kind)),
     ]
-    excused = {*never, *case.scenario.never}
+    excused = {*never, *case.scenario.not_required(case.parameters)}
     excused |= {prop.name for name in excused for prop in case.scenario.named(name)}
     return tuple(name for name in absent if name not in excused)
 

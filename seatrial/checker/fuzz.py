@@ -163,7 +163,7 @@ def _summed_up(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mappi
     """Return how much was fuzzed, which witnesses were reached, and which actions taken, as plain values."""
     witnesses = {stated.name for stated in case.checked if stated.is_witness}
     reached, taken = _reached(runs), set(_taken(runs))
-    expected = set(kinds_of(case)) - {*never, *case.scenario.never}
+    expected = set(kinds_of(case)) - {*never, *case.scenario.not_required(case.parameters)}
     return {
         "scenario": case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}",
         "runs": len(runs),

@@ -8,7 +8,7 @@ from itertools import accumulate, pairwise
 from shlex import quote
 from typing import Any, TypeVar
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.errors import WrongUsage
 
@@ -43,6 +43,8 @@ class Parameter:
     least: int = 0
     most: int | None = None
     none_is: str | None = None
+    enables: tuple[str, ...] = field(default=(), kw_only=True)
+    """The witnesses, properties and kinds of action that need not occur if the user sets it to 0."""
 
     @property
     def metavar(self) -> str:

@@ -262,6 +262,11 @@ class Scenario:
         exact = tuple(prop for prop in self.statements if prop.name.replace("_", "-") == name)
         return exact or tuple(prop for prop in self.liveness if prop.family == name)
 
+    def not_required(self, values: Mapping[str, Any]) -> set[str]:
+        """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
+        off = (p for p in self.parameters if p.enables and values[p.name] == 0 and p.by_default(values) != 0)
+        return {*self.never, *(name for parameter in off for name in parameter.enables)}
+
     def kind_of(self, name: str) -> Kind | None:
         """Return the kind of the property of that name; None if there is none, as of a deadlock."""
         return next((stated.kind for stated in self.statements if stated.name == name), None)

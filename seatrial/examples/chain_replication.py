@@ -56,6 +56,9 @@ def chain_replication(servers=3, writes=2):
     return System(chain=Chain(group), servers=group, client=Client(writes), merge_messages=True)
 
 
+chain_replication.enables = {"writes": ["write", "deliver"]}
+
+
 @chain_replication.always
 def what_is_confirmed_is_everywhere(client, chain, servers):
     """Every server of the chain has what was confirmed."""

@@ -34,6 +34,9 @@ def gossip(nodes=3, doubts=1):
     return System(nodes=group, merge_messages=True)
 
 
+gossip.enables = {"doubts": ["suspect", "gossip", "deliver", "nothing-is-forgotten"]}
+
+
 @gossip.each_step
 def nothing_is_forgotten(before: Node, after: Node):
     """No node goes back to older news."""

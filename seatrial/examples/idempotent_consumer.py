@@ -38,6 +38,9 @@ def idempotent_consumer(payments=2, crashes=1, losses=1):
     return System(sender=sender, account=Account(), crashes=crashes, losses=losses, merge_messages=True)
 
 
+idempotent_consumer.enables = {"payments": ["send-what-is-open", "deliver", "lose"]}
+
+
 @idempotent_consumer.always
 def no_payment_counts_twice(account, payments):
     """The account never has more than what was paid."""

@@ -81,6 +81,9 @@ def register(replicas=3, reads=2, messages=5):
     return System(replicas=group, writer=Writer(), reader=Reader(), finished=Finished(), limits=limits)
 
 
+register.enables = {"reads": ["read", "the-old-value-is-read"]}
+
+
 @register.always
 def linearizable(client: Client):
     """Who has read is not behind what was finished before it began."""

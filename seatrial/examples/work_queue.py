@@ -44,6 +44,9 @@ def work_queue(jobs=1, workers=2, crashes=1, losses=1):
     return System(queue=queue, workers=group, crashes=crashes, losses=losses, merge_messages=True)
 
 
+work_queue.enables = {"jobs": ["hand-out-a-job", "lose-patience", "deliver", "lose", "done-twice"]}
+
+
 @work_queue.always
 def no_job_is_lost(queue, workers, jobs):
     """A job leaves the queue only when somebody has done it."""

@@ -53,8 +53,8 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
             continue
         if values is None:
             problem = (
-                f"has a parameter {name} whose values cannot be enumerated; annotate it with bool, a Literal, "
-                "an Enum, a process class or a union of these"
+                f"has a parameter {name} whose values cannot be enumerated; annotate it with bool, "
+                "a Literal, an Enum, a process class or a union of these"
             )
             raise _refusal(cls, method, problem)
         arguments = (

@@ -11,7 +11,7 @@ from seatrial.core import system as core
 from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.catalogue import property_name
 from seatrial.core.encoding import Json, encode
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import Mistake, WrongUsage, unknown
 from seatrial.core.liveness import LivenessProperty, When
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
@@ -48,6 +48,8 @@ class Scenario:
         self.make = make
         self.name = property_name(make)
         self.statements: list[Statement] = []
+        self.enables: Mapping[str, Collection[str]] = {}
+        """For each parameter, the names that need not occur if the user sets it to 0."""
         self.never: Collection[str] = ()
         self.description: Description = Told()
 
@@ -132,7 +134,11 @@ class Scenario:
 
     def as_scenario(self) -> CoreScenario:
         """Compile the scenario for the engines, with its default parameters."""
-        parameters = tuple(map(_parameter, signature(self.make).parameters.values()))
+        declared = signature(self.make).parameters
+        for name in self.enables:
+            if name not in declared:
+                raise unknown(f"parameter of {self.name}", name, declared)
+        parameters = tuple(_parameter(given, self.enables.get(name, ())) for name, given in declared.items())
         return _compile(self, parameters, {parameter.name: parameter.default for parameter in parameters})
 
 
@@ -152,7 +158,7 @@ def _initial_states(system: System) -> object:
     }
 
 
-def _parameter(given: Any) -> Parameter:
+def _parameter(given: Any, enables: Collection[str]) -> Parameter:
     if not isinstance(given.default, int):
         found = "has no default" if given.default is given.empty else f"is {given.default!r}"
         raise WrongUsage(
@@ -160,7 +166,8 @@ def _parameter(given: Any) -> Parameter:
         )
     maximum = 1 if isinstance(given.default, bool) else None
     name = given.name.replace("_", "-")
-    return Parameter(name, name.replace("-", " "), int(given.default), most=maximum)
+    names = (enables,) if isinstance(enables, str) else tuple(enables)
+    return Parameter(name, name.replace("-", " "), int(given.default), most=maximum, enables=names)
 
 
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:

@@ -134,7 +134,7 @@ def transparent(function):
 
 
 def positional(function):
-    return lambda self, *args: function(self, *args)
+    return lambda self, *args: function(self, *args)  # noqa: PLW0108  # the wrapper under test
 
 
 @pytest.mark.parametrize("decorator", [opaque, transparent, positional])
@@ -195,7 +195,7 @@ def test_signatures(cls, values):
     ("hint", "values"),
     [
         (bool | None, 3),
-        (Literal[1, True] | bool, 3),
+        (Literal[1, True] | Optional["bool"], 4),
         (Annotated[bool, "flag"], 2),
         (Optional["Worker"], 2),
         ("Colour", 3),
@@ -262,6 +262,22 @@ def test_a_choice_without_effect_satisfies_fairness(may_idle, code):
             self.done |= succeeds
 
     assert code == checked(finishing(p=Trier, memory=Memory, flipper=Flipper)).exit_code
+
+
+@pytest.mark.parametrize(("mark", "code"), [(will, 0), (timeout, 0), (may, 13)])
+def test_fairness_of_an_inherited_thread(mark, code):
+    """The subclass's mark applies to every step of the thread."""
+
+    class Thread(Worker):
+        def finish(self):
+            yield
+            yield
+            self.done = True
+
+    class Remarked(Thread):
+        finish = mark(Thread.finish)
+
+    assert code == checked(finishing(p=Remarked, q=Thread, memory=Memory, flipper=Flipper)).exit_code
 
 
 FAULTS = ("crashes", "stops", "losses", "duplicates", "cuts", "partitions")

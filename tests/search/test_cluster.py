@@ -11,9 +11,10 @@ import manifest
 import pytest
 from checkpoint_tools import load_tickets, released
 from engines import built, comparable
+from systems.hearsay import hearsay
 from test_engines_agree import SEARCHES, SMALL
 
-from seatrial.checker.case import stated_in
+from seatrial.checker.case import make_case, stated_in
 from seatrial.checker.check import check
 from seatrial.checker.search.cluster import head
 from seatrial.checker.search.cluster import node as nodes_of
@@ -88,6 +89,14 @@ def shared(
 ) -> Result:
     """Search on three nodes."""
     return head.Head(problem, limits, tell, Here(problem, losses), store=store).run()
+
+
+def test_deadlock_with_faults() -> None:
+    """Nodes do not count faults as progress either."""
+    case, limits = make_case(hearsay(crashes=1, losses=1), {}), Limits(deadlock=True)
+    result = shared(Problem(case.system, case.checked, symmetric=False), limits)
+    assert "deadlock" == result.verdict.value
+    assert Engine().search(case.system, case.checked, limits).violation == result.violation
 
 
 @pytest.mark.parametrize("case", SMALL[4:20:4])

@@ -57,7 +57,9 @@ def new(name: str, like: str) -> int:
     module = _module(like)
     _check_name(name, {*vars(module), *seatrial.__all__} - {old})
     files = {
-        Path(f"{name}.py"): re.sub(rf"^(def |@){old}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE),
+        Path(f"{name}.py"): re.sub(
+            rf"^(def |@|){old}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE
+        ),
         Path(f"test_{name}.py"): TEST.format(name=name),
     }
     for file in files:

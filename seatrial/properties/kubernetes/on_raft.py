@@ -70,7 +70,13 @@ ON_RAFT = Scenario(
     parameters=(
         Parameter("servers", "members of the store", 3, least=1, most=5),
         Parameter("terms", "the highest term", 2),
-        Parameter("requests", "objects that the user asks to be stored", 1, most=MAX_SIZE),
+        Parameter(
+            "requests",
+            "objects that the user asks to be stored",
+            1,
+            most=MAX_SIZE,
+            enables=("object-acknowledged", "object-committed-unheard"),
+        ),
         Parameter("crashes", "crashes of members", 1),
         Parameter("in-flight", "messages in flight at once", 2, least=1),
     ),

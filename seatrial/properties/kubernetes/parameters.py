@@ -45,6 +45,25 @@ SAID = {
     "requests": "requests of the user",
 }
 
+ENABLES = {
+    "deaths": ("host-died", "unacknowledged-write-lost", "elect", "return"),
+    "returns": ("unacknowledged-write-lost",),
+    "down": ("host-died", "stuck-on-dead-apiserver", "return"),
+    "cuts": (
+        "unacknowledged-write-lost",
+        "leader-is-unaware",
+        "deposed-leader-answers",
+        "dead-backend-kept",
+        "elect",
+    ),
+    "crashes": ("restore-loses-write", "revision-rewinds"),
+    "failures": ("container-restarted", "failed-containers-are-restarted"),
+    "give-ups": ("unknown-write-applied", "stuck-on-dead-apiserver", "retry-succeeds", "retry-finds-it-done"),
+    "kubelets": ("pod-runs", "pods-have-addresses", "node-within-capacity", "silence-stops-nothing"),
+    "checks": ("retry-succeeds", "admit"),
+}
+"""For each parameter, the names that need not occur if it is switched off."""
+
 LEAST = {
     "members": 1,
     "containers": 1,
@@ -104,9 +123,11 @@ def scenario(
         name=f"kubernetes-{name}",
         sentence=sentence,
         parameters=tuple(
-            NameSet(one, SAID[one], value, names=NAMES[one])
+            NameSet(one, SAID[one], value, names=NAMES[one], enables=ENABLES.get(one, ()))
             if one in NAMES
-            else Parameter(one, SAID[one], value, least.get(one, 0), MOST.get(one))
+            else Parameter(
+                one, SAID[one], value, least.get(one, 0), MOST.get(one), enables=ENABLES.get(one, ())
+            )
             for one, value in defaults.items()
         ),
         build=build,

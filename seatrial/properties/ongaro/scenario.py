@@ -11,14 +11,28 @@ from seatrial.model.ongaro.group import OngaroBounds, ongaro_group
 from seatrial.properties.ongaro import safety as ongaro_safety
 from seatrial.properties.ongaro.description import ONGARO_DESCRIPTION
 
+NEEDS_ENTRIES = ("entry-committed", "commit-index-goes-back", "append-entry", "request")
+
 PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 1)", 2, least=1),
-    Parameter("entries", "entries in the longest log", 1),
-    Parameter("values", "different values that clients write, each as often as they like", 1, most=MAX_SIZE),
+    Parameter("entries", "entries in the longest log", 1, enables=NEEDS_ENTRIES),
+    Parameter(
+        "values",
+        "different values that clients write, each as often as they like",
+        1,
+        most=MAX_SIZE,
+        enables=NEEDS_ENTRIES,
+    ),
     Parameter("in-flight", "messages in flight at once, copies counted", 1, least=1),
     Parameter("copies", "copies of one message in flight", 1, least=1),
-    Parameter("restarts", "1: servers may restart, as often as they like; 0: they do not", 1, most=1),
+    Parameter(
+        "restarts",
+        "1: servers may restart, as often as they like; 0: they do not",
+        1,
+        most=1,
+        enables=("commit-index-goes-back",),
+    ),
 )
 
 

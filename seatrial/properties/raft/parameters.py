@@ -14,13 +14,31 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 
+NEEDS_ENTRIES = (
+    "entry-committed",
+    "entry-overwritten",
+    "what-a-leader-takes-is-committed",
+    "configuration-changed",
+    "change",
+    "leave",
+)
+
+STEP_PROPERTIES = (
+    "leader-append-only",
+    "one-vote-per-term",
+    "term-never-goes-back",
+    "commit-index-never-goes-back",
+    "match-index-never-goes-back",
+)
+"""These are never evaluated in a group that starts with a leader and that nothing disturbs."""
+
 RAFT_PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 0)", 2),
-    Parameter("entries", "entries in the longest log", 1),
+    Parameter("entries", "entries in the longest log", 1, enables=(*NEEDS_ENTRIES, "request")),
     Parameter("batch", "entries that one AppendEntries carries at most", 1, least=1),
     Parameter("down", "servers that have crashed before the run begins", 0, most=7),
-    Parameter("requests", "requests that clients make", 2, most=MAX_SIZE),
+    Parameter("requests", "requests that clients make", 2, most=MAX_SIZE, enables=NEEDS_ENTRIES),
     Parameter("crashes", "crashes; a crashed server can restart at no cost", 0),
     Parameter("losses", "messages lost", 0),
     Parameter("duplicates", "messages that arrive twice", 0),
@@ -44,7 +62,9 @@ RAFT_PARAMETERS = (
 MEMBERSHIP_PARAMETERS = (
     *RAFT_PARAMETERS,
     Parameter("members", "servers that are voters at first", lambda given: given["servers"], least=1, most=7),
-    Parameter("changes", "changes of the configuration", 1),
+    Parameter(
+        "changes", "changes of the configuration", 1, enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "split-vote")
+    ),
     Parameter("learners", "1: a server can be made a learner; 0: it cannot", 0, most=1),
 )
 
@@ -157,6 +177,22 @@ def object_to_opening(build: Build, objection: Objection, requests: int = 0) -> 
 
 
 Default = int | Callable[[Mapping[str, Any]], int] | None
+
+
+def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
+    """Return the parameters of a group in which only a cut link can lead to another election."""
+    names = (
+        "leader-replaced",
+        "leader-unseated",
+        "pre-candidate-keeps-its-term",
+        "time-out",
+        "lease",
+        *STEP_PROPERTIES,
+    )
+    return tuple(
+        evolve(parameter, enables=names) if parameter.name == "cuts" else parameter
+        for parameter in parameters
+    )
 
 
 def with_defaults(parameters: tuple[Parameter, ...], **defaults: Default) -> tuple[Parameter, ...]:

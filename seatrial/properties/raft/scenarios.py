@@ -39,6 +39,7 @@ from seatrial.properties.raft.parameters import (
     build_raft,
     building,
     changing,
+    disturbed_by_cuts,
     in_flight_of_two_rounds,
     membership_bounds_of,
     object_to_membership,
@@ -104,7 +105,7 @@ RETURN = evolve(
     name="raft-return",
     sentence="A server is cut off from the group, and returns.",
     parameters=with_defaults(
-        RAFT_PARAMETERS, entries=0, requests=0, cuts=2, in_flight=in_flight_of_two_rounds
+        disturbed_by_cuts(RAFT_PARAMETERS), entries=0, requests=0, cuts=2, in_flight=in_flight_of_two_rounds
     ),
     build=returning(Raft),
     objection=object_to_opening(returning(Raft), object_to_raft),
