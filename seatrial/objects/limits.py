@@ -33,7 +33,8 @@ def field_bounds(system: System) -> tuple[Bound, ...]:
     return tuple(_bound(system, name, limit) for name, limit in limits if name not in NETWORK_MINIMUMS)
 
 
-def _bound(system: System, name: str, limit: Any) -> Bound:
+def _target(system: System, name: str) -> tuple[list[str], list[str]]:
+    """Return the processes that a limit applies to, and the path to its attribute."""
     owner, *path = str(name).split(".")
     processes = system.groups.get(owner) or [
         process
@@ -45,19 +46,24 @@ def _bound(system: System, name: str, limit: Any) -> Bound:
         raise WrongUsage(f"the limit on {name} names no process, list or class ({hint})")
     if not path:
         raise WrongUsage(f'the limit on {name} names no field; write "{name}.<field>"')
-    if not (isinstance(limit, int | float) and limit >= 0):
-        raise WrongUsage(f"the limit on {name} is {limit!r}; use an int or a float of at least 0")
     field = path[0]
-    limited = {process for process in processes if field in system.start[process].names_}
+    limited = [process for process in processes if field in system.start[process].names_]
     if processes and not limited:
         hint = expected(field, system.start[processes[0]].names_)
         raise WrongUsage(f"the limit on {name}: {owner} has no {field} ({hint})")
+    return limited, path
+
+
+def _bound(system: System, name: str, limit: Any) -> Bound:
+    processes, path = _target(system, name)
+    if not (isinstance(limit, int | float) and limit >= 0):
+        raise WrongUsage(f"the limit on {name} is {limit!r}; use an int or a float of at least 0")
 
     def measure(state: State) -> int:
-        if state.place_ not in limited:
+        if state.place_ not in processes:
             return 0
         if len(path) == 1:  # the common cases need no thawing
-            snapshot = getattr(state, field)
+            snapshot = getattr(state, path[0])
             if type(snapshot) is int:
                 return snapshot
             if type(snapshot) in {tuple, frozenset, Dict}:

@@ -22,6 +22,7 @@ _DIRECTIONS: tuple[Any, ...] = (iter, reversed)
 DICT_ITERATORS = {
     type(direction(getattr({}, part)())): (part, direction) for part in _PARTS for direction in _DIRECTIONS
 }
+LIST_ITERATORS = {type(direction([])) for direction in _DIRECTIONS}
 
 
 def dict_behind(value: object) -> Any:
@@ -38,6 +39,16 @@ def dict_iterator(mapping: Any, part: str, direction: Any, remaining: int) -> An
     """Rebuild a dict iterator."""
     iterator = direction(getattr(dict, part)(mapping))
     deque(islice(iterator, len(mapping) - remaining), maxlen=0)
+    return iterator
+
+
+def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
+    """Rebuild a list iterator, even one beyond the end of a list that has shrunk."""
+    length = len(items)
+    list.extend(items, [None] * (index + 1 - length))
+    iterator: Any = list.__iter__(items) if direction is iter else list.__reversed__(items)
+    iterator.__setstate__(index)
+    list.__delitem__(items, slice(length, None))
     return iterator
 
 
@@ -59,6 +70,11 @@ def _reduce_dict_iterator(iterator: Any) -> Recipe:
     if remaining != length_hint(iterator):
         raise Mistake("a dict's keys change while an iterator over it is kept; iterate over list(...) of it")
     return dict_iterator, (mapping, *DICT_ITERATORS[type(iterator)], remaining)
+
+
+def _reduce_list_iterator(iterator: Any) -> Recipe:
+    direction, (items,), *index = iterator.__reduce__()
+    return (list_iterator, (items, direction, *index)) if index else (iter, ((),))
 
 
 def _reduce_function(value: FunctionType) -> Recipe:
@@ -85,6 +101,7 @@ REDUCERS: dict[type, Callable[[Any], Recipe]] = {
     MappingProxyType: lambda proxy: (MappingProxyType, tuple(get_referents(proxy))),
     **dict.fromkeys(VIEWS, lambda value: (view, (dict_behind(value), VIEWS[type(value)]))),
     **dict.fromkeys(DICT_ITERATORS, _reduce_dict_iterator),
+    **dict.fromkeys(LIST_ITERATORS, _reduce_list_iterator),
     # A copy of one of these would not notice that its container has changed.
     **{type(iter(cls())): _refuse_iterator for cls in (set, deque, OrderedDict)},
     type(reversed(deque[None]())): _refuse_iterator,

@@ -1,288 +1,187 @@
-"""Threads: a method with `yield` between its atomic steps, as a textbook has its algorithm.
+"""Threads: actions with ``yield`` between their atomic steps.
 
-A generator has no snapshot. So the syntax tree of such a method is rewritten, once, into a function that goes
-on from one `yield` and returns at the next. It keeps its shape and its lines; `at_` is the number of the
-`yield` that it looks for, and 0 once it is there::
-
-    while self.busy:      while 1 <= at_ <= 1 if at_ else self.busy:
-        first()               if not at_: first()
-        yield                 if not at_: return 1, locals()
-                              if at_ == 1: at_ = 0
-        second()              if not at_: second()
+A generator has no snapshot, so the method is replaced by one that takes a single step and keeps the position
+and the live variables in fields.
 """
 
-import ast
-from collections.abc import Iterable, Iterator, Sequence
+import dis
+from collections.abc import Callable, Collection, Iterator
+from contextvars import ContextVar
 from dataclasses import field
 from functools import wraps
-from inspect import findsource, isfunction, isgeneratorfunction
-from itertools import chain
-from types import CodeType, FunctionType
+from inspect import CO_VARARGS, CO_VARKEYWORDS, isgeneratorfunction
+from itertools import pairwise
+from types import FunctionType
 from typing import Any
 
-from seatrial.core.errors import WrongUsage
+from seatrial.core.annotations import class_annotations
+from seatrial.core.errors import Mistake
+from seatrial.objects.marks import definitions_of, mode_of
+from seatrial.objects.survey import Survey
+from seatrial.objects.threads.loans import Lending, Redeeming, register_shared
+from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
+from seatrial.objects.threads.syntax import hidden, refusal
 from seatrial.objects.values import Unset
 
-Names = frozenset[str]
+DONE = "done"
+"""The position of a thread that has returned."""
 
-NONE: Names = frozenset()
+UNSET = Unset.UNSET
 
-START, DONE = "start", "done"
-"""Where a thread is that does something before its first `yield`, and one that has returned."""
+_POSITION = hidden("position")
+"""The number of the current ``yield``, in a thread whose `at` may be a label of a helper."""
+
+_IS_RUNNING = ContextVar("is_running", default=False)
+
+Variables = dict[str, Any]
+Advance = Callable[[Any, str, Variables], tuple[str | None, Variables]]
+"""Takes a process from one label and its variables to the next."""
 
 
-def make_thread(kind: type) -> None:
-    """Rewrite the method with `yield` that a class does of its own accord, or what overrides such a one.
+def make_thread(cls: type) -> None:
+    """Replace the action with ``yield``, if a class has one, and declare the fields that it needs.
 
-    The class gets the field `at`, which says where its thread is, and one for each variable that is set
-    before a `yield` and read after it. Raises WrongUsage for what cannot be rewritten.
+    The replacement has the attributes `stops`, the text of the next statement by label, and `fields`, the
+    initial values. Raises WrongUsage if the method cannot be resumed.
     """
-    for name, method in list(vars(kind).items()):
-        overridden = getattr(super(kind, kind), name, None)
-        does = getattr(method, "does", getattr(overridden, "does", None))
-        inherited = getattr(overridden, "fields", {})
-        if not isfunction(method) or not (inherited or (does and isgeneratorfunction(method))):
-            continue
-        thread = _thread(method)
-        for other in dir(kind):
-            if other != name and hasattr(getattr(kind, other, None), "stops"):
-                raise WrongUsage(f"{kind.__name__} has `yield` in {other} and {name} (expected one thread)")
-        known = {*dir(kind), *kind.__annotations__, *getattr(kind, "__dataclass_fields__", ())}
-        for one, value in thread.fields.items():
-            if one in known and one not in inherited:
-                raise WrongUsage(
-                    f"{kind.__name__} has {one} already, which {name} needs (expected another name)"
-                )
-            kind.__annotations__[one] = "object"
-            setattr(kind, one, field(default=value, init=False))
-        thread.does, thread.fields = does, inherited | thread.fields
-        setattr(kind, name, thread)
+    threads = {}
+    for name in dict.fromkeys(name for base in cls.__mro__[:-1] for name in vars(base)):
+        generators = [layer for _, layer in definitions_of(cls, name) if isgeneratorfunction(layer)]
+        if generators and mode_of(cls, name):
+            threads[name] = generators[0]
+    if not threads:
+        return
+    name, *others = threads
+    code = threads[name].__code__
+    if others:
+        raise refusal(
+            code, f"{cls.__name__} has `yield` in {name} and {others[0]}; use one process per thread"
+        )
+    taken = set(_attribute_names(cls))
+    if "at" in taken:
+        raise refusal(code, f"a thread keeps its position in `at`; rename the attribute {cls.__name__}.at")
+    method = getattr(cls, name)
+    if _is_step(method):
+        if taken.isdisjoint(method.fields):
+            return
+        method = method.__wrapped__
+    step = _thread(method, threads[name], taken)
+    for field_name, value in step.fields.items():
+        cls.__annotations__[field_name] = "object"
+        setattr(cls, field_name, field(default=value, init=False))
+    setattr(cls, name, step)
 
 
-def _thread(method: FunctionType) -> Any:
-    """Return the method that takes the next step of a thread.
+def link_threads(processes: Collection[object], shared: type, survey: Survey) -> None:
+    """Give the threads of a system what depends on the whole model: shared fields and helpers' labels."""
+    register_shared((process for process in processes if isinstance(process, shared)), survey)
+    bases = {base for process in processes for base in type(process).__mro__}
+    for step in (step for base in bases for step in _steps(base) if step.delegates):
+        for code, namespace in survey.generators.items():
+            for stop in getattr(compile_helper(code, namespace), "stops", ()):
+                if stop.label != DONE and (stop.is_named or step.is_wrapped):
+                    step.stops.setdefault(stop.label, stop.text if stop.is_named else f"{step.__name__}()")
 
-    Its `stops` are the places where the thread can be, each with what it does next; its `fields` have values
-    to begin with.
-    """
-    tree = _tree_of(method)
-    needed: dict[ast.AST, Names] = {}
-    _needed_before(tree.body, NONE, needed)
-    rewriting = _Rewriting(method)
-    body = rewriting.block(tree.body, "return")
-    for one in _own(body):
-        if isinstance(one, ast.Yield | ast.YieldFrom):
-            raise _refused(method, one, "`yield` alone or with a name, as a line within if, while and for")
-    own = {*method.__code__.co_varnames[1:], *method.__code__.co_cellvars, *map(_rest, rewriting.loops)}
-    kept = [*(own & needed[one] for one in rewriting.yields), NONE]
-    names = sorted(set().union(*kept))
-    restored = "\n".join(f"if '{name}' in kept_: {name} = kept_['{name}']" for name in names)
-    tree.body = [*_code(restored, tree.body[0]), *body]
-    go_on = _compiled(method, tree)
-    places = [*rewriting.stops, DONE]
+
+def _is_step(method: object) -> bool:
+    return isinstance(method, FunctionType) and method.__globals__ is globals()
+
+
+def _steps(cls: type) -> list[Any]:
+    return [*filter(_is_step, vars(cls).values())]
+
+
+def _attribute_names(cls: type) -> Iterator[str]:
+    """Yield the names that a class declares or assigns in a constructor, except the fields of its thread."""
+    for base in cls.__mro__:
+        generated = {name for step in _steps(base) for name in step.fields}
+        yield from {*vars(base), *class_annotations(base)} - generated
+        for method in vars(base).values():
+            if isinstance(method, FunctionType) and method.__code__.co_filename != "<string>":
+                for load, store in pairwise(dis.get_instructions(method)):
+                    is_own = tuple(load.argrepr.split()[-1:]) == method.__code__.co_varnames[:1]
+                    if store.opname == "STORE_ATTR" and is_own and "init" in method.__name__:
+                        yield store.argval
+
+
+def _thread(method: Any, generator: FunctionType, taken: set[str]) -> Any:
+    """Return the method that takes one step of a thread."""
+    is_wrapped = _is_wrapper(method)
+    if is_wrapped:
+        inner = getattr(compile_helper(generator.__code__, generator.__globals__), "stops", ())
+        stops = {START: f"{generator.__name__}()", **{stop.label: stop.text for stop in inner}}
+        advance, variables = _through_wrapper(method), [CALL]
+    else:
+        advance, stops, variables = _directly(method)
+    fields = {name: hidden(f"local_{name}") if name in taken or name == "at" else name for name in variables}
 
     @wraps(method)
-    def step(self: Any) -> None:
-        before = {name: getattr(self, name) for name in names if getattr(self, name) is not Unset.UNSET}
-        place, after = go_on(self, places.index(self.at) + 1, before, chain) or (len(places), before)
-        self.at = places[place - 1]
-        for name in names:
-            setattr(self, name, after.get(name, Unset.UNSET) if name in kept[place - 1] else Unset.UNSET)
+    def step(process: Any) -> Any:
+        if _IS_RUNNING.get():  # as in ``yield from super().run()``
+            return method(process)
+        values, redeem = vars(process), Redeeming().convert
+        saved = {name: redeem(values[key]) for name, key in fields.items() if values[key] is not UNSET}
+        values.update(dict.fromkeys(fields.values(), UNSET))
+        del redeem  # it would keep dead closures alive
+        token = _IS_RUNNING.set(True)
+        try:
+            label, kept = advance(process, values["at"], saved)
+        finally:
+            _IS_RUNNING.reset(token)
+        if label not in stops and (label != DONE or kept):
+            raise Mistake(f"a helper yields the reserved or unknown label {label!r}; rename or remove it")
+        lend = Lending(process).convert
+        values.update({fields[name]: lend(value) for name, value in kept.items()}, at=label)
+        return None
 
-    thread: Any = step
-    thread.stops, thread.fields = rewriting.stops, {"at": places[0], **dict.fromkeys(names, Unset.UNSET)}
-    return thread
-
-
-class _Rewriting:
-    """Rewrites the blocks of a method; on the way it finds `yields`, `loops`, and the `stops` by name."""
-
-    def __init__(self, method: FunctionType) -> None:
-        self._method = method
-        self.yields: list[ast.Yield] = []
-        self.loops: list[ast.For] = []
-        self.stops: dict[str, str] = {}
-
-    def block(self, block: Sequence[ast.stmt], then: str) -> list[ast.stmt]:
-        """Return a block rewritten; `then` is the text of what comes after it."""
-        follow = [*map(_text, block), then][1:]
-        return [new for one, after in zip(block, follow, strict=True) for new in self._statement(one, after)]
-
-    def _statement(self, one: ast.stmt, then: str) -> list[ast.stmt]:
-        match one:
-            case ast.Expr(value=ast.Yield(value=None | ast.Constant(value=str())) as at):
-                self._stop(at, then)
-                number = len(self.yields)
-                return _code(f"if not at_: return {number}, locals()\nif at_ == {number}: at_ = 0", one)
-            case ast.If() | ast.While() | ast.For() if _has(one, ast.Yield):
-                first = len(self.yields) + 1
-                one.body = self.block(one.body, then if isinstance(one, ast.If) else _text(one))
-                is_inside = f"{first} <= at_ <= {len(self.yields)}"
-                one.orelse = self.block(one.orelse, then)
-                if isinstance(one, ast.For):
-                    return self._for(one, is_inside)
-                test = _code(f"{is_inside} if at_ else 0", one.test)[0].value
-                test.orelse, one.test = one.test, test
-                return [one]
-        (guard,) = _code("if not at_: pass", one)
-        guard.body = [one]
-        return [guard]
-
-    def _for(self, one: ast.For, is_inside: str) -> list[ast.stmt]:
-        """Keep the iterator in a variable. From a `yield` on, the first round is the one that had begun."""
-        self.loops.append(one)
-        rest = _rest(one)
-        (start,) = _code(f"if not at_: {rest} = iter()", one.iter)
-        start.body[0].value.args = [one.iter]
-        (begin,) = _code("if not at_: it = next_", one.target)
-        begin.body[0].targets = [one.target]
-        head = f"for next_ in chain_([0], {rest}) if {is_inside} else () if at_ else {rest}: pass"
-        (loop,) = _code(head, one)
-        loop.body, loop.orelse = [begin, *one.body], one.orelse
-        return [start, loop]
-
-    def _stop(self, at: ast.Yield, then: str) -> None:
-        """Note a place, by the name that the `yield` gives it or else by its number."""
-        name = f"yield {len(self.stops.keys() - {START}) + 1}"
-        if isinstance(at.value, ast.Constant):
-            name = str(at.value.value)
-        if name in {*self.stops, DONE}:
-            raise _refused(self._method, at, "a name that no other place has")
-        self.stops[name] = then
-        self.yields.append(at)
+    initial = {"at": next(iter(stops)), **dict.fromkeys(fields.values(), UNSET)}
+    vars(step).update(stops=stops, fields=initial, delegates=CALL in variables, is_wrapped=is_wrapped)
+    return step
 
 
-# Variables: what is read after a `yield` before it is set anew is part of the state, and no other is
+def _is_wrapper(method: Any) -> bool:
+    """Return whether a method passes on the generator of another, as decorators do."""
+    if not isinstance(method, FunctionType) or method.__code__.co_flags & (CO_VARARGS | CO_VARKEYWORDS):
+        return True
+    return not isgeneratorfunction(method) and (
+        hasattr(method, "__wrapped__")
+        or any(
+            second.opname == "RETURN_VALUE" and first.opname != "LOAD_CONST"
+            for first, second in pairwise(dis.get_instructions(method))
+        )
+    )
 
 
-def _needed_before(  # noqa: C901  # a statement a case
-    block: Sequence[ast.stmt], after: Names, at: dict[ast.AST, Names], ends: Names = NONE, again: Names = NONE
-) -> Names:
-    """Return which variables are needed before a block, and note which are `at` each `yield`.
+def _directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
+    code = method.__code__
+    resumable = Resumable(code, method.__globals__, is_thread=True)
+    closure = dict(zip(code.co_freevars, method.__closure__ or (), strict=True))
+    positions: dict[str, int] = {}
+    for position, stop in enumerate(resumable.stops, 1):
+        if stop.label == DONE or positions.setdefault(stop.label, position) != position:
+            raise refusal(code, f"the label {stop.label!r} is already in use; choose another", stop.node)
 
-    Those in `after` are needed after the block, those in `ends` after break, those in `again` after continue.
-    """
-    for one in reversed(block):
-        match one:
-            case ast.Expr(value=ast.Yield() as here):
-                at[here] = at.get(here, NONE) | after
-            case ast.Break():
-                after = ends
-            case ast.Continue():
-                after = again
-            case ast.Return():
-                after = NONE
-            case ast.Assign(targets=targets) | ast.AnnAssign(target=targets, value=ast.expr()):
-                after = after - _set_by(*(targets if isinstance(targets, list) else [targets])) | _read_by(
-                    one
-                )
-            case ast.If():
-                branches = [_needed_before(part, after, at, ends, again) for part in (one.body, one.orelse)]
-                after = _read_by(one.test).union(*branches)
-            case ast.While():
-                head = _needed_before(one.orelse, after, at, ends, again) | _read_by(one.test)
-                for _ in range(2):  # what the next round needs, each `yield` in this one must keep
-                    head |= _needed_before(one.body, head, at, after, head)
-                after = head
-            case ast.For():
-                head = _needed_before(one.orelse, after, at, ends, again) | _read_by(one.target)
-                head |= {_rest(one)}
-                for _ in range(2):
-                    head |= _needed_before(one.body, head, at, after, head) - _set_by(one.target)
-                after = head - {_rest(one)} | _read_by(one.iter)
-            case _:
-                after |= _read_by(one) | (ends | again if _has(one, ast.Break | ast.Continue) else NONE)
-    return after
+    def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
+        result = resumable.resume(process, saved.pop(_POSITION, 0) or positions[label], saved, closure)
+        if type(result) is not Suspension:
+            return DONE, {}
+        result.variables.pop(resumable.receiver, None)
+        if CALL in result.variables:
+            result.variables[_POSITION] = result.position
+        return resumable.label(result), result.variables
+
+    variables = resumable.variables + [_POSITION] * resumable.delegates
+    return advance, {stop.label: stop.text for stop in resumable.stops}, variables
 
 
-def _read_by(tree: ast.AST) -> Names:
-    names = {one for one in ast.walk(tree) if isinstance(one, ast.Name)}
-    changed = {one.target for one in ast.walk(tree) if isinstance(one, ast.AugAssign)}
-    return frozenset(one.id for one in names if one in changed or not isinstance(one.ctx, ast.Store))
+def _through_wrapper(method: Any) -> Advance:
+    def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
+        frame = saved.get(CALL)
+        if frame is None:
+            generator = method(process)
+            if generator is None:  # the wrapper did not start the thread
+                return label, {}
+            frame = Frame(generator)
+        return (frame.label(), {CALL: frame}) if frame.advance() else (DONE, {})
 
-
-def _set_by(*targets: ast.expr) -> Names:
-    single = [one for target in targets for one in getattr(target, "elts", [target])]
-    return frozenset(one.id for one in single if isinstance(one, ast.Name))
-
-
-def _rest(loop: ast.For) -> str:
-    """Return the name of the variable that has the iterator of a loop: no loop within has the same."""
-    return f"loop{loop.col_offset}_"
-
-
-# Syntax trees
-
-
-def _tree_of(method: FunctionType) -> ast.FunctionDef:
-    """Return the syntax tree of a method, with the lines and columns of its file; a `yield` comes first."""
-    try:
-        lines, _ = findsource(method)
-    except OSError:
-        raise WrongUsage(f"{method.__qualname__} has no source (expected it in a file)") from None
-    first = method.__code__.co_firstlineno
-    functions = [one for one in ast.walk(ast.parse("".join(lines))) if isinstance(one, ast.FunctionDef)]
-    tree = next(one for one in functions if first in {one.lineno, *(by.lineno for by in one.decorator_list)})
-    if "," in ast.unparse(tree.args):
-        raise _refused(method, tree.args, "self alone")
-    for one in _own(tree.body):
-        if isinstance(one, ast.Return) and one.value is not None:
-            raise _refused(method, one, "`return` alone, as nobody gets a value")
-    if ast.get_docstring(tree) is not None and len(tree.body) > 1:
-        del tree.body[0]
-    begins = tree.body[0]
-    while isinstance(begins, ast.While) and isinstance(begins.test, ast.Constant) and begins.test.value:
-        begins = begins.body[0]
-    if not isinstance(begins, ast.Expr) or not isinstance(begins.value, ast.Yield):
-        tree.body[:0] = _code(f"yield {START!r}", tree.body[0])
-    return tree
-
-
-def _compiled(method: FunctionType, tree: Any) -> FunctionType:
-    """Return a function of a tree, with the globals and the closure of a method."""
-    tree.decorator_list, tree.returns = [], None
-    me = method.__code__.co_varnames[0]
-    tree.args = _code(f"lambda {me}, at_, kept_, chain_: 0", tree)[0].value.args
-    cells = dict(zip(method.__code__.co_freevars, method.__closure__ or (), strict=True))
-    # It is compiled where it stands: in a class, for names as `__private`; in a function with its closure.
-    owner = method.__qualname__.split(".")[-2]
-    (around,) = _code(f"def around({', '.join(cells)}):\n class {owner}: pass", tree)
-    around.body[0].body = [tree]
-    module = ast.Module(body=[around], type_ignores=[])
-    code = compile(module, method.__code__.co_filename, "exec", dont_inherit=True)
-    for _ in range(3):
-        code = next(one for one in code.co_consts if isinstance(one, CodeType))
-    return FunctionType(code, method.__globals__, None, None, tuple(cells[name] for name in code.co_freevars))
-
-
-def _code(text: str, where: ast.AST) -> list[Any]:
-    """Return new statements as if they stood somewhere."""
-    tree = ast.parse(text)
-    for one in ast.walk(tree):
-        ast.copy_location(one, where)
-    return tree.body
-
-
-def _text(one: ast.stmt) -> str:
-    """Return the first line of a statement; of an endless loop, that of what is in it."""
-    if isinstance(one, ast.While) and isinstance(one.test, ast.Constant):
-        return _text(one.body[0])
-    return ast.unparse(one).splitlines()[0].removesuffix(":")
-
-
-def _own(nodes: Iterable[ast.AST]) -> Iterator[ast.AST]:
-    """Yield nodes and all that is in them, but nothing that is in a function within."""
-    for one in nodes:
-        yield one
-        if not isinstance(one, ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda):
-            yield from _own(ast.iter_child_nodes(one))
-
-
-def _has(one: ast.stmt, kind: Any) -> bool:
-    return any(isinstance(part, kind) for part in _own([one]))
-
-
-def _refused(method: FunctionType, one: Any, expected: str) -> WrongUsage:
-    line = getattr(one, "lineno", method.__code__.co_firstlineno)
-    text = ast.unparse(ast.Expr(one) if isinstance(one, ast.expr) else one)
-    return WrongUsage(f"{method.__qualname__}, line {line}: `{text}` (expected {expected})")
+    return advance

@@ -1,0 +1,1 @@
+"""Turn generator functions into functions that resume from a snapshot."""

@@ -1,0 +1,105 @@
+"""Variables of a thread that refer to a field of a shared object, directly or through an iterator.
+
+Each process has its own snapshot, so such a variable is stored as a recipe that looks the field up again.
+That is exact if the field is never reassigned. Any other reference into a shared object is refused.
+"""
+
+from collections.abc import Iterable
+from typing import Any, Never
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.constants import CONSTANTS
+from seatrial.objects.layout import layout_of
+from seatrial.objects.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
+from seatrial.objects.survey import Survey
+from seatrial.objects.threads.cursor import Cursor
+from seatrial.objects.threads.resumable import Frame
+
+_reassigned: dict[type, set[str]] = {}
+"""For each shared class, the fields that some model may reassign."""
+
+_ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LIST_ITERATORS})
+
+
+def register_shared(shared: Iterable[object], survey: Survey) -> None:
+    """Record which fields of shared objects can be lent."""
+    for owner in shared:
+        _reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
+
+
+class Loan:
+    """A recipe, in the form that ``__reduce__`` returns, whose arguments may be loans."""
+
+    def __init__(self, *recipe: Any) -> None:
+        self.recipe = recipe
+
+    def _refuse(self, *_: object) -> Never:
+        raise Mistake("it reads a thread's variable that refers to a shared field; read that field instead")
+
+    __eq__ = __bool__ = __iter__ = __len__ = __getitem__ = _refuse
+    __hash__ = object.__hash__
+
+
+class _Conversion:
+    """Replaces values in the variables of a thread and of its helpers, preserving aliases."""
+
+    def __init__(self) -> None:
+        self._done: dict[int, tuple[Any, Any]] = {}
+
+    def convert(self, value: Any) -> Any:
+        """Return the replacement for a value."""
+        if id(value) not in self._done:
+            if type(value) is Frame:
+                value.variables = {name: self.convert(item) for name, item in value.variables.items()}
+            elif type(value) is Cursor:
+                value.container = self.convert(value.container)
+            self._done[id(value)] = value, self._replace(value)
+        return self._done[id(value)][1]
+
+    def _replace(self, value: Any) -> Any:
+        raise NotImplementedError
+
+
+class Lending(_Conversion):
+    """Replaces references to shared fields with loans, after a step."""
+
+    def __init__(self, process: object) -> None:
+        super().__init__()
+        self._process = process
+
+    def _replace(self, value: Any) -> Any:
+        cls = type(value)
+        if cls in _ADAPTERS:
+            make, arguments, *state = REDUCERS.get(cls, cls.__reduce__)(value)
+            lent = tuple(map(self.convert, arguments))
+            if all(new is old for new, old in zip(lent, arguments, strict=True)):
+                return value
+            if cls not in DICT_ITERATORS:
+                return Loan(make, lent, *state)
+            mapping, part, direction, remaining = arguments
+            return (
+                self.convert(Cursor(mapping, part, len(mapping) - remaining)) if direction is iter else value
+            )
+        if value is None or layout_of(cls).is_hashed_by_value or id(value) in CONSTANTS:
+            return value
+        holders = [self._process]
+        for holder in holders:  # grows by the shared objects that it reaches
+            for name, item in vars(holder).items():
+                if item is value and holder is not self._process and name not in _reassigned[type(holder)]:
+                    return Loan(getattr, (holder, name))
+                members = item if isinstance(item, list | tuple) else [item]
+                holders += [other for other in members if type(other) in _reassigned and other not in holders]
+        return value
+
+
+class Redeeming(_Conversion):
+    """Replaces loans with the objects that they stand for, before a step."""
+
+    def _replace(self, value: Any) -> Any:
+        if type(value) is not Loan:
+            return value
+        make, arguments, *state = value.recipe
+        result = make(*map(self.convert, arguments))
+        if state:
+            result.__setstate__(*state)
+        return result

@@ -1,0 +1,85 @@
+"""Helpers for reading and building the syntax trees of threads."""
+
+import ast
+import linecache
+import re
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from types import CodeType
+from typing import Any
+
+from seatrial.core.errors import WrongUsage
+
+YIELDS = (ast.Yield, ast.YieldFrom)
+SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
+
+
+def parse(code: CodeType, namespace: dict[str, Any]) -> ast.FunctionDef:
+    """Return the definition of a function, with the line numbers of its file or notebook cell."""
+    linecache.checkcache(code.co_filename)
+    lines = linecache.getlines(code.co_filename, namespace)
+    try:
+        module = ast.parse("".join(lines))
+    except SyntaxError:  # a notebook cell with %magic or !shell lines
+        module = ast.parse("".join(re.sub(r"^[%!?].*", "", line) for line in lines))
+    for node in ast.walk(module):
+        if isinstance(node, ast.FunctionDef) and node.name == code.co_name:
+            first = node.decorator_list[0] if node.decorator_list else node
+            if code.co_firstlineno in {node.lineno, first.lineno}:
+                return node
+    raise refusal(code, "its source is not available; define it with def in a file or a notebook cell")
+
+
+def refusal(code: CodeType, problem: str, node: ast.AST | None = None) -> WrongUsage:
+    """Return an error about a function, with its file and line."""
+    line = getattr(node, "lineno", code.co_firstlineno)
+    return WrongUsage(f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}): {problem}")
+
+
+def hidden(name: str) -> str:
+    """Return the name of a generated variable. Traces omit names that end in an underscore."""
+    return f"thread_{name}_"
+
+
+def template(source: str, location: ast.AST, **parts: Any) -> list[Any]:
+    """Build statements at a location. ``$name`` is a generated variable; each part replaces its name."""
+
+    class Substitution(ast.NodeTransformer):
+        def visit_Name(self, node: ast.Name) -> Any:
+            return parts.get(node.id, node)
+
+        def visit_Expr(self, node: ast.Expr) -> Any:
+            block = parts.get(getattr(node.value, "id", ""))
+            return block if isinstance(block, list) else self.generic_visit(node)
+
+    tree = ast.parse(re.sub(r"\$(\w+)", lambda match: hidden(match[1]), source))
+    for node in ast.walk(tree):
+        ast.copy_location(node, location)
+    return list(Substitution().visit(tree).body)
+
+
+def walk(nodes: Iterable[ast.AST]) -> Iterator[Any]:
+    """Yield nodes and their descendants, without entering nested functions and classes."""
+    for node in nodes:
+        yield node
+        if not isinstance(node, SCOPES):
+            yield from walk(ast.iter_child_nodes(node))
+
+
+def contains(nodes: Iterable[ast.AST], cls: Any) -> bool:
+    """Return whether `walk` finds a node of a class."""
+    return any(isinstance(node, cls) for node in walk(nodes))
+
+
+def summary(statement: ast.stmt) -> str:
+    """Return the first line of a statement as it was written; for an endless loop, that of its body."""
+    if hasattr(statement, "summary"):
+        return str(statement.summary)
+    if isinstance(statement, ast.While) and isinstance(statement.test, ast.Constant):
+        return summary(statement.body[0])
+    return ast.unparse(statement).splitlines()[0].removesuffix(":")
+
+
+def iterator_name(loop: ast.For) -> str:
+    """Return the variable for the iterator of a loop. Nested loops have different columns."""
+    return f"loop{loop.col_offset}_"
