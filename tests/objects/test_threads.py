@@ -6,7 +6,6 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from copying import Search
 from hypothesis import example, given
 from hypothesis import strategies as st
 from systems import threads
@@ -28,7 +27,7 @@ def test_it_has_the_states_of_the_same_lock_by_hand(thread: Any, hand: Any) -> N
     report = check(thread)
     counted = report.result.states, report.result.transitions
     by_hand = search(hand).result
-    assert counted == (by_hand.states, by_hand.transitions) == Search(thread.make()).count()
+    assert counted == (by_hand.states, by_hand.transitions)
 
 
 def test_a_run_says_what_each_step_does() -> None:
@@ -48,6 +47,7 @@ def made(method: str, fields: str = "log = []") -> Any:
     file = f"made{next(numbers)}.py"
     linecache.cache[file] = (len(text), None, text.splitlines(keepends=True), file)
     names = {"__name__": __name__, "Process": Process, "will": will, "may": may}
+    names |= {"Manager": Manager, "helper": helper}
     exec(compile(text, file, "exec"), names)  # noqa: S102  # a class is made of a text to be read again
     return names["Made"]
 
@@ -80,7 +80,43 @@ LOOPS = {
 }
 """Loops that end, as each counts in a variable of its own."""
 
+CLAUSES = {
+    "try": [
+        ["try:", "finally:"],
+        ["try:", "except KeyError:"],
+        ["try:", "except KeyError as error:", "else:", "finally:"],
+    ],
+    "with": [["with Manager(self.log, x % 2) as y:"], ["with Manager(self.log, 0), Manager(self.log, 1):"]],
+}
+
+
+class Manager:
+    def __init__(self, log, suppresses):
+        self.log, self.suppresses = log, suppresses
+
+    def __enter__(self):
+        self.log.append("enter")
+        return 1
+
+    def __exit__(self, cls, *_):
+        self.log.append(cls)
+        return self.suppresses
+
+
+def helper(log, count):
+    try:
+        for index in range(count):
+            yield
+            if index:
+                return (yield from helper(log, count - 1)) + 1
+        return 0
+    finally:
+        yield
+        log.append(count)
+
+
 SIMPLE = (
+    *("y = yield from helper(self.log, x % 3)", "f = lambda: x", "self.log.append(f())"),
     *(
         "x += 1",
         "y: int = x",
@@ -97,12 +133,15 @@ def blocks(draw: Any, depth: int = 0, *, in_loop: bool = False) -> list[str]:
     """Return the lines of a little program that ends."""
     lines: list[str] = []
     for _ in range(draw(st.integers(1, 3))):
-        kind = draw(st.sampled_from(["simple", "simple", "jump", "if", *LOOPS] if depth < 3 else ["simple"]))
+        kind = draw(st.sampled_from(["simple", "simple", "jump", "if", "try", "try", "with", *LOOPS] if depth < 3 else ["simple"]))
         if kind == "simple":
             lines.append(draw(st.sampled_from(SIMPLE)))
         elif kind == "jump":
-            jump = draw(st.sampled_from(["break", "continue", "return"] if in_loop else ["return"]))
+            jump = draw(st.sampled_from(["return", "raise KeyError(x)", *["break", "continue"] * in_loop]))
             lines += [f"if {draw(st.sampled_from(['x % 2', 'y', 'x > y']))}:", f"    {jump}"]
+        elif kind in CLAUSES:
+            for clause in draw(st.sampled_from(CLAUSES[kind])):
+                lines += [clause, *indented(draw(blocks(depth + 1, in_loop=in_loop)))]
         else:
             lines += [line.format(i=f"i{depth}") for line in LOOPS.get(kind, ["if x % 2:"])]
             lines += indented(draw(blocks(depth + 1, in_loop=in_loop or kind != "if")))
@@ -129,12 +168,14 @@ for i in range(3):
     x = i"""
 
 
+@pytest.mark.filterwarnings("ignore::SyntaxWarning")
 @given(blocks())
 @example(LEFT_BY_BREAK.splitlines())
 @example(LEFT_BY_CONTINUE.splitlines())
 def test_it_does_what_a_generator_does(block: list[str]) -> None:
     """After each step the log is the same; the variables are in it, too."""
-    lines = ["x = y = 0", "self.log.append(x)", *block, "self.log.append((x, y))", "yield"]
+    block = ["try:", *indented(block), "except KeyError as caught:", "    self.log.append(caught.args)"]
+    lines = ["x = y = 0", "f = int", "self.log.append(x)", *block, "self.log.append((x, y))", "yield"]
     kind = made("\n".join(["@will", "def run(self):", *indented(lines)]))
     plain, expected = SimpleNamespace(log=[]), list[list[Any]]([[]])
     for _ in kind.run.__wrapped__(plain):
@@ -209,19 +250,13 @@ def test_a_crash_starts_a_thread_anew() -> None:
 @pytest.mark.parametrize(
     ("body", "said"),
     [
-        ("with a:\n  yield", "line 6: `yield` (expected `yield` alone or with a name"),
-        ("try:\n  yield\nfinally:\n  pass", "line 6: `yield` (expected"),
-        ("x = yield", "line 5: `yield` (expected"),
-        ("while (yield):\n  pass", "line 5: `yield` (expected"),
-        ("yield 3", "line 5: `yield 3` (expected"),
-        ("yield from a", "line 5: `yield from a` (expected"),
-        ("yield\nreturn 3", "line 6: `return 3` (expected `return` alone"),
-        ("yield 'a'\nyield 'a'", "line 6: `yield 'a'` (expected a name that no other place has)"),
-        ("yield 'done'", "line 5: `yield 'done'` (expected a name that no other place has)"),
-        (
-            "log = 1\nyield\nprint(log)",
-            "Made has log already, which run needs (expected another name)",
-        ),
+        ("x = yield", "line 5): `yield` cannot be resumed here; write"),
+        ("while (yield):\n  pass", "line 5): `yield` cannot"),
+        ("yield 3", "line 5): `yield 3` cannot"),
+        ("print(a(), (yield from b))", "line 5): `yield from b` cannot"),
+        ("yield\nreturn 3", "line 6): nothing receives the result"),
+        ("yield 'a'\nyield 'a'", "line 6): the label 'a' is already in use"),
+        ("yield 'done'", "line 5): the label 'done' is already in use"),
     ],
 )
 def test_what_cannot_be_rewritten_is_refused(body: str, said: str) -> None:
@@ -235,9 +270,9 @@ def test_one_thread_a_class() -> None:
     """Nor can it take arguments, or have its place in a field that the class has."""
     with pytest.raises(WrongUsage, match="has `yield` in run and walk"):
         made("@will\ndef run(self):\n    yield\n@may\ndef walk(self):\n    yield")
-    with pytest.raises(WrongUsage, match=r"`self, other` \(expected self alone"):
+    with pytest.raises(WrongUsage, match="takes only self"):
         made("@will\ndef run(self, other):\n    yield")
-    with pytest.raises(WrongUsage, match="Made has at already, which run needs"):
+    with pytest.raises(WrongUsage, match="rename the attribute Made"):
         made("@will\ndef run(self):\n    yield", "at = 3")
 
 
@@ -255,23 +290,3 @@ def test_a_place_where_no_thread_is(when: str) -> None:
     getattr(locked, when)(stays_out if when == "each_step" else nobody_inside)
     with pytest.raises(WrongUsage, match="no thread of that class is ever at 'insid'"):
         check(locked)
-
-
-def test_what_is_shared_is_not_kept() -> None:
-    """A variable with an object of the memory would be a copy after a `yield`, and so is refused."""
-
-    class Keeping(Process):
-        memory: peterson.Memory
-
-        @will
-        def run(self) -> Any:
-            wants = self.memory.wants
-            yield
-            wants[0] = True
-
-    @scenario
-    def keeping() -> System:
-        return System(memory=peterson.Memory(), one=Keeping())
-
-    with pytest.raises(AssertionError, match="memory and one now have one object"):
-        check(keeping)

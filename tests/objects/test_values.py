@@ -1,0 +1,262 @@
+"""Values keep their identity, type and contents between steps, and limits measure them."""
+
+from collections import Counter, OrderedDict, UserList, defaultdict, deque
+from dataclasses import dataclass, make_dataclass
+from decimal import Decimal
+from enum import Enum
+from fractions import Fraction
+from threading import Lock
+from types import MappingProxyType, SimpleNamespace
+from uuid import UUID
+
+import attrs
+import numpy as np
+import pytest
+from sortedcontainers import SortedDict, SortedList, SortedSet
+
+from seatrial import Process, System, check, may, require, scenario, will
+from seatrial.checker.check import check as search
+from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.network import order_of
+from seatrial.objects.snapshot import Freezer, Thawer
+
+
+def copied(value, *, message=False):
+    snapshot = Freezer(message=message).freeze(value)
+    copy = Thawer(str).thaw(snapshot)
+    assert snapshot == Freezer(message=message).freeze(copy)
+    return copy
+
+
+def states(make):
+    return check(scenario(make)).result.states
+
+
+class Node:
+    def __init__(self, label):
+        self.label = label
+
+
+@dataclass(frozen=True, slots=True)
+class Id:
+    number: int
+
+
+@attrs.frozen(cache_hash=True)
+class Key:
+    text: str
+
+
+class Odd(Enum):
+    A = object()
+    B = b"b"
+
+
+@pytest.mark.parametrize("marker", [object(), Node("nil"), Id(0), [], (1, "x"), Odd.A, lambda: 0])
+def test_a_sentinel_keeps_its_identity(marker):
+    class Peer(Process):
+        peers: list["Peer"]
+        slots = deque([marker, marker])
+
+        @will
+        def go(self):
+            require(len(self.slots) == 2)
+            self.peers[0].take({"value": self.slots.pop()})
+
+        def take(self, box):
+            assert box["value"] is marker
+            assert self.slots[0] is marker
+
+    assert 9 == states(lambda: System(peers=[Peer(), Peer()]))
+
+
+def test_class_level_sentinels_and_mutable_defaults():
+    class Cache(Process):
+        EMPTY = Node("empty")
+        seen = frozenset({EMPTY})
+        box = SimpleNamespace(count=0)
+
+        @may
+        def go(self):
+            assert Cache.EMPTY in self.seen
+            assert self.EMPTY is Cache.EMPTY
+            self.box.count = 1
+
+    assert 4 == states(lambda: System(caches=[Cache(), Cache()]))
+
+
+def test_modifying_a_sentinel_is_refused():
+    nil = Node(0)
+
+    class Walker(Process):
+        head = nil
+
+        @may
+        def go(self):
+            require(self.head is nil)
+            self.head.label = 1
+
+    with pytest.raises(WrongUsage, match="nil"):
+        states(lambda: System(walker=Walker()))
+
+
+def test_is_between_equal_immutable_values_is_refused():
+    class Swapper(Process):
+        old = new = Id(1)
+
+        @may
+        def go(self):
+            assert self.old is self.new
+
+    with pytest.raises(WrongUsage, match="`is` compares two equal"):
+        states(lambda: System(swapper=Swapper()))
+
+
+def test_classes_with_the_same_name_stay_apart():
+    values = [make_dataclass("Same", [], frozen=True)() for _ in range(2)]
+    values += [Enum("Twin", "A").A for _ in range(2)]
+
+    class Cycler(Process):
+        value = values[0]
+
+        @may
+        def go(self):
+            self.value = values[values.index(self.value) - 1]
+
+    assert 4 == states(lambda: System(cycler=Cycler()))
+
+
+def test_closures_and_bound_methods_in_fields():
+    class Tally(Process):
+        def __init__(self):
+            self.start = 0
+            self.counts = defaultdict(lambda: self.start)
+            self.log = []
+            self.callbacks = [self.log.append, self._note]
+
+        def _note(self, value):
+            assert self.log[-1] == value
+
+        @may
+        def go(self):
+            require(self.start < 2)
+            self.start += 1
+            for callback in self.callbacks:
+                callback(self.counts[self.start])
+            assert self.log == [1, 2][: self.start]
+
+    assert 9 == states(lambda: System(tallies=[Tally(), Tally()]))
+
+
+@pytest.mark.parametrize("message", [False, True])
+@pytest.mark.parametrize("base", [dict, OrderedDict, Counter, list, deque, set, KeyError])
+def test_subclasses_are_rebuilt_without_running_their_code(base, message):
+    def construct(self, first, second):
+        base.__init__(self, {first: second})
+        self.extra = [second]
+
+    cls = type(f"Sub{base.__name__}{message}", (base,), {"__init__": construct})
+    value = cls(1, 2)
+    cls.append = cls.add = cls.__setitem__ = None
+    copy = copied(value, message=message)
+    assert (cls, repr(value), [2]) == (type(copy), repr(copy), copy.extra)
+
+
+class Forgetful(Node):
+    def __getstate__(self):
+        return {"version": 1}
+
+    def __setstate__(self, state):
+        self.lock = Lock()
+
+
+def test_getstate_loses_nothing():
+    value = Forgetful(3)
+    assert 3 == copied(value).label == copied(value, message=True).label
+    value.lock = Lock()
+    assert 3 == copied(value).label
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        {Id(1), Id(2)}, {UUID(int=1), UUID(int=2)}, {UUID(int=1): Key("a")}, frozenset({Key("a")}),
+        SortedList([2, 1]), SortedDict(b=1, a=2), SortedSet([2, 1]), np.float64(1), np.array([1]),
+        MappingProxyType({1: 2}), {1: 2}.items(), list[int], str.lower,
+    ],
+    ids=lambda value: type(value).__name__,
+)  # fmt: skip
+def test_library_values(value):
+    assert value == copied(value) == copied(value, message=True)
+
+
+def test_pydantic_models():
+    pydantic = pytest.importorskip("pydantic")
+
+    class Vote(pydantic.BaseModel, frozen=True):
+        term: int
+        candidate: str = "a"
+
+    vote = Vote(term=1)
+    assert repr(vote) == repr(copied(vote))
+    assert {vote} == copied({vote}) == copied({vote}, message=True)
+    assert Freezer().freeze([vote, vote]) == Freezer().freeze([vote, Vote(term=1)])
+
+
+def test_keys_and_views_stay_attached():
+    node, table = Node(1), {"a": 1}
+    members, keys, node, view, iterator, table = copied(
+        [{node, Node(2)}, {node: 0}, node, table.values(), iter(table.values()), table]
+    )
+    table["a"] = 2
+    assert node in members
+    assert node in keys
+    assert [2] == list(view) == list(iterator)
+
+
+def test_overlapping_arrays_are_refused():
+    array = np.zeros(2)
+    with pytest.raises(Mistake, match="shares memory"):
+        copied([array, array[:1]])
+
+
+def test_unequal_values_have_different_sort_keys():
+    assert order_of("yes") != order_of(Freezer().freeze(value=True))
+
+
+class Grower(Process):
+    def __init__(self, value, increment):
+        self.box = SimpleNamespace(value=value)
+        self.alias, self.increment = value, increment
+
+    @may
+    def grow(self):
+        self.box.value += self.increment
+        self.alias = self.box.value
+
+
+@pytest.mark.parametrize("name", ["p.box.value", "Grower.alias"])
+@pytest.mark.parametrize(
+    ("value", "increment", "limit", "count"),
+    [
+        (0.0, 0.25, 1, 5), (0.0, 0.25, 0.6, 3), (Decimal(0), Decimal("0.5"), 1, 3), (0, float("inf"), 1, 1),
+        (Fraction(0), Fraction(1, 3), 1, 4), (UserList(), (1,), 2, 3), ([], (1,), 2, 3),
+        (Counter(), Counter("ab"), 1, 1),
+    ],
+)  # fmt: skip
+def test_a_limit_measures_the_value(name, value, increment, limit, count):
+    model = scenario(lambda: System(p=Grower(value, increment), limits={name: limit}))
+    assert count == search(model).result.states
+
+
+@pytest.mark.parametrize(
+    ("limits", "error"),
+    [
+        ({"p.box": 1}, "cannot measure"), ({"p.box.valu": 1}, "did you mean value"), ({"p": 1}, "no field"),
+        ({"p.alias": "3"}, "at least 0"), ({"p.alias": -1}, "at least 0"), ({"copies": 0}, "at least 1"),
+        ({"p.increment": 0}, "starts beyond"),
+    ],
+)  # fmt: skip
+def test_an_invalid_limit_is_refused(limits, error):
+    with pytest.raises(WrongUsage, match=error):
+        states(lambda: System(p=Grower(0, 1), limits=limits))
