@@ -21,7 +21,9 @@ def is_same(left: Any, right: Any) -> bool:
     cls = type(left)
     if cls is not type(right) and not (isinstance(left, frozenset) and isinstance(right, frozenset)):
         return False
-    if isinstance(left, bool | Enum | Named | MethodType) or id(left) in CONSTANTS or id(right) in CONSTANTS:
+    if isinstance(left, Named):  # a process, a reference to it and a view of it are separate objects
+        return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
+    if isinstance(left, bool | Enum | MethodType) or id(left) in CONSTANTS or id(right) in CONSTANTS:
         return False
     if cls is not FunctionType and not layout_of(cls).is_hashed_by_value:
         return False

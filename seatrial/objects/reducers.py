@@ -10,6 +10,7 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.objects.constants import code_constant, globals_of
+from seatrial.objects.origin import original_code
 
 Recipe = tuple[Any, ...]
 """A result of ``__reduce__``."""
@@ -78,9 +79,10 @@ def _reduce_list_iterator(iterator: Any) -> Recipe:
 
 
 def _reduce_function(value: FunctionType) -> Recipe:
-    code_constant(value.__code__, value.__globals__)
+    code = original_code(value.__code__)
+    code_constant(code, value.__globals__)
     keywords = tuple((value.__kwdefaults__ or {}).items())
-    return function, (value.__code__, value.__closure__, value.__defaults__, keywords), vars(value)
+    return function, (code, value.__closure__, value.__defaults__, keywords), vars(value)
 
 
 def _reduce_method(method: MethodType) -> Recipe:

@@ -457,7 +457,7 @@ _FREEZERS = _Freezers(
 class Thawer:
     """Rebuilds the values of one `Freezer`, in the same order. `named` returns a process by its name."""
 
-    def __init__(self, named: Callable[[ProcessId], Any], **_: bool) -> None:
+    def __init__(self, named: Callable[[ProcessId], Any]) -> None:
         self._named = named
         self._objects: list[Any] = []
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from seatrial.objects import constants
 from seatrial.objects.layout import is_library, layout_of
+from seatrial.objects.origin import original_code
 from seatrial.objects.values import Named
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
@@ -175,7 +176,7 @@ class Survey:
                 self._defaults.append((cls, name, value))
 
     def _visit_function(self, function: FunctionType, reach: Reach) -> None:
-        code, namespace = function.__code__, function.__globals__
+        code, namespace = original_code(function.__code__), function.__globals__
         self._queue.append((vars(function).get("__wrapped__"), reach, ""))
         if _is_foreign(namespace.get("__name__")):
             return

@@ -34,6 +34,7 @@ from seatrial.objects.process import (
 )
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
+from seatrial.objects.thread import link_threads
 from seatrial.objects.thread import DONE
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
@@ -132,7 +133,7 @@ class System:
         while self.environment in self.places:
             self.environment = ProcessId(f"{self.environment}_")
 
-        register_model(self.places.values())
+        link_threads(self.places.values(), Shared, register_model(self.places.values()))
         self.known: dict[str, dict[str, list[str]]] = {name: {} for name in self.places}
         """The processes that each field was filled in with."""
         self._wired = {name: self._fill_fields(name) for name in self.places}

@@ -17,6 +17,7 @@ from typing import Any
 from seatrial.core.annotations import class_annotations
 from seatrial.core.errors import Mistake
 from seatrial.objects.marks import definitions_of, mode_of
+from seatrial.objects.origin import original_code
 from seatrial.objects.survey import Survey
 from seatrial.objects.threads.loans import Lending, Redeeming, register_shared
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
@@ -98,7 +99,7 @@ def _attribute_names(cls: type) -> Iterator[str]:
         yield from {*vars(base), *class_annotations(base)} - generated
         for method in vars(base).values():
             if isinstance(method, FunctionType) and method.__code__.co_filename != "<string>":
-                for load, store in pairwise(dis.get_instructions(method)):
+                for load, store in pairwise(dis.get_instructions(original_code(method.__code__))):
                     is_own = tuple(load.argrepr.split()[-1:]) == method.__code__.co_varnames[:1]
                     if store.opname == "STORE_ATTR" and is_own and "init" in method.__name__:
                         yield store.argval
@@ -108,7 +109,7 @@ def _thread(method: Any, generator: FunctionType, taken: set[str]) -> Any:
     """Return the method that takes one step of a thread."""
     is_wrapped = _is_wrapper(method)
     if is_wrapped:
-        inner = getattr(compile_helper(generator.__code__, generator.__globals__), "stops", ())
+        inner = getattr(compile_helper(original_code(generator.__code__), generator.__globals__), "stops", ())
         stops = {START: f"{generator.__name__}()", **{stop.label: stop.text for stop in inner}}
         advance, variables = _through_wrapper(method), [CALL]
     else:
@@ -147,13 +148,13 @@ def _is_wrapper(method: Any) -> bool:
         hasattr(method, "__wrapped__")
         or any(
             second.opname == "RETURN_VALUE" and first.opname != "LOAD_CONST"
-            for first, second in pairwise(dis.get_instructions(method))
+            for first, second in pairwise(dis.get_instructions(original_code(method.__code__)))
         )
     )
 
 
 def _directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
-    code = method.__code__
+    code = original_code(method.__code__)
     resumable = Resumable(code, method.__globals__, is_thread=True)
     closure = dict(zip(code.co_freevars, method.__closure__ or (), strict=True))
     positions: dict[str, int] = {}

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.objects.constants import code_constant
+from seatrial.objects.origin import original_code
 from seatrial.objects.threads.cursor import cursor
 from seatrial.objects.threads.lowering import Lowering
 from seatrial.objects.threads.rewriting import Rewriting
@@ -192,7 +193,7 @@ class Frame:
         if type(generator) is not GeneratorType or getgeneratorstate(generator) != GEN_CREATED:
             raise Mistake("`yield from` needs a new generator; write `yield from self.helper()`")
         frame: Any = generator.gi_frame
-        self.code, self.position = generator.gi_code, 0
+        self.code, self.position = original_code(generator.gi_code), 0
         compile_helper(self.code, frame.f_globals)
         self.variables: dict[str, Any] = dict(frame.f_locals)
         self.result: Any = None
