@@ -34,8 +34,7 @@ from seatrial.objects.process import (
 )
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
-from seatrial.objects.thread import link_threads
-from seatrial.objects.thread import DONE
+from seatrial.objects.thread import DONE, link_threads
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import At, Named, Unset
 from seatrial.objects.wiring import wire

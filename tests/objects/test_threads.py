@@ -61,6 +61,7 @@ def logs_of(process: Process) -> list[list[Any]]:
     core = compiled(system)
     world, found = core.initial(), []
     while True:
+        assert not hasattr(world.locals[0], "error"), world.locals[0]
         found.append(system.thaw([world.locals[0]])["one"].log)
         after = [world for _, world, _ in core.actions(world)]
         if not after:
@@ -133,7 +134,11 @@ def blocks(draw: Any, depth: int = 0, *, in_loop: bool = False) -> list[str]:
     """Return the lines of a little program that ends."""
     lines: list[str] = []
     for _ in range(draw(st.integers(1, 3))):
-        kind = draw(st.sampled_from(["simple", "simple", "jump", "if", "try", "try", "with", *LOOPS] if depth < 3 else ["simple"]))
+        kind = draw(
+            st.sampled_from(
+                ["simple", "simple", "jump", "if", "try", "try", "with", *LOOPS] if depth < 3 else ["simple"]
+            )
+        )
         if kind == "simple":
             lines.append(draw(st.sampled_from(SIMPLE)))
         elif kind == "jump":

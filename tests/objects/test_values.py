@@ -20,6 +20,8 @@ from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.core.network import order_of
 from seatrial.objects.snapshot import Freezer, Thawer
 
+pytestmark = pytest.mark.filterwarnings("ignore:.*No property is stated")
+
 
 def copied(value, *, message=False):
     snapshot = Freezer(message=message).freeze(value)

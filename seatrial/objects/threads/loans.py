@@ -72,7 +72,7 @@ class Lending(_Conversion):
         if cls in _ADAPTERS:
             make, arguments, *state = REDUCERS.get(cls, cls.__reduce__)(value)
             lent = tuple(map(self.convert, arguments))
-            if all(new is old for new, old in zip(lent, arguments, strict=True)):
+            if not any(type(argument) in {Loan, Cursor} for argument in lent):
                 return value
             if cls not in DICT_ITERATORS:
                 return Loan(make, lent, *state)

@@ -16,7 +16,17 @@ from seatrial.objects.origin import original_code
 from seatrial.objects.threads.cursor import cursor
 from seatrial.objects.threads.lowering import Lowering
 from seatrial.objects.threads.rewriting import Rewriting
-from seatrial.objects.threads.syntax import SCOPES, YIELDS, contains, hidden, parse, refusal, template, walk
+from seatrial.objects.threads.syntax import (
+    SCOPES,
+    YIELDS,
+    contains,
+    hidden,
+    iterator_name,
+    parse,
+    refusal,
+    template,
+    walk,
+)
 from seatrial.objects.threads.variables import live_variables
 
 START = "start"
@@ -58,6 +68,7 @@ class Resumable:
         captured = {node.id for node in nested if isinstance(node, ast.Name)} & {*code.co_cellvars}
         self._captured = {name: hidden(f"cell_{name}") for name in sorted(captured - {self.receiver})}
         lowered = Lowering().block(tree.body)
+        self._iterators = sorted({iterator_name(node) for node in walk(lowered) if isinstance(node, ast.For)})
         live, rewriting = live_variables(lowered), Rewriting()
         tree.body = rewriting.block(lowered, "return")
         for node in walk(tree.body):
@@ -95,6 +106,7 @@ class Resumable:
             f" class _{self._owner}:",
             f"  def {tree.name}({self.receiver}, $at, $saved, $runtime):",
             *(f"   nonlocal {name}" for name in self._captured),
+            *(f"   {name} = ()" for name in self._iterators),  # not saved if the loop is about to be left
             *(f"   if '{name}' in $saved: {name} = $saved.pop('{name}')" for name in restored),
             "   BODY",
         ]
