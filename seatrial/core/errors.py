@@ -39,7 +39,7 @@ class Mistake(BaseException):
 
 def nearest(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
     """Return at most three similar names, the most similar first."""
-    return get_close_matches(name, list(known), n=3, cutoff=cutoff)
+    return get_close_matches(name, list(dict.fromkeys(known)), n=3, cutoff=cutoff)
 
 
 def expected(name: str, known: Iterable[str]) -> str:
@@ -55,7 +55,7 @@ FEW = 12
 
 def unknown(what: str, name: str, known: Iterable[str], see: str = "seatrial list") -> WrongUsage:
     """Return the error that a name is unknown, with similar names, or all of a few."""
-    names = list(known)
+    names = list(dict.fromkeys(known))
     near = nearest(name, names)
     if near:
         return WrongUsage(f"there is no {what} {name!r}; did you mean {' or '.join(near)}?")

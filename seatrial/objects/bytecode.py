@@ -9,7 +9,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.objects.origin import is_user_module, original_code
+from seatrial.objects.origin import is_user_module, location, original_code
 
 _IGNORED = {"CACHE", "EXTENDED_ARG", "NOP", "NOT_TAKEN", "RESUME", "TO_BOOL"}
 ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD", "LOAD_SUPER_ATTR"}
@@ -28,6 +28,11 @@ def layers(value: Any) -> list[FunctionType]:
     own = value if isinstance(value, FunctionType) else type(value).__call__
     wrapped = layers(getattr(value, "__dict__", {}).get("__wrapped__"))
     return [own, *wrapped] if isinstance(own, FunctionType) else wrapped
+
+
+def defined_at(value: Any) -> str:
+    """Return the file and line of a callable in parentheses, after a space; "" if it has no Python code."""
+    return "".join(f" ({location(function.__code__)})" for function in layers(value)[-1:])
 
 
 @frozen(slots=False)

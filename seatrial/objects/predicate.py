@@ -11,11 +11,10 @@ from seatrial.core.liveness import When
 from seatrial.core.process import Message
 from seatrial.core.property import Finding, Kind
 from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, Binding
-from seatrial.objects.bytecode import layers
+from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import view_of
 from seatrial.objects.looks import Look, Memo, describe_state, describe_step
-from seatrial.objects.origin import location
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import NotNow, no_field
 from seatrial.objects.results import Interpreter
@@ -30,8 +29,7 @@ _Result = tuple[bool, str]
 
 def located(name: str, function: Callable[..., Any], text: object) -> str:
     """Prefix a message with the name of a property and where its function is defined."""
-    where = "".join(f" ({location(layer.__code__)})" for layer in layers(function)[-1:])
-    return f"property {name}{where}: {text}"
+    return f"property {name}{defined_at(function)}: {text}"
 
 
 class Predicate:

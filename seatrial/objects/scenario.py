@@ -19,9 +19,11 @@ from seatrial.core.rule import Mutant, sentence_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compiled
+from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
 from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
+from seatrial.objects.origin import user_location
 from seatrial.objects.process import MUTANT, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.snapshot import Thawer
@@ -115,14 +117,17 @@ class Scenario:
             system = call(self.make, **self.arguments(parameters))
             if not isinstance(system, System):
                 found = "None" if system is None else f"a {type(system).__name__}"
-                raise WrongUsage(f"{self.name} returns {found}; end it with `return System(...)`")
+                raise WrongUsage(
+                    f"{self.name}{defined_at(self.make)} returns {found}; return one System(...)"
+                )
             return system
 
         token = MUTANT.set(mutant)
         try:
             system = evaluate(attempt, _initial_states, is_setup=True)
-        except Mistake as error:
-            raise WrongUsage(str(error)) from None
+        except (Mistake, WrongUsage) as error:
+            where = "" if ", line " in str(error) else user_location(error)
+            raise WrongUsage(f"{error} ({where})" if where else str(error)) from None
         finally:
             MUTANT.reset(token)
         if mutant is not None and not any(isinstance(process, mutant) for process in system.places.values()):
