@@ -1,11 +1,24 @@
-"""Run a model's code under the determinism guard."""
+"""Run a model's code, and refuse it unless its result depends only on the state and its arguments."""
 
+import re
+from collections import Counter, deque
 from collections.abc import Callable, Hashable
-from typing import Any, TypeVar
+from functools import lru_cache, partial
+from itertools import islice
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from seatrial.objects.watch import call_method, calls_watched
+from seatrial.core.errors import Mistake
+from seatrial.objects.attempt import Attempt, Plan, current
+from seatrial.objects.origin import user_location
+from seatrial.objects.watch import call_with_timeout
+
+if TYPE_CHECKING:
+    from seatrial.objects.monitor import Monitor
 
 T = TypeVar("T")
+
+MAX_COMBINATIONS = 64
+"""How many runs may vary several sets at once, after each set has been varied on its own."""
 
 
 def evaluate(
@@ -15,19 +28,91 @@ def evaluate(
     question: Hashable = None,
     is_setup: bool = False,
 ) -> T:
-    """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``."""
-    del key
+    """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
 
-    def call(function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-        results = []
+    `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
+    results, passed through `key`, must be equal. `question` identifies the evaluation, so that a timeout is
+    waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
 
-        def run() -> None:
-            with calls_watched():
-                results.append(function(*args, **kwargs))
+    Raises Mistake with the file and line, also for a Mistake that the model caught.
+    """
+    evaluation = _Evaluation(attempt, question, is_setup=is_setup)
+    try:
+        first, result = evaluation.run()
+        if first.choices or is_setup:
+            return evaluation.compare_orders(first, result, key or (lambda value: value))
+    except Mistake as error:
+        where = user_location(error) or evaluation.location
+        if where and not re.search(r", line \d+", str(error)):
+            error.args = (f"{error} ({where})",)
+        raise
+    return result
 
-        if is_setup:
-            return function(*args, **kwargs)
-        call_method(object, (function, question), run)
-        return results[0]
 
-    return attempt(call)
+@lru_cache(maxsize=1024)
+def _monitor(function: Callable[..., Any]) -> "Monitor":
+    from seatrial.objects.monitor import Monitor  # noqa: PLC0415  # the bytecode library is slow to import
+
+    return Monitor(function)
+
+
+class _Evaluation(Generic[T]):
+    location = ""
+    _unordered: frozenset[Hashable] = frozenset()
+    _use_shortcuts = True
+
+    def __init__(
+        self, body: Callable[[Callable[..., Any]], T], question: Hashable, *, is_setup: bool
+    ) -> None:
+        self._body, self._question, self._is_setup = body, question, is_setup
+
+    def run(self, plan: Plan = ()) -> tuple[Attempt, T]:
+        outer = current.attempt
+        while True:
+            attempt = self._attempt = Attempt()
+            attempt.plan, attempt.unordered = plan, self._unordered
+            attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
+            try:
+                current.attempt = attempt
+                result = self._body(self._call)
+                if not attempt.must_repeat:
+                    return attempt, result
+            except Exception:
+                if not attempt.must_repeat:
+                    raise
+            finally:
+                current.attempt = outer
+            self._use_shortcuts = attempt.use_shortcuts
+
+    def _call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        monitor = _monitor(function)
+        self.location = monitor.location
+        call = partial(monitor.call, self._attempt, args, kwargs)
+        if self._is_setup:
+            return call()
+        return call_with_timeout(call, None if self._question is None else (function, self._question))
+
+    def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
+        """Return the result that all iteration orders agree on."""
+        expected = key(result)
+        if self._is_setup and key(self.run()[1]) != expected:
+            raise Mistake("it builds a different system each time; use only its parameters and constants")
+        plans, spare = deque(first.alternatives()), MAX_COMBINATIONS
+        while plans:
+            plan, where = plans.popleft()
+            other, other_result = self.run(plan)
+            if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
+                return self.compare_orders(*self.run(), key)
+            if key(other_result) != expected:
+                reordered = Counter(first.dict_orders) - Counter(other.dict_orders)
+                if keys := set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders)):
+                    self._unordered |= keys
+                    return self.compare_orders(*self.run(), key)
+                raise Mistake(
+                    "its result depends on the iteration order of a set, or of a dict filled from a set; "
+                    f"use sorted(), or make the choice a parameter of an action ({where})"
+                )
+            combinations = list(islice(other.alternatives(), spare))
+            spare -= len(combinations)
+            plans += combinations
+        return result

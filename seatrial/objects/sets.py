@@ -1,75 +1,298 @@
-"""Sets that are gone through in one order, or the other way round: a method that depends on it is refused."""
+"""Stand-ins for sets, and for dicts filled from them, whose iteration order is a choice point."""
 
-from collections.abc import Callable, Iterator
-from typing import Any
+import sys
+from collections import Counter, defaultdict
+from collections.abc import Callable, ItemsView, Iterator, KeysView, ValuesView
+from dataclasses import fields, is_dataclass
+from numbers import Number
+from opcode import opmap
+from types import FrameType
+from typing import Any, Self
+
+from seatrial.objects.attempt import current, in_order, running, sort_key
+
+_INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
+"""Modules that iterate during a call without showing the order to the model."""
+
+_OPERATORS = ("and", "or", "sub", "xor")
+_COMBINERS = (
+    *("copy", "union", "intersection", "difference", "symmetric_difference"),
+    *(f"__{side}{name}__" for name in _OPERATORS for side in ("", "r")),
+)
+MUTATORS = (
+    *("add", "clear", "discard", "remove", "update"),
+    *("difference_update", "intersection_update", "symmetric_difference_update"),
+    *(f"__i{name}__" for name in _OPERATORS),
+)
 
 
-def _order(value: Any) -> tuple[str, Any]:
-    """Return a sort key for whatever can be in a set: any will do that is the same in each run of Python."""
-    return type(value).__name__, value if isinstance(value, int) else repr(value)
+class StandIn(type):
+    """The metaclass of stand-ins. Instrumented code sees the built-in class in place of such a class."""
+
+    def builtin(cls) -> type:
+        return next(base for base in cls.__mro__ if not isinstance(base, StandIn))
 
 
-class InOrder(set[Any]):
-    """A set that is gone through in one order; `Backward` the other way round: what depends on it shows."""
+def has_stable_hash(value: Any) -> bool:
+    """Return whether a value has the same hash in every run of Python."""
+    if type(value) is int:
+        return True
+    if isinstance(value, tuple | frozenset):
+        return all(map(has_stable_hash, value if isinstance(value, tuple) else frozenset(value)))
+    if is_dataclass(value) and type(value).__hash__ is not object.__hash__:
+        return all(has_stable_hash(getattr(value, field.name)) for field in fields(value) if field.compare)
+    return isinstance(value, Number) and hash(value) == hash(value + 0)  # type: ignore[operator]
 
-    is_backward = False
+
+def _base(container: Any) -> Any:
+    return set if isinstance(container, set) else frozenset if isinstance(container, frozenset) else dict
+
+
+def members(container: Any) -> list[Any]:
+    """Return the members of a stand-in in sorted order, without a choice point."""
+    return in_order(_base(container).__iter__(container))
+
+
+class SetIterator:
+    """An iterator that chooses its order on first use, when its consumer is known."""
+
+    def __init__(self, container: Any, size: int, remaining: list[Any] | None = None) -> None:
+        self._container, self._size, self._remaining = container, size, remaining
+        self.feeds_loop = False
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> Any:
+        if self._container is not None and len(self._container) != self._size:
+            kind = "dictionary" if isinstance(self._container, dict) else "Set"
+            raise RuntimeError(f"{kind} changed size during iteration")
+        if self._remaining is None:
+            items = members(self._container)
+            if self._size > 1 and (attempt := running()):
+                if self.feeds_loop and attempt.reducing is sys._getframe(1):
+                    attempt.skipped_choices += 1
+                else:
+                    items = attempt.arrange(items)
+            self._remaining = items[::-1]
+        if not self._remaining:
+            self._container = None
+            raise StopIteration
+        return self._remaining.pop()
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return SetIterator, (self._container, self._size, self._remaining)
+
+
+def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
+    callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
+    if not running() or _INSPECTORS.intersection(callers):
+        return iter(members(container))
+    iterator = SetIterator(container, len(container))
+    iterator.feeds_loop = caller.f_code.co_code[caller.f_lasti] == opmap["GET_ITER"]
+    return iterator
+
+
+def _choose_member(container: Any) -> Any:
+    attempt = running()
+    return members(container)[attempt.choose(len(container)) if attempt and len(container) > 1 else 0]
+
+
+class InOrder(set[Any], metaclass=StandIn):
+    """A set in the state. A snapshot does not record its order, so any order is possible."""
 
     def __iter__(self) -> Iterator[Any]:
-        plain = set if isinstance(self, set) else frozenset
-        return iter(sorted(plain.__iter__(self), key=_order, reverse=self.is_backward))
+        if _has_native_order(self):
+            return iter(original(self))
+        return _iterate(self, sys._getframe(1))
 
     def __repr__(self) -> str:
-        return f"{{{', '.join(map(repr, InOrder.__iter__(self)))}}}" if self else "set()"
+        return f"{{{', '.join(map(repr, self))}}}" if self else "set()"
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        if isinstance(self, Mirror | FrozenMirror):
+            return self.source.__reduce__()  # type: ignore[no-any-return]
+        return type(self), (members(self),)
 
     def pop(self) -> Any:
-        for first in self:
-            self.remove(first)
-            return first
-        return set.pop(self)  # raises what an empty set does
+        item = set.pop(original(self)) if not self or _has_native_order(self) else _choose_member(self)
+        self.discard(item)
+        return item
 
 
-class Backward(InOrder):
-    """See `InOrder`."""
+class FrozenInOrder(frozenset[Any], metaclass=StandIn):
+    """A frozenset in the state."""
 
-    is_backward = True
-
-
-class FrozenInOrder(frozenset[Any]):
-    """The same of a frozenset."""
-
-    is_backward = False
     __iter__ = InOrder.__iter__
+    __reduce__ = InOrder.__reduce__
+
+    def __repr__(self) -> str:
+        return f"frozenset({{{', '.join(map(repr, self))}}})" if self else "frozenset()"
 
 
-class FrozenBackward(FrozenInOrder):
-    """The same of a frozenset, backward."""
+class Mirror(InOrder):
+    """Stands in for a built-in set that the model created or found. Changes are written to both."""
 
-    is_backward = True
-
-
-def _keeping(name: str) -> Callable[..., Any]:
-    """Return a method of sets that returns a set of the same class: Python's own returns a plain one."""
-
-    def combined(self: Any, *others: Any) -> Any:
-        base = set if isinstance(self, set) else frozenset
-        found = getattr(base, name)(self, *others)
-        return found if found is NotImplemented else type(self)(found)
-
-    return combined
+    source: Any
 
 
-for _name in ("and", "or", "sub", "xor", "rand", "ror", "rsub", "rxor"):
-    for _kind in (InOrder, FrozenInOrder):
-        setattr(_kind, f"__{_name}__", _keeping(f"__{_name}__"))
-for _name in ("copy", "union", "intersection", "difference", "symmetric_difference"):
-    for _kind in (InOrder, FrozenInOrder):
-        setattr(_kind, _name, _keeping(_name))
+class FrozenMirror(FrozenInOrder):
+    """Stands in for a built-in frozenset."""
+
+    source: Any
 
 
-class UnorderedDict(dict[Any, Any]):
+def original(value: Any) -> Any:
+    """Return the source of a mirror, and any other value unchanged."""
+    return value.source if type(value) is Mirror or type(value) is FrozenMirror else value
+
+
+def _has_native_order(value: Any) -> bool:
+    return isinstance(value, Mirror | FrozenMirror) and all(map(has_stable_hash, value.source))
+
+
+def mirror(value: Any) -> Any:
+    """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
+    source, attempt = value.source if type(value) is Mirror else value, current.attempt
+    if attempt is None or not attempt.is_running:
+        return source
+    if known := attempt.substitutes.get(id(source)):
+        result = known[1]
+        if result != source:  # library code has changed the source
+            set.__init__(result, source)
+        return result
+    result = Mirror(source) if type(source) is set else FrozenMirror(source)
+    result.source = source
+    attempt.substitutes[id(source)] = source, result
+    return result
+
+
+def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
+    method = getattr(base, name)
+
+    def combine(*operands: Any) -> Any:
+        result = method(*map(original, operands))
+        if result is NotImplemented:
+            return result
+        return mirror(result) if _STATE_SETS.isdisjoint(map(type, operands)) else stand_in(result)
+
+    return combine
+
+
+def _mutator(name: str) -> Callable[..., Any]:
+    method = getattr(set, name)
+
+    def mutate(self: Any, *args: Any) -> Any:
+        if type(self) is not Mirror:  # called as set.add(other, item)
+            return method(self, *args)
+        if name in {"add", "discard", "remove"}:
+            return method(self.source, *args) or method(self, *args)
+        try:
+            result = method(self.source, *args)
+        finally:
+            set.__init__(self, self.source)
+        return self if result is self.source else result
+
+    return mutate
+
+
+_STATE_SETS = frozenset({InOrder, FrozenInOrder})
+
+for _name in _COMBINERS:
+    setattr(InOrder, _name, _combiner(set, InOrder, _name))
+    setattr(FrozenInOrder, _name, _combiner(frozenset, FrozenInOrder, _name))
+for _name in MUTATORS:
+    setattr(Mirror, _name, _mutator(_name))
+
+
+class _View:
+    _mapping: Any
+
+    def _select(self, key: Any) -> Any:
+        return key
+
+    def __iter__(self) -> Iterator[Any]:
+        keys = _iterate(self._mapping, sys._getframe(1))
+        return map(self._select, keys)
+
+    def __reversed__(self) -> Iterator[Any]:
+        return reversed(list(self))
+
+
+class _Keys(_View, KeysView[Any]):
+    pass
+
+
+class _Values(_View, ValuesView[Any]):
+    def _select(self, key: Any) -> Any:
+        return self._mapping[key]
+
+
+class _Items(_View, ItemsView[Any, Any]):
+    def _select(self, key: Any) -> Any:
+        return key, self._mapping[key]
+
+
+class UnorderedDict(dict[Any, Any], metaclass=StandIn):
     """A dict that was filled in the iteration order of a set."""
+
+    def __iter__(self) -> Iterator[Any]:
+        return _iterate(self, sys._getframe(1))
+
+    def __reversed__(self) -> Iterator[Any]:
+        return reversed(list(self))
+
+    def __repr__(self) -> str:
+        return repr(dict(self.items()))
+
+    def keys(self) -> Any:
+        return _Keys(self)
+
+    def values(self) -> Any:
+        return _Values(self)
+
+    def items(self) -> Any:
+        return _Items(self)
+
+    def popitem(self) -> tuple[Any, Any]:
+        if not self:
+            return super().popitem()
+        key = _choose_member(self)
+        return key, self.pop(key)
+
+
+class UnorderedDefaultDict(UnorderedDict, defaultdict[Any, Any]):
+    """A defaultdict that was filled in the iteration order of a set."""
+
+
+class UnorderedCounter(UnorderedDict, Counter[Any]):
+    """A Counter that was filled in the iteration order of a set."""
+
+
+_UNORDERED: dict[type, type] = {
+    dict: UnorderedDict,
+    defaultdict: UnorderedDefaultDict,
+    Counter: UnorderedCounter,
+}
 
 
 def canonical(value: Any) -> Any:
     """Return the object to snapshot in place of a set or a dict."""
-    return value
+    kind, attempt = type(value), current.attempt
+    if kind is Mirror:
+        return value.source
+    if kind is UnorderedDefaultDict or kind is UnorderedCounter:
+        for key in members(value):  # a snapshot reads subclasses in storage order
+            value[key] = value.pop(key)
+    if attempt is None or not attempt.choices or kind not in _UNORDERED:
+        return value
+    keys = tuple(map(sort_key, value))
+    if frozenset(keys) not in attempt.unordered:
+        attempt.dict_orders += (keys,)
+        return value
+    _, substitute = attempt.substitutes.setdefault(id(value), (value, _UNORDERED[kind]()))
+    substitute.clear()
+    dict.update(substitute, {key: value[key] for key in in_order(value)})
+    if kind is defaultdict:
+        substitute.default_factory = value.default_factory
+    return substitute

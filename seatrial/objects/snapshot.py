@@ -25,7 +25,7 @@ from seatrial.core.process import ProcessId
 from seatrial.objects.constants import AMBIGUOUS_ENUMS, CONSTANTS, constant_of, is_importable
 from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of
 from seatrial.objects.reducers import REDUCERS
-from seatrial.objects.sets import FrozenInOrder, InOrder, UnorderedDict, canonical
+from seatrial.objects.sets import FrozenInOrder, FrozenMirror, InOrder, Mirror, UnorderedDict, canonical
 from seatrial.objects.survey import Survey
 from seatrial.objects.values import (
     Again,
@@ -445,6 +445,8 @@ _FREEZERS = _Freezers(
         InOrder: Freezer._set,
         frozenset: Freezer._frozenset,
         FrozenInOrder: Freezer._frozenset,
+        Mirror: Freezer._set,
+        FrozenMirror: lambda freezer, value: freezer._frozenset(value.source),
         Named: Freezer._process,
         Enum: Freezer._member,
         FunctionType: Freezer._function,

@@ -1,0 +1,212 @@
+"""Rewrite a model's bytecode so that the guard sees its sets, its C functions and the exceptions it catches.
+
+After each instruction that loads or computes a value, the new code does the equivalent of::
+
+    if type(value) in _ADAPTERS:
+        value = _ADAPTERS[type(value)](value)
+
+Line numbers are kept, no source is needed, and outside an evaluation the code behaves as before.
+"""
+
+import builtins
+import sys
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from functools import partial
+from types import BuiltinFunctionType, CodeType, FunctionType
+from typing import Any
+
+from bytecode import Bytecode, Instr, Label
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.attempt import running
+from seatrial.objects.identity import is_same
+from seatrial.objects.origin import ORIGINALS
+from seatrial.objects.purity import checked
+from seatrial.objects.sets import MUTATORS, Mirror, StandIn, mirror, original
+from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
+from seatrial.objects.watch import Interrupted
+
+MAX_SWALLOWED = 100
+"""After this many handlers have caught a refusal, handlers are skipped. That ends a retry loop."""
+
+_PRODUCERS = {
+    *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
+    *("CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET"),
+}
+_BLIND_CONSUMERS = ("POP_", "STORE_FAST", "STORE_ATTR", "CONTAINS_OP", "TO_BOOL", "UNARY_NOT")
+_ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD"}
+_CLOSURE_SETUP = ("LOAD_CLOSURE", "LOAD_FAST", "BUILD_TUPLE", "POP_TOP", "NOT_TAKEN")
+_FUSED = {
+    "LOAD_FAST_LOAD_FAST": ("LOAD_FAST", "LOAD_FAST"),
+    "LOAD_FAST_BORROW_LOAD_FAST_BORROW": ("LOAD_FAST", "LOAD_FAST"),
+    "STORE_FAST_LOAD_FAST": ("STORE_FAST", "LOAD_FAST"),
+}
+_SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
+_PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
+_IS_311 = sys.version_info < (3, 12)
+_NULL_IS_ON_TOP = sys.version_info >= (3, 13)
+
+_rewritten: dict[int, CodeType] = {}
+"""The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
+
+
+def instrument(function: FunctionType) -> None:
+    """Replace the code of a function, unless it is instrumented already."""
+    function.__code__ = instrument_code(function.__code__, function.__globals__)
+
+
+def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
+    if attempt := running():
+        if attempt.reducing:  # a lookup may insert a key
+            attempt.abandon_shortcuts()
+        if (factory := checked(value.default_factory)) is not value.default_factory:
+            factory()
+    return value
+
+
+_ADAPTERS: dict[type, Callable[[Any], Any]] = {
+    set: mirror,
+    frozenset: mirror,
+    Mirror: mirror,
+    StandIn: StandIn.builtin,
+    BuiltinFunctionType: checked,
+    partial: checked,
+    defaultdict: _adapt_defaultdict,
+}
+_ADAPTED_TYPES = frozenset(_ADAPTERS)
+
+
+def _adapt(value: Any) -> Any:
+    return _ADAPTERS[type(value)](value)
+
+
+def _is_same(left: object, right: object) -> bool:
+    attempt, left, right = running(), original(left), original(right)
+    return is_same(left, right) if attempt and not attempt.is_setup else left is right
+
+
+def _note_exception(error: BaseException) -> BaseException:
+    if isinstance(error, Mistake | Interrupted) and (attempt := running()):
+        if isinstance(error, Mistake):
+            attempt.mistake = attempt.mistake or error
+        attempt.swallowed += 1
+        if attempt.swallowed > MAX_SWALLOWED:
+            raise error
+    return error
+
+
+def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
+    """Return the instrumented version of code that runs with the given globals."""
+    if id(code) in ORIGINALS:
+        return code
+    if id(code) not in _rewritten:
+        program = Bytecode.from_code(code)
+        items = [part for item in program for part in _split(item)]
+        program.clear()
+        for index, item in enumerate(items):
+            if not isinstance(item, Instr):
+                program.append(item)
+                continue
+            for new in _translate(item, items[index + 1 : index + 16], namespace):
+                if isinstance(new, Instr):
+                    new.location = item.location
+                program.append(new)
+        result = program.to_code()
+        _rewritten[id(code)], ORIGINALS[id(result)] = result, code
+    return _rewritten[id(code)]
+
+
+def _split(item: Any) -> list[Any]:
+    """Split an instruction that pushes two values, so that each can be inspected."""
+    name = _opname(item)
+    if name in _FUSED:
+        return [Instr(*part, location=item.location) for part in zip(_FUSED[name], item.arg, strict=True)]
+    return [item]
+
+
+def _opname(item: Any) -> str:
+    return item.name if isinstance(item, Instr) else ""
+
+
+def _operand(item: Any) -> Any:
+    return item.arg[1] if isinstance(item.arg, tuple) else item.arg
+
+
+def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:
+    """Return the instructions that replace one instruction."""
+    if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
+        return [_constant(instrument_code(item.arg, namespace))]
+    if item.name == "PUSH_EXC_INFO":
+        return [item, *_apply(_note_exception)]
+    if item.name == "IS_OP":
+        return [
+            _constant(_is_same),
+            Instr("SWAP", 3),
+            Instr("SWAP", 2),
+            *_call(1),
+            _constant(value=True),
+            item,
+        ]
+    if item.name in {"SET_ADD", "SET_UPDATE"}:  # these would fill a mirror, but not its source
+        fill = _constant(Mirror.add if item.name == "SET_ADD" else Mirror.update)
+        return [
+            fill,
+            Instr("SWAP", 2),
+            Instr("COPY", item.arg + 2),
+            Instr("SWAP", 2),
+            *_call(1),
+            Instr("POP_TOP"),
+        ]
+    if item.name == "LOAD_GLOBAL":
+        load = _load_global(item.arg[1], following, namespace, is_called=item.arg[0])
+        null = [Instr("PUSH_NULL")] if item.arg[0] else []
+        return [*load, *null] if _NULL_IS_ON_TOP else [*null, *load]
+    is_method = item.name == "LOAD_ATTR" and isinstance(item.arg, tuple) and item.arg[0]
+    is_set = item.name == "LOAD_CONST" and type(item.arg) is frozenset
+    return [item, *_inspect(following)] if is_set or (item.name in _PRODUCERS and not is_method) else [item]
+
+
+def _load_global(
+    name: str, following: list[Any], namespace: Mapping[str, Any], *, is_called: bool
+) -> list[Any]:
+    load = Instr("LOAD_GLOBAL", (False, name))
+    if name in namespace or name not in _PURE_BUILTINS:
+        return [load, *_inspect(following)]
+    if _opname(following[0]) in _ATTRIBUTE_LOADS:
+        return [_constant(Mirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load]
+    # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.
+    is_inlined = [_opname(item) for item in following[:2]] == ["COPY", "LOAD_COMMON_CONSTANT"]
+    if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
+        return [load]
+    rest = following[5:] if is_inlined else following
+    first = next((item for item in rest if not _opname(item).startswith(_CLOSURE_SETUP)), None)
+    wrap = for_generators if is_simple_generator(getattr(first, "arg", None)) else for_sets
+    return [_constant(wrap(REDUCERS[name]))]
+
+
+def _inspect(following: list[Any]) -> list[Any]:
+    """Return instructions that adapt the top of the stack, if the next instruction needs that."""
+    consumer = _opname(following[0])
+    if consumer.startswith(_BLIND_CONSUMERS):
+        return []
+    if consumer in _ATTRIBUTE_LOADS and _operand(following[0]) not in _SET_ATTRIBUTES:
+        return []
+    done = Label()
+    test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
+    skip = Instr("POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE", done)
+    return [*test, skip, *_apply(_adapt), done]
+
+
+def _constant(value: Any) -> Instr:
+    return Instr("LOAD_CONST", value)
+
+
+def _apply(function: Callable[[Any], Any]) -> list[Instr]:
+    """Return instructions that pass the top of the stack through a function."""
+    return [_constant(function), Instr("SWAP", 2), *_call(0)]
+
+
+def _call(count: int) -> list[Instr]:
+    """Return a method call with `count` arguments after self: its stack layout fits all versions."""
+    return [Instr("PRECALL", count), Instr("CALL", count)] if _IS_311 else [Instr("CALL", count)]

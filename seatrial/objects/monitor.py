@@ -1,0 +1,211 @@
+"""Call a model's function under a profile hook that sees every function it calls in turn."""
+
+import builtins
+import gc
+import sys
+from collections.abc import Callable
+from inspect import getargvalues, unwrap
+from random import Random
+from types import CodeType, FrameType, FunctionType
+from typing import Any
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.attempt import Attempt, sort_key
+from seatrial.objects.external import ExternalState
+from seatrial.objects.origin import (
+    add_model_package,
+    is_generated,
+    is_internal,
+    is_process,
+    is_user_code,
+    is_user_module,
+    location,
+    original_code,
+)
+from seatrial.objects.purity import (
+    CHOICE_REMEDY,
+    GLOBAL_RANDOM,
+    PURE_OWNERS,
+    impure_name,
+    is_exempt,
+    refuse_call,
+)
+
+_SEED = Random.seed.__code__
+
+_cached_results: dict[Any, Any] = {}
+"""The results of cached methods since a system was last built."""
+
+
+class Monitor:
+    """Guards the calls of one action, handler, property or scenario function."""
+
+    def __init__(self, function: Callable[..., Any]) -> None:
+        self._function = function
+        self._classes: set[type] = set()
+        self._attempt = Attempt()
+        self._is_seeded: dict[Random, bool] = {}
+        self._stale_caches: list[Any] = []
+        self._discovered: set[tuple[CodeType, str, str]] = set()
+        code = getattr(unwrap(function), "__code__", None)
+        self.location = location(code) if code else ""
+        add_model_package(str(getattr(function, "__module__", None)))
+        self._reset()
+
+    def _reset(self) -> None:
+        self._external = ExternalState()
+        self._external.add(self._function, "")
+        self._classes.clear()
+        self._discovered.clear()
+        self._hook = self._make_hook()
+
+    def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        """Call the function. Raise Mistake if it is impure, whatever else it returns or raises."""
+        if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
+            self._reset()  # the program changed something between two calls
+        if not self._classes.issuperset(map(type, args)):
+            self._add_classes(args)
+        if self._external.caches:
+            self._external.refresh_caches()
+        self._attempt = attempt
+        profiler, collects, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
+        try:
+            gc.disable()  # unrelated finalizers must not be attributed to the model
+            attempt.is_running = True
+            sys.setprofile(self._hook)
+            return self._function(*args, **kwargs)
+        finally:
+            sys.setprofile(None)
+            attempt.is_running = was_running
+            if collects:
+                gc.enable()
+            if profiler is not None:
+                _resume(profiler)
+            self._finish(attempt)
+
+    def _add_classes(self, values: Any) -> None:
+        for value in values:
+            self._classes.add(type(value))
+            self._external.add(type(value), "")
+            if type(value) is list:
+                self._add_classes(filter(is_process, value))
+            elif is_process(value):  # decorated methods share their code, so the hook notices only the first
+                for base in type(value).__mro__:
+                    for member in list(vars(base).values()):
+                        if type(member) is FunctionType and member.__code__.co_name != member.__name__:
+                            self._external.add(member, "")
+
+    def _finish(self, attempt: Attempt) -> None:
+        self._is_seeded.clear()
+        name = None
+        while self._stale_caches:
+            wrapper, external = self._stale_caches.pop()
+            wrapper.cache_clear()
+            name = name or external.undo_changes()
+        if attempt.is_setup:
+            _cached_results.clear()
+        elif name := name or (None if self._external.is_unchanged() else self._external.undo_changes()):
+            remedy = "keep it in a field of a process or of a Shared object, or memoize with functools.cache"
+            subject = name if " " in name else f"global {name}"
+            if name == "numpy.random":
+                remedy = CHOICE_REMEDY
+            raise attempt.mistake or Mistake(
+                f"it changes the {subject}, which is not part of the state; {remedy}"
+            )
+        if attempt.mistake:
+            raise attempt.mistake
+
+    def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
+        codes, caches = self._external.codes, self._external.caches
+
+        def hook(frame: FrameType, event: str, argument: Any) -> None:
+            if event == "c_call":
+                owner = argument.__self__
+                if type(owner) not in PURE_OWNERS and (owner is not builtins or argument is input):
+                    self._on_c_call(frame, argument)
+            elif event == "call":
+                if id(frame.f_code) not in codes:
+                    self._on_new_code(frame)
+            elif caches and event == "return" and id(frame.f_code) in caches:
+                self._on_result(frame, argument)
+
+        return hook
+
+    def _on_c_call(self, frame: FrameType, function: Any) -> None:
+        owner = function.__self__
+        if owner is sys:
+            return
+        if issubclass(type(owner), Random) and (owner is not GLOBAL_RANDOM or self._attempt.is_setup):
+            if function.__name__ == "setstate":
+                self._is_seeded[owner] = True
+            elif function.__name__ != "seed" and not self._is_seeded.get(owner, owner is not GLOBAL_RANDOM):
+                refuse_call(f"random.{function.__name__}", frame, "use a seeded generator: random.Random(1)")
+        elif not self._attempt.is_setup and (name := impure_name(function)):
+            refuse_call(name, frame)
+
+    def _on_new_code(self, frame: FrameType) -> None:
+        code, external = frame.f_code, self._external
+        if code is _SEED:
+            self._is_seeded[frame.f_locals["self"]] = frame.f_locals["a"] is not None
+        elif (
+            self._attempt.is_setup
+            and code.co_qualname == "System.__init__"
+            and is_internal(frame.f_globals["__name__"])
+        ):
+            sys.setprofile(None)  # the initial state is complete, and validating it under the hook is slow
+        elif code.co_name == "<module>":
+            if frame.f_globals.get("__file__") == code.co_filename:
+                external.codes[id(code)], external.caches[id(code)] = (
+                    code,
+                    None,
+                )  # watch it once it is imported
+        elif not is_user_code(code, frame.f_globals) or (self._attempt.is_setup and is_generated(code)):
+            external.codes[id(code)] = code
+        elif not is_exempt(frame):
+            identity = code, code.co_filename, code.co_qualname
+            if identity in self._discovered and not external.find_functions(code):
+                return  # compiled anew in every call, as by eval()
+            functions = external.find_functions(code) or [
+                value for value in gc.get_referrers(code) if type(value) is FunctionType
+            ]
+            external.add(tuple(functions), "")
+            external.codes[id(code)] = code
+            if identity not in self._discovered and original_code(code) is code and not is_generated(code):
+                self._attempt.must_repeat = True  # this frame still runs without instrumentation
+            self._discovered.add(identity)
+
+    def _on_result(self, frame: FrameType, result: Any) -> None:
+        """Watch a module that was just imported, or a result that is about to be cached."""
+        code = frame.f_code
+        wrapper = self._external.caches[id(code)]
+        if wrapper is None:
+            del self._external.caches[id(code)]
+            name = frame.f_globals["__name__"]
+            if name == "numpy" or (is_user_module(frame.f_globals)):
+                self._external.add(sys.modules.get(name), name)
+            return
+        names, _, _, variables = getargvalues(frame)
+        arguments = tuple(map(variables.get, names))
+        external = self._external
+        if takes_process := any(map(is_process, arguments)):
+            self._check_constant(code, arguments, result)
+        if takes_process or self._attempt.choices:  # the result may be wrong for the next attempt
+            external = ExternalState()
+            self._stale_caches.append((wrapper, external))
+        external.add(result, f"cached result of {code.co_name}")
+
+    def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
+        """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
+        value = sort_key(result)
+        if _cached_results.setdefault((code, sort_key(arguments)), value) != value:
+            self._attempt.mistake = Mistake(
+                f"the cache of {code.co_name} is not part of the state, but its result varies; "
+                f"remove the decorator or use functools.cached_property ({location(code)})"
+            )
+
+
+def _resume(profiler: Any) -> None:
+    if callable(profiler):
+        sys.setprofile(profiler)
+    elif hasattr(profiler, "enable"):  # cProfile on Python 3.11
+        profiler.enable()

@@ -1,0 +1,118 @@
+"""Recognize calls whose result does not depend on their arguments alone."""
+
+import io
+import random
+import sys
+from collections.abc import Callable, Iterator
+from functools import partial
+from types import BuiltinFunctionType, FrameType, ModuleType
+from typing import Any
+
+from seatrial.core.errors import Mistake
+from seatrial.objects.attempt import running
+from seatrial.objects.origin import is_internal, is_user_code, user_location
+from seatrial.objects.sets import has_stable_hash
+
+_IMPURE_MODULES = {
+    *("time", "posix", "nt", "io", "_io", "_socket", "socket", "select"),
+    *("_uuid", "_posixsubprocess", "_winapi", "resource"),
+}
+_PURE_NAMES = {"fspath", "_path_normpath", "_path_splitroot", "_path_splitroot_ex", "text_encoding"}
+_IMPURE_NAMES = {
+    "builtins": {"input"},
+    "datetime": {"now", "today", "utcnow"},
+    "_thread": {"start_new_thread", "start_joinable_thread"},
+}
+OUTPUT_PACKAGES = {"logging", "warnings", "_py_warnings", "traceback", "loguru", "structlog", "rich"}
+_TOOL_PACKAGES = {"importlib", "_frozen_importlib", "_pytest", "coverage", "ipykernel", "bdb", "pdb"}
+_IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
+
+CHOICE_REMEDY = "make the value a parameter of an action, so that every possibility is checked"
+
+PURE_OWNERS = frozenset({list, dict, set, frozenset, tuple, str, int, bytes, float})
+"""Types whose methods need no inspection."""
+
+GLOBAL_RANDOM = random.random.__self__  # type: ignore[attr-defined]
+
+
+def impure_name(function: Any) -> str | None:
+    """Return the name of a C function if it reads a clock, shared randomness or the outside world."""
+    owner, name = getattr(function, "__self__", None), function.__name__
+    if owner is GLOBAL_RANDOM:
+        return f"random.{name}"
+    if isinstance(owner, io.StringIO | io.BytesIO) or name in _PURE_NAMES:
+        return None
+    if name in {"write", "writelines", "flush", "isatty"} and owner in (sys.stdout, sys.stderr):
+        return None
+    cls = owner if isinstance(owner, type) else type(owner)
+    module = owner.__name__ if isinstance(owner, ModuleType) else cls.__module__
+    if module in _IMPURE_MODULES or name in _IMPURE_NAMES.get(module, ()):
+        return f"{module.lstrip('_')}.{name}"
+    return None
+
+
+def _callers(frame: FrameType | None) -> Iterator[FrameType]:
+    while frame is not None and frame.f_globals.get("__name__") != "seatrial.objects.monitor":
+        yield frame
+        frame = frame.f_back
+
+
+def is_exempt(frame: FrameType) -> bool:
+    """Return whether a frame runs on behalf of logging, printing, an import or a development tool."""
+    for caller in _callers(frame):
+        package = str(caller.f_globals.get("__name__")).partition(".")[0]
+        if package in OUTPUT_PACKAGES or package in _TOOL_PACKAGES:
+            return True
+        if caller.f_code.co_name in {"write", "flush"}:
+            stream = caller.f_locals.get("self")
+            if stream is sys.stdout or stream is sys.stderr:
+                return True
+    return False
+
+
+def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> None:
+    """Raise Mistake for an impure call, unless the caller is exempt."""
+    attempt = running()
+    if attempt is None or is_exempt(frame):
+        return
+    for caller in _callers(frame):
+        if is_user_code(caller.f_code, caller.f_globals):
+            break
+        if not is_internal(module := caller.f_globals.get("__name__")):
+            name = f"{module}.{caller.f_code.co_name}"  # the function that the model called
+    mistake = Mistake(f"it calls {name}, which is not determined by the state; {remedy} ({user_location()})")
+    attempt.mistake = attempt.mistake or mistake
+    raise mistake
+
+
+def checked(function: Any) -> Any:
+    """Wrap an impure C function, because the profile hook misses calls from C code such as `map`."""
+    target = function.func if type(function) is partial else function
+    attempt = running()
+    if attempt is None or type(target) is not BuiltinFunctionType:
+        return function
+    if function is hash or function is id:
+        return _checked_hash if function is hash else _checked_id
+    if attempt.is_setup or (name := impure_name(target)) is None:
+        return function
+
+    def call(*args: Any, **kwargs: Any) -> Any:
+        refuse_call(name, sys._getframe(1))
+        return function(*args, **kwargs)
+
+    return call
+
+
+def _identity_check(function: Callable[[Any], int], remedy: str) -> Callable[[Any], int]:
+    def call(value: Any, /) -> int:
+        frame = sys._getframe(1)
+        is_private = any(caller.f_code.co_name in _IDENTITY_METHODS for caller in _callers(frame))
+        if not is_private and not (function is hash and has_stable_hash(value)):
+            refuse_call(f"builtins.{function.__name__}", frame, remedy)
+        return function(value)
+
+    return call
+
+
+_checked_hash = _identity_check(hash, "use a stable hash such as zlib.crc32(text.encode())")
+_checked_id = _identity_check(id, "compare objects with `is`, or give them a numbered field")
