@@ -1,6 +1,9 @@
 """Evaluate a property function on frozen states, under the determinism guard."""
 
+import gc
+from collections import deque
 from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property
 from itertools import product
 from operator import itemgetter
 from typing import Any
@@ -15,6 +18,7 @@ from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import view_of
 from seatrial.objects.looks import Look, Memo, describe_state, describe_step
+from seatrial.objects.origin import is_process, is_user_class
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import NotNow, no_field
 from seatrial.objects.results import Interpreter
@@ -29,7 +33,8 @@ _Result = tuple[bool, str]
 
 def located(name: str, function: Callable[..., Any], text: object) -> str:
     """Prefix a message with the name of a property and where its function is defined."""
-    return f"property {name}{defined_at(function)}: {text}"
+    where = defined_at(function)
+    return f"property {name}{where}: {str(text).removesuffix(where)}"
 
 
 class Predicate:
@@ -122,7 +127,9 @@ class Predicate:
             result = self._call(call, binding, objects)
             looks.extend(reads)
             for key, state in states.items():
-                if state.system_.freeze(objects[key], state) != state:
+                if state.system_.freeze(objects[key], state) != state and _without_caches(
+                    objects[key], state
+                ) != _without_caches(thaw([])[key], state):
                     raise _mutation(state.place_)
             return result
 
@@ -168,6 +175,23 @@ class Predicate:
 
 def _mutation(subject: str) -> Mistake:
     return Mistake(f"it changes {subject}; a property may only read, so work on a copy")
+
+
+def _without_caches(process: Any, state: State) -> State:
+    """Clear each ``cached_property`` in a process's fields and freeze it: filling one is only a read."""
+    pending, seen = list(vars(process).values()), set[int]()
+    while pending:
+        value = pending.pop()
+        cls = type(value)
+        if id(value) in seen or is_process(value) or isinstance(value, type):
+            continue
+        seen.add(id(value))
+        for name in list(getattr(value, "__dict__", ())):
+            if isinstance(getattr(cls, name, None), cached_property):
+                del vars(value)[name]
+        if is_user_class(cls) or isinstance(value, dict | list | tuple | set | frozenset | deque):
+            pending += gc.get_referents(value)
+    return state.system_.freeze(process, state)
 
 
 def _visible(state: State) -> list[Any]:

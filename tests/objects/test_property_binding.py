@@ -180,7 +180,14 @@ def test_known_thread_labels_in_a_set():
     )
 
 
+class Config:
+    @cached_property
+    def quorum(self):
+        return 2
+
+
 class Totals(Process):
+    config = Config()
     count = 0
 
     @cached_property
@@ -193,4 +200,5 @@ class Totals(Process):
 
 
 def test_reading_a_cached_property_is_not_a_change():
+    assert "holds" == verdict("always", lambda p: p.count < p.config.quorum, lambda: System(p=Totals()))
     assert "violated" == verdict("always", lambda p: p.double == 0, lambda: System(p=Totals()))
