@@ -8,7 +8,7 @@ from enum import Enum
 import seatrial
 from seatrial import Durable, core
 from seatrial.core.rule import sentence_of
-from seatrial.objects import process
+from seatrial.objects import field_types
 
 GROUPS = {
     "A system in ordinary Python": (
@@ -69,7 +69,7 @@ def api() -> Iterator[str]:
             thing = getattr(module, name)
             yield f"\n### {name}\n"
             if thing is Durable:
-                yield _sentence_under("Durable", inspect.getsource(process))
+                yield _sentence_under("Durable", inspect.getsource(field_types))
                 continue
             if not isinstance(thing, type) or (hasattr(thing, "__attrs_attrs__") and name != "Report"):
                 yield f"`{name}({_arguments(thing)})`\n"
