@@ -273,9 +273,8 @@ class ExternalState:
         elif probe := _probe_for(value):
             self._probe(probe, label)
         elif isinstance(value, Enum):
-            self._follow(
-                [kind, *(item for name, item in vars(value).items() if name != "__objclass__")], label
-            )
+            self.add_namespace(vars(value), f"{label}.")
+            self._follow([kind, value.value], label)
         elif is_internal(kind.__module__) or isinstance(value, IOBase):
             return
         elif is_user_class(kind) or kind.__hash__ in {None, object.__hash__}:
@@ -344,7 +343,9 @@ def _public_names(owner: Any) -> set[str]:
     return {
         name
         for name, value in _entries(owner).items()
-        if not _is_special(name) and type(value) is not ModuleType
+        if not _is_special(name)
+        and type(value) is not ModuleType
+        and not isinstance(getattr(_entries(owner).get("__objclass__"), name, None), cached_property)
     }
 
 

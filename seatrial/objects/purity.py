@@ -91,8 +91,9 @@ def checked(function: Any) -> Any:
     attempt = running()
     if attempt is None or type(target) is not BuiltinFunctionType:
         return function
-    if function is hash or function is id:
-        return _checked_hash if function is hash else _checked_id
+    if target is hash or target is id:
+        check = _checked_hash if target is hash else _checked_id
+        return check if function is target else partial(check, *function.args)
     if attempt.is_setup or (name := impure_name(target)) is None:
         return function
 

@@ -2,17 +2,17 @@
 
 from collections.abc import Callable, Hashable
 from time import process_time
+from types import TracebackType
 from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
-from seatrial.objects.origin import user_location
 
 LONGEST = 5.0
 """The CPU time that one call may take, in seconds."""
 
-_timeouts: dict[Hashable, str] = {}
-"""The error message of each call that timed out, so that building its trace does not wait again."""
+_timeouts: dict[Hashable, TracebackType | None] = {}
+"""The traceback of each call that timed out, so that building its trace does not wait again."""
 
 
 class Interrupted(BaseException):
@@ -22,7 +22,7 @@ class Interrupted(BaseException):
 def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
     if _timeouts and key in _timeouts:
-        raise TimeoutError(_timeouts[key])
+        raise _timeout(_timeouts[key])
     used = 0.0
     previous: float | None = None
 
@@ -34,7 +34,7 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
         previous = now
         return used >= LONGEST
 
-    where = ""
+    traceback = None
     try:
         result = call_with_watchdog(function, is_overdue, Interrupted)
         if used < LONGEST:  # otherwise a bare ``except`` swallowed the interruption
@@ -42,8 +42,11 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     except BaseException as error:
         if used < LONGEST or isinstance(error, KeyboardInterrupt | Mistake):
             raise
-        where = f"{user_location(error)}; "
-    message = f"it does not end ({where}expected less than {LONGEST:g} seconds)"
+        traceback = error.__traceback__
     if key is not None:
-        _timeouts[key] = message
-    raise TimeoutError(message)
+        _timeouts[key] = traceback
+    raise _timeout(traceback)
+
+
+def _timeout(traceback: TracebackType | None) -> TimeoutError:
+    return TimeoutError(f"it does not end within {LONGEST:g} seconds").with_traceback(traceback)

@@ -108,6 +108,12 @@ IMPURE = {
     "short circuit": ("", "any({'a': 1}[k] for k in self.names)", ORDER),
     "enumerate": ("", "self.x = any(p == (0, 'b') for p in enumerate(self.names))", ORDER),
     "partial order": ("", "self.x = sorted({frozenset('a'), frozenset('b')})", ORDER),
+    "thread": ("", "yield\nself.x = list(set('ab'))", ORDER),
+    "dispatch": ("class C:\n def on_1(self): return [*set('ab')]", "self.x = getattr(C(), f'on_{1}')()", ORDER),
+    "queue": ("import queue\nQ = queue.Queue()", "Q.put(1)", "global Q"),
+    "environment": ("import os", "os.environ['GUARDED'] = '1'", "it calls os"),
+    "enum attribute": ("F = enum.Enum('F', 'A')", "F.A.seen = True", "F.A"),
+    "alias of hash": ("h = partial(hash, 'a')", "h()", "hash"),
     "dict order": ("", "self.x = list(self.x) if self.x else dict.fromkeys(self.names)", ORDER),
 }  # fmt: skip
 
@@ -135,6 +141,11 @@ PURE = {
     "dict": ("", "self.x = {k: v + 1 for k, v in self.x.items()} if self.x else dict.fromkeys(self.names, 0)"),
     "counter": ("", "self.x = self.x or Counter(self.names); assert self.x['z'] == 0"),
     "defaultdict": ("", "self.x = self.x or defaultdict(list)\nfor k in self.names: self.x[k].append(1)"),
+    "log handler": ("class H(logging.Handler):\n def emit(self, r): L.append(r)\nL = []\nlog = logging.Logger('x'); log.addHandler(H())", "log.error('x')"),
+    "libraries": ("import decimal, fractions, json, pathlib, threading\nD = pathlib.PurePath('a'); K = threading.Lock()", "with K: json.dumps([str(D), str(decimal.Decimal(1) / 3), str(fractions.Fraction(1, 2))])"),
+    "single dispatch": ("import functools\n@functools.singledispatch\ndef f(v): return 1", "self.x = f(self.n)"),
+    "local class": ("", "class C:\n def f(self): return super().__eq__(self)\nassert C().f()"),
+    "match": ("", "match {self.n}:\n case set(v): self.x = {*v, 'a'}"),
     "eval": ("", "assert eval('lambda: 1')() == 1"),
     "handlers": ("", "with contextlib.suppress(KeyError):\n try: set().pop()\n finally: self.x = 1"),
 }  # fmt: skip

@@ -136,7 +136,7 @@ def test_a_method_that_does_not_end(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(watch, "LONGEST", 0.1)
     found = check(lease_lock, mutant=Endless, violates="no-failure").trace
     assert found is not None
-    assert re.match(r"client1 fails in grant: it does not end \(test_tools.py, line \d+; ", found.finding)
+    assert re.match(r"client1 fails in grant: .*it does not end .*\(test_tools.py, line \d+", found.finding)
 
 
 def test_list(capsys: pytest.CaptureFixture[str]) -> None:
