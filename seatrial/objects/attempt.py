@@ -92,7 +92,7 @@ def sort_key(value: Any, depth: int = 8) -> tuple[str, Any]:
     if isinstance(value, type | FunctionType):
         return "name", value.__qualname__
     if is_process(value):
-        return "process", str(value)
+        return "process", getattr(value, "name_", "")
     if isinstance(value, frozenset | set):
         return "set", tuple(sorted([sort_key(item, depth - 1) for item in frozenset(value)]))
     parts = None if isinstance(value, Enum) else _parts(value)

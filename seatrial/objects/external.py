@@ -277,14 +277,14 @@ class ExternalState:
             self._follow([kind, value.value], label)
         elif is_internal(kind.__module__) or isinstance(value, IOBase):
             return
-        elif is_user_class(kind) or kind.__hash__ in {None, object.__hash__}:
+        elif is_user_class(kind) or not layout_of(kind).is_hashed_by_value:
             self._visit_object(value, label)
 
     def _visit_object(self, value: Any, label: str) -> None:
         kind = type(value)
         if isinstance(value, Collection) and not is_user_class(kind) and kind.__module__ != "collections":
             # A library's container may update its private indexes when it is read.
-            read = partial(list, value.items() if isinstance(value, Mapping) else value)
+            read: Callable[[], list[Any]] = partial(list, value.items() if isinstance(value, Mapping) else value)
             self._probe(read, label)
             self._follow(read(), label)
             return

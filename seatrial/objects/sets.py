@@ -10,6 +10,7 @@ from types import FrameType
 from typing import Any, Self
 
 from seatrial.objects.attempt import current, in_order, running, sort_key
+from seatrial.objects.origin import is_process
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
 """Modules that iterate during a call without showing the order to the model."""
@@ -39,7 +40,7 @@ def has_stable_hash(value: Any) -> bool:
         return True
     if isinstance(value, tuple | frozenset):
         return all(map(has_stable_hash, value if isinstance(value, tuple) else frozenset(value)))
-    if is_dataclass(value) and type(value).__hash__ is not object.__hash__:
+    if is_dataclass(value) and not is_process(value) and type(value).__hash__ is not object.__hash__:
         return all(has_stable_hash(getattr(value, field.name)) for field in fields(value) if field.compare)
     return isinstance(value, Number) and hash(value) == hash(value + 0)  # type: ignore[operator]
 
@@ -216,7 +217,7 @@ class _View:
         return map(self._select, keys)
 
     def __reversed__(self) -> Iterator[Any]:
-        return reversed(list(self))
+        return iter([*self][::-1])
 
 
 class _Keys(_View, KeysView[Any]):
@@ -240,7 +241,7 @@ class UnorderedDict(dict[Any, Any], metaclass=StandIn):
         return _iterate(self, sys._getframe(1))
 
     def __reversed__(self) -> Iterator[Any]:
-        return reversed(list(self))
+        return iter([*self][::-1])
 
     def __repr__(self) -> str:
         return repr(dict(self.items()))

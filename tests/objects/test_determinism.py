@@ -162,6 +162,8 @@ def test_impure_steps_are_refused_every_time(model, setup, step, message):
 @pytest.mark.filterwarnings("ignore:model")
 @pytest.mark.parametrize(("setup", "step"), PURE.values(), ids=PURE)
 def test_pure_steps_hold(model, setup, step):
+    if "pydantic" in setup:
+        pytest.importorskip("pydantic")
     assert check(model(setup, step)).result.states == 3
 
 
