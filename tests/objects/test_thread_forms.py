@@ -1,5 +1,7 @@
 """Threads with helpers, decorators, inheritance and references to shared fields."""
 
+# ruff: noqa: RUF012  # each process gets its own copy of a default
+
 from collections import OrderedDict, deque
 from functools import wraps
 

@@ -1,5 +1,7 @@
 """Values keep their identity, type and contents between steps, and limits measure them."""
 
+# ruff: noqa: RUF012  # each process gets its own copy of a default
+
 from collections import Counter, OrderedDict, UserList, defaultdict, deque
 from dataclasses import dataclass, make_dataclass
 from decimal import Decimal
