@@ -18,6 +18,9 @@ from seatrial.objects.values import Constant, Reference
 CONSTANTS: dict[int, Constant] = {}
 """All constants, by the id of their object, which they keep alive."""
 
+COPIED: dict[int, object] = {}
+"""The other objects outside the state that a model mentions, by id. Snapshots hold copies of them."""
+
 AMBIGUOUS_ENUMS: set[type] = set()
 """Enums that share their ``__name__`` with another enum of their model."""
 

@@ -8,7 +8,7 @@ from types import FunctionType, MethodType
 from typing import Any
 
 from seatrial.core.errors import Mistake
-from seatrial.objects.constants import CONSTANTS
+from seatrial.objects.constants import CONSTANTS, COPIED
 from seatrial.objects.layout import layout_of
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.values import Named
@@ -25,7 +25,11 @@ def is_same(left: Any, right: Any) -> bool:
         return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
     if isinstance(left, bool | Enum | MethodType) or id(left) in CONSTANTS or id(right) in CONSTANTS:
         return False
-    if cls is not FunctionType and not layout_of(cls).is_hashed_by_value:
+    if (id(left) in COPIED) != (id(right) in COPIED) and Freezer().freeze(left) == Freezer().freeze(right):
+        raise Mistake(
+            f"`is` compares two equal {cls.__name__} objects, of which the state has a copy; use =="
+        )
+    if id(left) in COPIED or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
         return False
     snapshot = Freezer().freeze(left)
     keeps_identity = cls is not FunctionType and getattr(snapshot, "can_change", False)

@@ -10,7 +10,7 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.objects.constants import code_constant, globals_of
-from seatrial.objects.origin import original_code
+from seatrial.objects.origin import is_user_code, original_code
 
 Recipe = tuple[Any, ...]
 """A result of ``__reduce__``."""
@@ -53,9 +53,16 @@ def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
     return iterator
 
 
+def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
+    """Return the code for a function that is rebuilt in each step, where the guard cannot find it."""
+    from seatrial.objects.instrument import instrument_code  # noqa: PLC0415  # slow to import
+
+    return instrument_code(code, namespace) if is_user_code(code, namespace) else code
+
+
 def function(code: CodeType, cells: Any, defaults: Any, keywords: Any) -> FunctionType:
     """Rebuild a lambda or a nested function."""
-    rebuilt = FunctionType(code, globals_of(code), None, defaults, cells)
+    rebuilt = FunctionType(runnable(code, globals_of(code)), globals_of(code), None, defaults, cells)
     rebuilt.__kwdefaults__ = dict(keywords)
     return rebuilt
 

@@ -214,7 +214,7 @@ class Freezer:
         return _who(name)
 
     def _member(self, value: Any) -> Any:
-        cls = type(value)
+        cls: Any = type(value)
         if isinstance(value, int | str):
             return Member(constant_of(cls).name, value)
         if not _is_encodable(cls):
@@ -499,7 +499,8 @@ class Thawer:
         make, arguments = self.thaw(snapshot.make), self._each(snapshot.arguments)
         if make is getattr and type(snapshot.arguments[0]) is Who and isinstance(arguments[0], str):
             return ".".join(arguments)  # a method of a process that is represented by its name
-        value = (InOrder if make is set else FrozenInOrder if make is frozenset else make)(*arguments)
+        make = InOrder if make is set else FrozenInOrder if make is frozenset else make
+        value = make(*arguments)
         if snapshot.can_change:
             self._objects[number] = value
         layout = layout_of(type(value))
@@ -548,6 +549,7 @@ def copy_default(cls: type, default: Any) -> Any:
         return default
     Survey([cls, default]).register()
     freezer = Freezer()
+    freezer._checks_constants = False  # they may change between systems
     try:
         snapshot = freezer.freeze(default)
     except Mistake:  # System reports it, with the name of the field

@@ -13,6 +13,7 @@ from typing import Any
 from seatrial.objects import constants
 from seatrial.objects.layout import is_library, layout_of
 from seatrial.objects.origin import original_code
+from seatrial.objects.sets import original
 from seatrial.objects.values import Named
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes})
@@ -112,6 +113,8 @@ class Survey:
                 definitions.append((value, *constants.name_of(value)))
             elif self._is_sentinel(value, reach):
                 instances.append((value, "", self._variables.get(id(value), [name])[0]))
+            elif reach is Reach.MENTIONED:
+                constants.COPIED[id(value)] = value
         definitions.sort(key=lambda entry: not constants.is_importable(entry[0]))
         constants.register([*definitions, *instances], is_new_model=is_new_model)
 
@@ -139,12 +142,13 @@ class Survey:
         )
 
     def _add_variable(self, value: object, reach: Reach, name: str) -> None:
-        self._variables.setdefault(id(value), []).append(name)
+        self._variables.setdefault(id(original(value)), []).append(name)
         self._queue.append((value, reach, name))
 
     def _walk(self) -> None:
         while self._queue:
             value, reach, name = self._queue.popleft()
+            value = original(value)
             known = self._found.get(id(value))
             if type(value) in _ATOMS or (known and (known[1] >= reach or isinstance(value, type))):
                 continue

@@ -116,6 +116,22 @@ def test_is_between_equal_immutable_values_is_refused():
         states(lambda: System(swapper=Swapper()))
 
 
+def test_is_with_a_copy_of_an_outside_object_is_refused():
+    table = {"rows": [[1]]}
+
+    class Reader(Process):
+        row = None
+
+        @may
+        def go(self):
+            row = table["rows"][0]
+            assert self.row is None or self.row is row
+            self.row = row
+
+    with pytest.raises(WrongUsage):
+        states(lambda: System(reader=Reader()))
+
+
 def test_classes_with_the_same_name_stay_apart():
     values = [make_dataclass("Same", [], frozen=True)() for _ in range(2)]
     values += [Enum("Twin", "A").A for _ in range(2)]

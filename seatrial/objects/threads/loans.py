@@ -68,7 +68,7 @@ class Lending(_Conversion):
         self._process = process
 
     def _replace(self, value: Any) -> Any:
-        cls = type(value)
+        cls: Any = type(value)
         if cls in _ADAPTERS:
             make, arguments, *state = REDUCERS.get(cls, cls.__reduce__)(value)
             lent = tuple(map(self.convert, arguments))

@@ -53,7 +53,7 @@ class Lowering:
 
     def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:
         """Return a lowered block. Unsupported uses of ``yield`` stay as they are."""
-        result = []
+        result: list[ast.stmt] = []
         for statement in statements:
             text = summary(statement)
             lowered = self._statement(statement) if contains([statement], YIELDS) else [statement]

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.objects.constants import code_constant
 from seatrial.objects.origin import original_code
+from seatrial.objects.reducers import runnable
 from seatrial.objects.threads.cursor import cursor
 from seatrial.objects.threads.lowering import Lowering
 from seatrial.objects.threads.rewriting import Rewriting
@@ -115,7 +116,7 @@ class Resumable:
                 node.simple = 0  # a nonlocal name cannot have a plain annotation
         module = ast.Module(template("\n".join(lines), tree, BODY=tree.body), [])
         flags = code.co_flags & __future__.annotations.compiler_flag
-        compiled = compile(module, code.co_filename, "exec", flags, dont_inherit=True)
+        compiled: CodeType = compile(module, code.co_filename, "exec", flags, dont_inherit=True)
         for _ in range(3):
             compiled = next(part for part in compiled.co_consts if isinstance(part, CodeType))
         return compiled
@@ -145,7 +146,7 @@ class Resumable:
 
     def _function(self, cells: Mapping[str, CellType]) -> FunctionType:
         closure = tuple([cells[name] for name in self._code.co_freevars])
-        return FunctionType(self._code, self._namespace, None, None, closure)
+        return FunctionType(runnable(self._code, self._namespace), self._namespace, None, None, closure)
 
     def label(self, suspension: Suspension, *, named_only: bool = False) -> str | None:
         """Return the label of a position. That of a helper takes precedence if it was given explicitly."""
