@@ -74,6 +74,11 @@ def _is_foreign(module: object) -> bool:
     return is_library(name) or (name.partition(".")[0] in _TOOLS and not name.startswith("seatrial.examples"))
 
 
+def _is_foreign_class(cls: type) -> bool:
+    is_generated = is_library(cls.__module__) and not layout_of(cls).is_library  # as by make_dataclass
+    return _is_foreign(cls.__module__) and not is_generated
+
+
 class Survey:
     """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
 
@@ -159,12 +164,12 @@ class Survey:
                 self._visit_function(value, reach)
             elif not isinstance(value, ModuleType):
                 inner = Reach.FIELD if isinstance(value, Named) else reach
-                if not _is_foreign(type(value).__module__):
+                if not _is_foreign_class(type(value)):
                     self._queue.append((type(value), reach, name))
                 self._queue.extend((part, inner, label) for label, part in _parts(value, name))
 
     def _visit_class(self, cls: type) -> None:
-        if _is_foreign(cls.__module__):
+        if _is_foreign_class(cls):
             return
         if issubclass(cls, Named):
             self._process_bases.update(cls.__mro__)
@@ -223,7 +228,7 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
             yield f"{name}[{key if type(key) in _ATOMS else index}]", item
     elif isinstance(value, list | tuple | deque | set | frozenset):
         yield from ((f"{name}[{index}]", item) for index, item in enumerate(layout.native.__iter__(value)))
-    if isinstance(value, SimpleNamespace) or not _is_foreign(type(value).__module__):
+    if isinstance(value, SimpleNamespace) or not _is_foreign_class(type(value)):
         yield from (vars(value) if isinstance(value, Named) else layout.attributes(value)).items()
     elif layout.is_library:
         for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):

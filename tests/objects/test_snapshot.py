@@ -22,6 +22,7 @@ from hypothesis import strategies as st
 from seatrial.core.errors import Mistake
 from seatrial.objects.process import Process
 from seatrial.objects.snapshot import Freezer, Thawer
+from seatrial.objects.system import System
 
 LEAVES = (
     st.none() | st.booleans() | st.integers(-1, 2) | st.sampled_from([0.0, -0.0, 1.0, 0.5, float("inf")])
@@ -304,7 +305,7 @@ def test_indistinguishable_members_are_refused() -> None:
 def test_a_process_is_not_its_name() -> None:
     """A field may hold now a process, now a text with its name: these are two states."""
     someone = Process()
-    someone.name_ = "a"
+    System(a=someone)
     assert Freezer().freeze(someone) != Freezer().freeze("a")
 
 
