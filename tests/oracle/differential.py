@@ -105,5 +105,5 @@ def classify(program):
 if __name__ == "__main__":
     strategies = {name: programs([name], [{}]) for name in FEATURES}
     for name, strategy in (strategies | {"faults": programs(["plain"], ENVIRONMENTS[1:])}).items():
-        counts = Counter(map(classify, sample(strategy, int(sys.argv[1]))))
+        counts = Counter(map(classify, sample(strategy, int(sys.argv[1]), name)))
         print(f"{name:20}", dict(sorted(counts.items())), flush=True)  # noqa: T201  # the script's output

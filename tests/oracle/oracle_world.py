@@ -81,6 +81,7 @@ class World:
         self.members, self.budgets = self.system.members, dict(self.system.allowed)
         self.messages, self.stopped, self.down, self.threads = [], set(), set(), {}
         self.running, self.has_sent = None, False
+        self.sequence_numbers = Counter()
         for name, member in self.members.items():
             member._name, member._world = name, self
             for field, hint in hints(type(member)).items():
@@ -103,6 +104,7 @@ class World:
         threads = tuple(describe(thread.state(), seen) for thread in self.threads.values())
         if self.system.ordered:
             network = tuple(describe(message, {}) for message in sorted(self.messages, key=_link))
+            network += tuple(sorted(self.sequence_numbers.elements()))
         else:
             network = frozenset(self._copies().items())
         return fields, threads, network, frozenset(self.stopped), frozenset(self.down), *self.budgets.values()
@@ -136,6 +138,9 @@ class World:
         self.has_sent = True
         if not (self.system.merge_messages and describe(message, {}) in self._copies()):
             self.messages.append(message)
+        if self.system.ordered and not self.system.merge_messages:
+            self.sequence_numbers[_link(message)] += 1
+            self.sequence_numbers[_link(message)] %= self.system.limits["messages"] + 1
 
     def candidates(self):
         """Yield the steps to try, deliveries first."""

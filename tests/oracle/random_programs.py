@@ -65,6 +65,8 @@ class _Writer:
         chosen += [need for name in chosen for need in FEATURES[name].needs]
         if NETWORK & set(self.options):
             chosen.append("messages")
+        if "merge_messages" in self.options:
+            self.options["ordered"] = self.pick(0, 1) == 1
         if "durable" in chosen:
             self.options.setdefault("crashes", 1)
         self.features = {name: FEATURES[name] for name in chosen}

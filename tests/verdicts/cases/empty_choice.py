@@ -1,0 +1,16 @@
+"""An action whose parameter has no values is never taken."""
+
+from seatrial import Process, System, may, scenario
+
+
+class P(Process):
+    x = 0
+
+    @may
+    def go(self, to: "P"):
+        self.x = 1
+
+
+@scenario
+def s():
+    return System(p=P())

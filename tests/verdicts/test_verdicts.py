@@ -1,0 +1,160 @@
+"""Small models in ordinary Python, each with one exact result on both engines.
+
+The expected results are model-labelled, from docs/semantics.md. Each file in cases/ says what it is about.
+"""
+
+import json
+import re
+import sys
+from pathlib import Path
+
+import pytest
+from console import assert_refused, typed
+
+from seatrial import WrongUsage, check
+
+CASES = Path(__file__).parent / "cases"
+HOLDS, DEADLOCK, VIOLATED, LIVENESS, VACUOUS = 0, 11, 12, 13, 14
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+both_engines = pytest.mark.parametrize("engine", ["reference", "compiled"])
+
+VERDICTS = {
+    "after_other_process": (HOLDS, 3),
+    "assert_in_helper": (HOLDS, 2),
+    "cached_property_field": (HOLDS, 2),
+    "dataclass_in_log_line": (HOLDS, 2),
+    "deadlock_with_faults --deadlock": (DEADLOCK, 10, "deadlock", 2),
+    "deadlock_with_faults --deadlock --crashes 0": (DEADLOCK, 4, "deadlock", 2),
+    "deadlock_with_faults --deadlock --crashes 0 --cuts 1": (DEADLOCK, 11, "deadlock", 2),
+    "decorated_star_args": (HOLDS, 2),
+    "deepcopy_with_peer": (HOLDS, 9),
+    "dict_subclass_replayed": (HOLDS, 2),
+    "durable_alias_holds": (VIOLATED, 6, "paid-once", 3),
+    "durable_in_init": (HOLDS, 4),
+    "durable_optional": (HOLDS, 4),
+    "each_step_parameter": (HOLDS, 2),
+    "early_return_send": (HOLDS, 2),
+    "empty_choice": (VACUOUS, 1, "go"),
+    "eventually_after_dropped": (LIVENESS, 2, "idle", 1),
+    "eventually_parens": (HOLDS, 2),
+    "field_shown": (VIOLATED, 2, "hidden", 1),
+    "float_limit": (VIOLATED, 3, "whole", 1),
+    "frozen_slots_key": (HOLDS, 2),
+    "isinstance_peer": (VIOLATED, 3, "kept", 2),
+    "keyword_called_name": (HOLDS, 4),
+    "keyword_only_choice": (VIOLATED, 3, "whole", 1),
+    "limit_nested": (HOLDS, 3),
+    "limit_on_object": (HOLDS, 3),
+    "local_classes": (HOLDS, 2),
+    "mixin_field": (VIOLATED, 2, "empty", 1),
+    "mutant_of_base --mutant mutant_of_base:Sloppy --no-deepen": (VIOLATED, 3, "small", 1),
+    "names_beat_types": (VIOLATED, 4, "one-leader", 2),
+    "ordered_merge": (HOLDS, 2),
+    "peer_le": (HOLDS, 2),
+    "peers_as_set": (HOLDS, 4),
+    "prefix_match --mutant prefix_match:Over --no-deepen": (VIOLATED, 4, "bounded", 3),
+    "process_environment": (VIOLATED, 3, "small", 1),
+    "self_as_peer": (LIVENESS, 3, "answered", 2),
+    "sentinel_identity": (VIOLATED, 2, "never-misses", 1),
+    "set_of_dataclasses": (HOLDS, 2),
+    "set_to_dict_order": (HOLDS, 2),
+    "slots_process": (VIOLATED, 2, "small", 1),
+    "sometimes_asserts": (HOLDS, 2),
+    "sometimes_sentence": (VACUOUS, 2, "five"),
+    "subclass_fairness": (LIVENESS, 4, "lazy-finishes", 1),
+    "subclass_fairness_swapped": (HOLDS, 4),
+    "sys_exit": (VIOLATED, 4, "no-failure", 2),
+    "thread_self_in_comprehension": (HOLDS, 3),
+    "underscore_twin": (HOLDS, 2),
+    "will_with_idle_choice": (LIVENESS, 2, "done", 0),
+    "will_with_idle_choice --count 1": (LIVENESS, 4, "done", 2),
+    "probes:choice_in_handler": (VIOLATED, 2, "no-failure", 1),
+    "probes:fifo": (HOLDS, 44),  # 4 positions of the ball, 11 sequence numbers
+    "probes:fifo --no-ordered": (HOLDS, 4),
+    "probes:global_step": (HOLDS, 3),
+    "probes:leads_to": (HOLDS, 3),
+    "probes:lossy_true": (LIVENESS, 4, "arrives", 2),
+    "probes:not_oneself": (HOLDS, 4),
+    "probes:one_and_all": (HOLDS, 4),
+    "probes:to_oneself": (VACUOUS, 1, "deliver", "go"),
+}
+"""The exit code and the state count; then the violated property and the trace length, or what never occurred."""
+
+REFUSALS = {
+    "async_method": ("@may", "async"),
+    "global_via_helper": ("CHOSEN.add(v)", "CHOSEN"),
+    "inflight_and_process": ("@s.always", "InFlight"),
+    "late_random": ("self.bad = random.random() < 0.01", "random.random"),
+    "none_with_assert": ("@s.eventually", "returned None"),
+    "require_in_property": ("require(p.x)", "require"),
+    "sender_vs_name": ("if sender in self.others:", "name"),
+    "set_order_local": ("self.picked = max(set(self.votes), key=self.votes.count)", "order of a set"),
+    "thread_at_in_set": ('return not (a.at in {"insde"} and b.at in {"insde"})', "insde"),
+    "thread_dict_race_missed": ("for amount in self.bank.accounts.values():", "yield"),
+    "thread_two_shared_identity": ("if self.m.top is old:", "=="),
+    "probes:all_messages": ("@all_messages.always", "InFlight"),
+    "probes:chance": ("self.got = random.choice([0, 1])", "random.choice"),
+    "probes:lossy": ("return System(server=Server(), client=Client(), **more)", "losses"),
+    "probes:many_starts": ("@scenario", "System"),
+    "probes:message_and_process": ("@message_and_process.always", "InFlight"),
+    "probes:message_liveness": ("@message_liveness.eventually", "InFlight"),
+    "probes:ring": ("return System(nodes=[Ringed() for _ in range(3)])", "next"),
+    "probes:send_at_start": ("self.server.ping()", "__init__"),
+    "probes:step_and_other": ("@step_and_other.each_step", "client"),
+    "probes:who_crashes": ("return System(server=Server(), client=Client(), **more)", "crashes"),
+}
+"""The source line that the error points to, and words of its message."""
+
+
+@pytest.fixture(autouse=True)
+def fresh_cases(monkeypatch):
+    """Import each case anew: some change their global variables."""
+    monkeypatch.syspath_prepend(CASES)
+    yield
+    for path in CASES.glob("*.py"):
+        sys.modules.pop(path.stem, None)
+
+
+@both_engines
+@pytest.mark.parametrize("case", VERDICTS)
+def test_verdict(capsys, tmp_path, case, engine):
+    path = tmp_path / "report.json"
+    ran = typed(
+        capsys, "check", *case.split(), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
+    )
+    assert path.exists(), ran.err
+    report = json.loads(path.read_bytes())
+    trace = report["trace"]
+    details = (trace["property"], len(trace["steps"])) if trace else sorted(report["never_occurred"])
+    assert VERDICTS[case] == (ran.code, report["states"], *details)
+    assert "raised" not in ran.err, "the trace is rendered in full"
+
+
+@both_engines
+@pytest.mark.parametrize("case", REFUSALS)
+def test_refusal(capsys, case, engine):
+    source, words = REFUSALS[case]
+    ran = typed(capsys, "check", case, "--engine", engine, "--workers=1")
+    assert_refused(ran, words)
+    path = CASES / f"{case.partition(':')[0]}.py"
+    location = re.search(rf"{path.name}, line (\d+)", ran.err)
+    assert location, ran.err
+    assert source == path.read_text().splitlines()[int(location[1]) - 1].strip()
+
+
+def test_every_case_has_a_result():
+    probes = re.findall(r"@scenario\ndef (\w+)", (CASES / "probes.py").read_text())
+    cases = {path.stem for path in CASES.glob("*.py")} - {"probes"} | {f"probes:{name}" for name in probes}
+    assert cases == {case.split()[0] for case in VERDICTS | REFUSALS}
+
+
+def test_the_zoo_matches_whole_property_names(capsys):
+    ran = typed(capsys, "zoo", "--scenario", "prefix_match:s")
+    assert ran.code == 0
+    assert "SURVIVED" not in ran.out
+
+
+def test_check_matches_whole_property_names():
+    with pytest.raises(WrongUsage, match="unknown property"):
+        check("raft", mutant="vote-twice", violates="one")
