@@ -63,17 +63,25 @@ def run_oracle(program):
     return outcome, search.depth if outcome.verdict == "incomplete" else None
 
 
-def run_seatrial(program, depth=None, engine=ENGINES[0]):
-    """Return the outcome, with the program's class `Mutant` if it has one."""
-    limits = Limits(states=100 * MAX_STATES, depth=depth, deadlock=program.deadlock)
+def run_engines(program, depth, engines=ENGINES):
+    """Return the outcome on each engine, with the program's class `Mutant` if it has one."""
+    limits = Limits(states=1000 * MAX_STATES, depth=depth, deadlock=program.deadlock)
     with _saved(program) as path:
         spec = importlib.util.spec_from_file_location(path.stem, path)
         module = sys.modules[path.stem] = importlib.util.module_from_spec(spec)
-        try:
-            spec.loader.exec_module(module)
-            report = check(module.s, mutant=vars(module).get("Mutant"), limits=limits, engine=engine)
-        except WrongUsage as error:
-            return Outcome("refused", detail=str(error))
+        spec.loader.exec_module(module)
+        return [_check(module, limits, engine) for engine in engines]
+
+
+def run_seatrial(program, depth=None, engine=ENGINES[0]):
+    return run_engines(program, depth, [engine])[0]
+
+
+def _check(module, limits, engine):
+    try:
+        report = check(module.s, mutant=vars(module).get("Mutant"), limits=limits, engine=engine)
+    except WrongUsage as error:
+        return Outcome("refused", detail=str(error))
     result = report.result
     verdict = "liveness violated" if result.exit_code == 13 else report.verdict
     return Outcome(
@@ -95,6 +103,8 @@ def classify(program):
     expected, depth = run_oracle(program)
     try:
         actual = run_seatrial(program, depth)
+    except WrongUsage:  # on import
+        return "refusal"
     except (Exception, SystemExit):  # noqa: BLE001  # an old release may fail in any way
         return "crash"
     if expected.verdict == actual.verdict:

@@ -14,8 +14,9 @@ def bindings(world, *functions):
         for name, hint in hints(function).items()
         if member_class(hint) is hint
     }
+    named = set(signature(functions[0]).parameters) - set(domains)
     for names in product(*domains.values()):
-        if len(set(names)) == len(names):
+        if len(set(names) - named) == len(names):
             yield dict(zip(domains, names, strict=True))
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 class Thread:
     def __init__(self, method):
         self.generator, self.label = method(), "start"
-        self.live, starts_at_yield = _analyze(self.generator.gi_code.co_filename, self.generator.gi_code)
+        _, starts_at_yield = _analyze(self.generator.gi_code.co_filename, self.generator.gi_code)
         if starts_at_yield:
             self.step()
 
@@ -19,13 +19,19 @@ class Thread:
         self.label = next(self.generator, "done")
 
     def state(self):
-        """Return the position, the live variables and the iterators of the enclosing loops."""
-        if inspect.getgeneratorstate(self.generator) != inspect.GEN_SUSPENDED:
-            return self.label
-        frame = self.generator.gi_frame
-        live = {name: value for name, value in frame.f_locals.items() if name in self.live[frame.f_lineno]}
-        loops = [item.__reduce__() for item in gc.get_referents(self.generator) if isinstance(item, Iterator)]
-        return frame.f_lineno, sorted(live.items()), loops
+        is_suspended = inspect.getgeneratorstate(self.generator) == inspect.GEN_SUSPENDED
+        return list(_frames(self.generator)) if is_suspended else self.label
+
+
+def _frames(generator):
+    """Yield the position, the live variables and the loop iterators of a generator and of its helpers."""
+    while generator:
+        frame = generator.gi_frame
+        live = _analyze(frame.f_code.co_filename, frame.f_code)[0][frame.f_lineno]
+        stack = [item for item in gc.get_referents(generator) if not inspect.isgenerator(item)]
+        loops = [item.__reduce__() for item in stack if isinstance(item, Iterator)]
+        yield frame.f_lineno, sorted(item for item in frame.f_locals.items() if item[0] in live), loops
+        generator = generator.gi_yieldfrom
 
 
 @cache
@@ -64,6 +70,8 @@ def _live_before(block, live, jumps, by_line):
                 body = _live_before(node.body, head, jumps | {ast.Break: live, ast.Continue: head}, by_line)
                 head = head | (body - _names(node.target, ast.Store) if is_for else body)
             live = head | _names(node.iter) if is_for else head
+        elif isinstance(node, ast.Try):  # the handlers of generated programs read no variables
+            live = _live_before(node.body + node.finalbody, live, jumps, by_line)
         elif isinstance(node, ast.AugAssign):
             live = live | _names(node, ast.expr_context)
         else:

@@ -68,6 +68,27 @@ class Memory(Shared):
         conditions=["self.memory.cells[0] == 1", "self.memory.owner is self"],
         needs=("threads",),
     ),
+    "thread helpers": Feature(
+        members="def exchange(self, new):\n    old = self.n\n    yield\n    self.n = new\n    return old",
+        needs=("threads",),
+    ),
+    "cached properties": Feature(
+        module="from functools import cached_property",
+        members="@cached_property\ndef first(self):\n    return [self.n]",
+        updates=["self.n = int(not self.first[0])", "self.first[0] = 1"],
+        values=["self.first"],
+    ),
+    "container subclasses": Feature(
+        module="""
+class Versioned(dict):
+    revision = 0
+    def __setitem__(self, key, value):
+        self.revision = (self.revision + 1) % 3
+        super().__setitem__(key, value)""",
+        fields={"store": "Versioned()"},
+        updates=["self.store['k'] = 1", "self.store.clear()"],
+        conditions=["self.store.revision == 2", "'k' in self.store"],
+    ),
     "numbers": Feature(
         values=["1", "1.0", "True", "(1,)", "(True,)", "{1.0}", "'1'", "b'1'", "{1: 0}", "{True: 0}"],
         conditions=["self.slot == 1", "self.slot is True", "type(self.slot) is float"],

@@ -114,7 +114,8 @@ class _Writer:
             return ""
         call = self.pick("peer.put({}, self)", "peer.put(sender=self, value={})", "self.send(peer, {})")
         guard = self.pick("", "require(not self.sent); self.sent = True\n", "require(not self.n)\n")
-        return guard + block("for peer in self.peers", call.format(self.value()))
+        targets = self.pick("self.peers", "self.peers", "self.peers", "[self, *self.peers]")
+        return guard + block(f"for peer in {targets}", call.format(self.value()))
 
     def method(self, mark, header, *lines):
         decorators = self.pick([mark], *self.options_of("decorators", [mark, "@traced"], ["@traced", mark]))
@@ -141,6 +142,14 @@ class _Writer:
                 "old = self.n\nyield\nself.n = (old + 1) % 3",
                 f"held = {self.value()}\nyield\nself.slot = held",
                 "yield\nrequire(any(self.n == k for k in range(2)))",
+                *self.options_of("shared", "cells = self.memory.cells\nyield\ncells[0] ^= 1"),
+                *self.options_of("shared", "for cell in self.memory.cells:\n    yield\n    self.n = cell"),
+                *self.options_of(
+                    "thread helpers",
+                    "yield from self.exchange(1)",
+                    "self.slot = yield from self.exchange(int(not self.n))",
+                    "try:\n    yield\n    self.n = 2 // self.n\nexcept ZeroDivisionError:\n    self.n = 1",
+                ),
             )
         inner, condition = self.thread_block(depth - 1), self.condition()
         return self.pick(

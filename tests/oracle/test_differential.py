@@ -6,7 +6,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from differential import ENGINES, examples, run_oracle, run_seatrial
+from differential import examples, run_engines, run_oracle
 from hypothesis import assume, given, seed
 from program_features import FEATURES
 from random_programs import ENVIRONMENTS, programs
@@ -16,8 +16,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
 def assert_agreement(program):
     expected, depth = run_oracle(program)
-    for engine in ENGINES:
-        assert expected == run_seatrial(program, depth, engine), engine.name
+    assert [expected, expected] == run_engines(program, depth)
     return expected.verdict
 
 

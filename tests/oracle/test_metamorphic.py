@@ -14,7 +14,7 @@ from oracle_api import FAULTS
 from program_features import FEATURES
 from random_programs import programs
 
-from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.search.engines import Engine
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
@@ -115,7 +115,7 @@ def test_symmetry_reduction_keeps_the_verdict(number):
     invariant = "@s.always\ndef claim(a: Node, b: Node):\n    return a.n + b.n < 3"
     for drawn in sample(programs(["aliases", "enums", "sentinels", "messages"], [{}]), number):
         program = replace(drawn, members=("nodes=[Node(True), Node(True)]",), properties=invariant)
-        full, reduced = (run_seatrial(program, 4, Engine(REFERENCE, symmetric=on)) for on in (False, True))
+        full, reduced = (run_seatrial(program, 4, Engine(symmetric=on)) for on in (False, True))
         assert replace(full, states=reduced.states) == reduced, program
         saved_states += full.states - reduced.states
     assert saved_states > 0

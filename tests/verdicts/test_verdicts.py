@@ -24,7 +24,7 @@ VERDICTS = {
     "assert_in_helper": (HOLDS, 2),
     "cached_property_field": (HOLDS, 2),
     "dataclass_in_log_line": (HOLDS, 2),
-    "deadlock_with_faults --deadlock": (DEADLOCK, 10, "deadlock", 2),
+    "deadlock_with_faults --deadlock": (DEADLOCK, 12, "deadlock", 2),
     "deadlock_with_faults --deadlock --crashes 0": (DEADLOCK, 4, "deadlock", 2),
     "deadlock_with_faults --deadlock --crashes 0 --cuts 1": (DEADLOCK, 11, "deadlock", 2),
     "decorated_star_args": (HOLDS, 2),
@@ -71,8 +71,7 @@ VERDICTS = {
     "will_with_idle_choice --count 1": (LIVENESS, 4, "done", 2),
     "probes:choice_in_handler": (VIOLATED, 2, "no-failure", 1),
     "probes:fifo": (HOLDS, 44),  # 4 positions of the ball, 11 sequence numbers
-    "probes:fifo --no-ordered": (HOLDS, 4),
-    "probes:global_step": (HOLDS, 3),
+    "probes:fifo --ordered 0": (HOLDS, 4),
     "probes:leads_to": (HOLDS, 3),
     "probes:lossy_true": (LIVENESS, 4, "arrives", 2),
     "probes:not_oneself": (HOLDS, 4),
@@ -87,24 +86,30 @@ REFUSALS = {
     "inflight_and_process": ("@s.always", "InFlight"),
     "late_random": ("self.bad = random.random() < 0.01", "random.random"),
     "none_with_assert": ("@s.eventually", "returned None"),
-    "require_in_property": ("require(p.x)", "require"),
+    "require_in_property": ("@s.always", "require"),
     "sender_vs_name": ("if sender in self.others:", "name"),
     "set_order_local": ("self.picked = max(set(self.votes), key=self.votes.count)", "order of a set"),
-    "thread_at_in_set": ('return not (a.at in {"insde"} and b.at in {"insde"})', "insde"),
+    "thread_at_in_set": ("@s.always", "insde"),
     "thread_dict_race_missed": ("for amount in self.bank.accounts.values():", "yield"),
     "thread_two_shared_identity": ("if self.m.top is old:", "=="),
     "probes:all_messages": ("@all_messages.always", "InFlight"),
     "probes:chance": ("self.got = random.choice([0, 1])", "random.choice"),
+    "probes:global_step": ("@global_step.each_step", "one process"),
     "probes:lossy": ("return System(server=Server(), client=Client(), **more)", "losses"),
     "probes:many_starts": ("@scenario", "System"),
     "probes:message_and_process": ("@message_and_process.always", "InFlight"),
     "probes:message_liveness": ("@message_liveness.eventually", "InFlight"),
-    "probes:ring": ("return System(nodes=[Ringed() for _ in range(3)])", "next"),
-    "probes:send_at_start": ("self.server.ping()", "__init__"),
-    "probes:step_and_other": ("@step_and_other.each_step", "client"),
+    "probes:ring": ("class Ringed(Process):", "next"),
+    "probes:send_at_start": ("self.server.ping()", "before System fills it in"),
+    "probes:step_and_other": ("@step_and_other.each_step", "one process"),
     "probes:who_crashes": ("return System(server=Server(), client=Client(), **more)", "crashes"),
 }
 """The source line that the error points to, and words of its message."""
+
+
+def arguments(case):
+    name, *options = case.split()
+    return name if ":" in name else f"{name}:s", *options
 
 
 @pytest.fixture(autouse=True)
@@ -121,7 +126,7 @@ def fresh_cases(monkeypatch):
 def test_verdict(capsys, tmp_path, case, engine):
     path = tmp_path / "report.json"
     ran = typed(
-        capsys, "check", *case.split(), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
+        capsys, "check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
     )
     assert path.exists(), ran.err
     report = json.loads(path.read_bytes())
@@ -135,12 +140,13 @@ def test_verdict(capsys, tmp_path, case, engine):
 @pytest.mark.parametrize("case", REFUSALS)
 def test_refusal(capsys, case, engine):
     source, words = REFUSALS[case]
-    ran = typed(capsys, "check", case, "--engine", engine, "--workers=1")
-    assert_refused(ran, words)
+    ran = typed(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
+    assert words in ran.err, ran
+    assert_refused(ran)
     path = CASES / f"{case.partition(':')[0]}.py"
     location = re.search(rf"{path.name}, line (\d+)", ran.err)
     assert location, ran.err
-    assert source == path.read_text().splitlines()[int(location[1]) - 1].strip()
+    assert source == path.read_text().splitlines()[int(location[1]) - 1].strip(), ran.err
 
 
 def test_every_case_has_a_result():
@@ -156,5 +162,5 @@ def test_the_zoo_matches_whole_property_names(capsys):
 
 
 def test_check_matches_whole_property_names():
-    with pytest.raises(WrongUsage, match="unknown property"):
+    with pytest.raises(WrongUsage, match="no property 'one'"):
         check("raft", mutant="vote-twice", violates="one")
