@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 import pytest
 
-from seatrial import Process, Shared, System, may, require, timeout, will
+from seatrial import Process, Shared, System, WrongUsage, may, require, timeout, will
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.objects.scenario import Scenario
@@ -135,6 +135,9 @@ class Hearer(Process):
     def hear(self) -> None:
         self.has_heard = True
 
+    def _hear(self) -> None:
+        self.hear()
+
 
 class Waiter(Process):
     is_over = False
@@ -207,7 +210,7 @@ def hides_mistake(one: Cheat) -> None:
 
 
 def sends_private(one: Cheat) -> None:
-    one.hearer._hear()  # type: ignore[attr-defined]  # what is tested
+    one.hearer._hear()
 
 
 class Memory(Shared):
@@ -232,7 +235,7 @@ class Teacher(Process):
 
 
 def cheats(does: Callable[[Any], None], told: str) -> tuple[Callable[[], System], str, Any, str]:
-    """Return a system in which a process may do that; it is told as a violation."""
+    """Return a system in which a process may do that, and the expected error."""
     kind = type("Cheater", (Cheat,), {"go": may(does), "__module__": __name__})
     return lambda: System(p=kind(), hearer=Hearer()), "always", lambda p: not p.is_bad, told
 
@@ -266,20 +269,24 @@ SYSTEMS: dict[str, tuple[Callable[[], System], str, Callable[..., object], str]]
         "always", lambda b, hearer: hearer.has_heard or not b.is_early, "b.is_early is yes",
     ),
     "choice": (lambda: System(p=Coin()), "eventually", lambda p: p.has_won, "p.has_won is no"),
+}  # fmt: skip
+"""A system, its property, and part of the counterexample's message; or that it holds."""
+
+REFUSED = {
     "singleton": cheats(changes_singleton, "it changes the global REGISTRY"),
     "class": cheats(changes_class, "it changes the global Registry"),
     "counter": cheats(counts_for_all, "it changes the global NUMBERS"),
-    "order of a difference": cheats(takes_any, "it does not always do the same"),
-    "order of a frozenset": cheats(takes_any_fixed, "it does not always do the same"),
-    "answer": cheats(uses_answer, "hear to hearer is a message and brings no answer"),
+    "order of a difference": cheats(takes_any, "depends on the iteration order of a set"),
+    "order of a frozenset": cheats(takes_any_fixed, "depends on the iteration order of a set"),
+    "answer": cheats(uses_answer, "hear to hearer is a message and has no result"),
     "hidden mistake": cheats(hides_mistake, "hearer.has_heard is read by another process"),
     "private message": cheats(sends_private, "_hear is sent to hearer, and is private"),
     "shared by a message": (
         lambda: System(pupil=LearnsMemory(), teacher=Teacher(), memory=Memory(), limits={"messages": 1}),
-        "always", lambda pupil: not pupil.has_learned, "memory is shared, and known from a message",
+        "always", lambda pupil: not pupil.has_learned, "memory is shared, but not with this process",
     ),
 }  # fmt: skip
-"""A system, what is said of it, and part of the sentence of the counterexample; or that it holds."""
+"""The same for unsupported usage, with part of the error message."""
 
 
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
@@ -293,3 +300,13 @@ def test_verdict(
     report = check(scenario, engine=Engine(engine))
     assert ("holds" if told == HOLDS else "violated") == report.verdict
     assert report.trace is None or told in report.trace.finding
+
+
+@pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
+@pytest.mark.parametrize(("make", "when", "predicate", "message"), REFUSED.values(), ids=REFUSED)
+def test_refusal(make, when, predicate, message, engine):
+    """Unsupported usage gets no verdict, and the error has the file and the line."""
+    scenario = Scenario(make)
+    getattr(scenario, when)(predicate)
+    with pytest.raises(WrongUsage, match=rf"{message}.*\(test_once_held.py, line \d+\)"):
+        check(scenario, engine=Engine(engine))

@@ -109,7 +109,7 @@ class Search:
                 self.violated.add("no_failure")
             elif world.is_within_limits():
                 self.transitions += 1
-                self.occurred.add(step[2] if kind == "act" else kind)
+                self.occurred.add((step[2], mode) if kind == "act" else kind)
                 node.edges.append((obligation, self._visit(world, path)))
                 for _, function, _ in self._properties("each_step"):
                     self._record(function, in_step(function, node.world, world))
@@ -133,10 +133,10 @@ class Search:
             return self._outcome("undetermined")
         world = nodes[0].world
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
-        expected |= {name for member in world.members.values() for name in actions(type(member))}
+        expected |= {action for member in world.members.values() for action in actions(type(member)).items()}
         expected |= {fault for fault in FAULTS if world.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)
-        return self._outcome("vacuous" if missing else "holds", detail=" ".join(missing))
+        return self._outcome("vacuous" if missing else "holds", detail=str(missing))
 
     def _outcome(self, verdict, length=None, detail=""):
         states = None if "no_failure" in self.violated else len(self.nodes)

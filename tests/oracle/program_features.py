@@ -189,7 +189,12 @@ class Log:
             "self.n = int(any(isinstance(peer, Node) for peer in self.peers))",
             "self.n = int(type(self.slot) is type(self))",
         ],
-        values=["self", "set(self.peers)", "copy.deepcopy({peer: 0 for peer in self.peers})"],
+        values=[
+            "self",
+            "set(self.peers)",
+            "len([peer for peer in set(self.peers) if peer != self])",
+            "copy.deepcopy({peer: 0 for peer in self.peers})",
+        ],
         conditions=["isinstance(self.slot, Node)", "any(self.slot is peer for peer in self.peers)"],
         needs=("messages",),
     ),

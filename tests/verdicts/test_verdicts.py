@@ -65,6 +65,7 @@ VERDICTS = {
     "subclass_fairness": (LIVENESS, 4, "lazy-finishes", 1),
     "subclass_fairness_swapped": (HOLDS, 4),
     "sys_exit": (VIOLATED, 4, "no-failure", 2),
+    "thread_dict_race_missed": (VIOLATED, 12, "no-failure", 4),
     "thread_self_in_comprehension": (HOLDS, 3),
     "underscore_twin": (HOLDS, 2),
     "will_with_idle_choice": (LIVENESS, 2, "done", 0),
@@ -78,11 +79,11 @@ VERDICTS = {
     "probes:one_and_all": (HOLDS, 4),
     "probes:to_oneself": (VACUOUS, 1, "deliver", "go"),
 }
-"""The exit code and the state count; then the violated property and the trace length, or what never occurred."""
+"""Exit code and state count; then the violated property and the trace length, or what never occurred."""
 
 REFUSALS = {
     "async_method": ("@may", "async"),
-    "global_via_helper": ("CHOSEN.add(v)", "CHOSEN"),
+    "global_via_helper": ("@may", "CHOSEN"),
     "inflight_and_process": ("@s.always", "InFlight"),
     "late_random": ("self.bad = random.random() < 0.01", "random.random"),
     "none_with_assert": ("@s.eventually", "returned None"),
@@ -90,7 +91,6 @@ REFUSALS = {
     "sender_vs_name": ("if sender in self.others:", "name"),
     "set_order_local": ("self.picked = max(set(self.votes), key=self.votes.count)", "order of a set"),
     "thread_at_in_set": ("@s.always", "insde"),
-    "thread_dict_race_missed": ("for amount in self.bank.accounts.values():", "yield"),
     "thread_two_shared_identity": ("if self.m.top is old:", "=="),
     "probes:all_messages": ("@all_messages.always", "InFlight"),
     "probes:chance": ("self.got = random.choice([0, 1])", "random.choice"),
@@ -162,5 +162,5 @@ def test_the_zoo_matches_whole_property_names(capsys):
 
 
 def test_check_matches_whole_property_names():
-    with pytest.raises(WrongUsage, match="no property 'one'"):
+    with pytest.raises(WrongUsage, match="no property of raft 'one'"):
         check("raft", mutant="vote-twice", violates="one")
