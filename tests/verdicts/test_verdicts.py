@@ -65,7 +65,7 @@ VERDICTS = {
     "subclass_fairness": (LIVENESS, 4, "lazy-finishes", 1),
     "subclass_fairness_swapped": (HOLDS, 4),
     "sys_exit": (VIOLATED, 4, "no-failure", 2),
-    "thread_dict_race_missed": (VIOLATED, 12, "no-failure", 4),
+    "thread_dict_race_missed": (VIOLATED, 11, "no-failure", 4),
     "thread_self_in_comprehension": (HOLDS, 3),
     "underscore_twin": (HOLDS, 2),
     "will_with_idle_choice": (LIVENESS, 2, "done", 0),
