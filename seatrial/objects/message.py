@@ -216,7 +216,9 @@ class Reference:
         if STEP.is_formatting:
             raise Unreadable
         if STEP.outbox is None:
-            raise Mistake(f"it reads {self._name}.{name}; make {self._name} a parameter of the property")
+            raise Mistake(
+                f"it reads {self._name}.{name}; make {self._name} a parameter (not possible in each_step)"
+            )
         self._refuse_shared()
         remedy = "send the value in a message"
         if _is_comparing():

@@ -58,7 +58,9 @@ class Preflight:
                     reached.update(system.known[name][field])
                 elif field in system.start[name].names_:
                     reached.update(
-                        other for other, state in system.start.items() if following in state.names_
+                        other
+                        for other, state in system.start.items()
+                        if following in state.names_ or hasattr(type(system.places[other]), following)
                     )
             found.extend([other for other in system.places if other in reached and other not in found])
         return tuple(found)

@@ -1,6 +1,7 @@
 """The scenario of a Python model: a function that returns a `System`, and its properties."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from functools import partial
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
@@ -143,7 +144,10 @@ class Scenario:
         for name in self.enables:
             if name not in declared:
                 raise unknown(f"parameter of {self.name}", name, declared)
-        parameters = tuple(_parameter(given, self.enables.get(name, ())) for name, given in declared.items())
+        with _locating(self.make):
+            parameters = tuple(
+                _parameter(given, self.enables.get(name, ())) for name, given in declared.items()
+            )
         return _compile(self, parameters, {parameter.name: parameter.default for parameter in parameters})
 
 
@@ -153,6 +157,17 @@ def scenario(make: Callable[..., System] = _OMITTED) -> Scenario:
     Each parameter needs an int or bool default. It becomes a command-line option and an argument of `check`.
     """
     return cast("Scenario", Scenario) if make is _OMITTED else Scenario(make)
+
+
+@contextmanager
+def _locating(make: Callable[..., System]) -> Iterator[None]:
+    """Point a refusal that has no file and line at the scenario function."""
+    try:
+        yield
+    except WrongUsage as error:
+        if ", line " in str(error):
+            raise
+        raise WrongUsage(f"{error}{defined_at(make)}") from None
 
 
 def _initial_states(system: System) -> object:
@@ -179,11 +194,16 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
     """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
     system, arguments = source.system(values), source.arguments(values)
     properties = [prop for statement in source.statements for prop in statement.compile(system, arguments)]
+
+    def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
+        with _locating(source.make):
+            return compiled(source.system(given, mutant))
+
     return _Compiled(
         name=source.name,
         sentence=sentence_of(source.make) or source.name,
         parameters=parameters,
-        build=lambda given, mutant: compiled(source.system(given, mutant)),
+        build=build,
         properties=tuple(prop for prop in properties if isinstance(prop, Property)),
         liveness=tuple(prop for prop in properties if isinstance(prop, LivenessProperty)),
         protocol=Process,
