@@ -30,6 +30,7 @@ from seatrial.objects.purity import (
     is_exempt,
     refuse_call,
 )
+from seatrial.objects.reducers import REBUILT
 
 _SEED = Random.seed.__code__
 
@@ -161,6 +162,9 @@ class Monitor:
                 )  # watch it once it is imported
         elif not is_user_code(code, frame.f_globals) or (self._attempt.is_setup and is_generated(code)):
             external.codes[id(code)] = code
+        elif id(code) in REBUILT:
+            external.add_code(code, frame.f_globals)
+            external.add(None, "")
         elif not is_exempt(frame):
             identity = code, code.co_filename, code.co_qualname
             if identity in self._discovered and not external.find_functions(code):

@@ -15,6 +15,9 @@ from seatrial.objects.origin import is_user_code, original_code
 Recipe = tuple[Any, ...]
 """A result of ``__reduce__``."""
 
+REBUILT: set[int] = set()
+"""The ids of the code objects from `runnable`. The cells of their functions belong to the state."""
+
 _PARTS = ("keys", "values", "items")
 VIEWS = {type(getattr(cls(), part)()): part for cls in (dict, OrderedDict) for part in _PARTS}
 """The method that returns each type of dict view."""
@@ -57,7 +60,10 @@ def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
     """Return the code for a function that is rebuilt in each step, where the guard cannot find it."""
     from seatrial.objects.instrument import instrument_code  # noqa: PLC0415  # slow to import
 
-    return instrument_code(code, namespace) if is_user_code(code, namespace) else code
+    if is_user_code(code, namespace):
+        code = instrument_code(code, namespace)
+        REBUILT.add(id(code))
+    return code
 
 
 def function(code: CodeType, cells: Any, defaults: Any, keywords: Any) -> FunctionType:

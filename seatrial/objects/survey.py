@@ -66,7 +66,10 @@ class _Names:
                 self._read(nested)
 
 
-_names_in = lru_cache(4096)(_Names)
+@lru_cache(4096)
+def _names_in(code: CodeType, _identity: int) -> _Names:
+    """Memoize by identity too: code objects of different files can be equal."""
+    return _Names(code)
 
 
 def _is_foreign(module: object) -> bool:
@@ -83,7 +86,7 @@ class Survey:
     """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
 
     def __init__(self, roots: Iterable[object], reach: Reach = Reach.FIELD) -> None:
-        self.generators: dict[CodeType, dict[str, Any]] = {}
+        self.generators: list[tuple[CodeType, dict[str, Any]]] = []
         """The code of each generator function, with its globals."""
         self._stored: set[str] = set()
         self._compared: set[str] = set()
@@ -189,7 +192,7 @@ class Survey:
         self._queue.append((vars(function).get("__wrapped__"), reach, ""))
         if _is_foreign(namespace.get("__name__")):
             return
-        names = _names_in(code)
+        names = _names_in(code, id(code))
         self._namespaces[id(namespace)] = namespace
         self._stored |= names.stored
         if code.co_name not in _CONSTRUCTORS and names.attributes & {
@@ -201,7 +204,7 @@ class Survey:
             self._stored.add("*")
         self._compared |= names.compared
         self._of_class |= names.of_class
-        self.generators.update(dict.fromkeys(names.generators, namespace))
+        self.generators.extend((generator, namespace) for generator in names.generators)
         is_setup = reach is Reach.FIELD and code.co_name in _CONSTRUCTORS
         of_globals = Reach.DECLARED if is_setup else Reach.MENTIONED
         variables = [(name, namespace.get(name), of_globals) for name in sorted(names.loaded)]

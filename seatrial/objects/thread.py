@@ -78,7 +78,7 @@ def link_threads(processes: Collection[object], shared: type, survey: Survey) ->
     register_shared((process for process in processes if isinstance(process, shared)), survey)
     bases = {base for process in processes for base in type(process).__mro__}
     for step in (step for base in bases for step in _steps(base) if step.delegates):
-        for code, namespace in survey.generators.items():
+        for code, namespace in survey.generators:
             for stop in getattr(compile_helper(code, namespace), "stops", ()):
                 if stop.label != DONE and (stop.is_named or step.is_wrapped):
                     step.stops.setdefault(stop.label, stop.text if stop.is_named else f"{step.__name__}()")

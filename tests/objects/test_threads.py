@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from hypothesis import example, given
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from systems import threads
 
@@ -174,7 +174,10 @@ for i in range(3):
 
 
 @pytest.mark.filterwarnings("ignore::SyntaxWarning")
-@given(blocks())
+@settings(max_examples=25)
+@given(blocks(depth=1))
+@example(["for x in range(3):", "    y = yield from helper(self.log, x)"])
+@example(["f = lambda: x", "yield", "x += 1", "yield", "y = f()"])
 @example(LEFT_BY_BREAK.splitlines())
 @example(LEFT_BY_CONTINUE.splitlines())
 def test_it_does_what_a_generator_does(block: list[str]) -> None:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.objects.constants import code_constant
-from seatrial.objects.origin import original_code
+from seatrial.objects.origin import add_model_package, original_code
 from seatrial.objects.reducers import runnable
 from seatrial.objects.threads.cursor import cursor
 from seatrial.objects.threads.lowering import Lowering
@@ -62,6 +62,7 @@ class Resumable:
         self.delegates = contains(tree.body, ast.YieldFrom)
         if is_thread:
             _prepare_thread(code, tree, may_return=self.delegates)
+            add_model_package(str(namespace.get("__name__")))
         self._namespace = namespace
         self._owner = [*code.co_qualname.replace(".<locals>", "").split(".")[-2:-1], "_"][0]
         self.receiver = code.co_varnames[0] if code.co_argcount else hidden("receiver")
@@ -94,7 +95,7 @@ class Resumable:
         names = {name for stop in self.stops for name in stop.live}
         self.variables = sorted({*names, *self._captured.values()})
         restored = names.union(code.co_varnames[: _parameter_count(code)]) - {self.receiver}
-        self._code = self._compile(code, tree, sorted(restored - self._captured.keys()))
+        self._code = runnable(self._compile(code, tree, sorted(restored - self._captured.keys())), namespace)
 
     def _mangled(self, name: str) -> str:
         is_private = name.startswith("__") and not name.endswith("__") and self._owner != "_"
@@ -146,7 +147,7 @@ class Resumable:
 
     def _function(self, cells: Mapping[str, CellType]) -> FunctionType:
         closure = tuple([cells[name] for name in self._code.co_freevars])
-        return FunctionType(runnable(self._code, self._namespace), self._namespace, None, None, closure)
+        return FunctionType(self._code, self._namespace, None, None, closure)
 
     def label(self, suspension: Suspension, *, named_only: bool = False) -> str | None:
         """Return the label of a position. That of a helper takes precedence if it was given explicitly."""
@@ -191,10 +192,16 @@ def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str
     """Compile a generator function for ``yield from``, or return why that is not possible."""
     if id(code) not in _helpers:
         code_constant(code, namespace)
+        hook = sys.getprofile()
         try:
+            if isinstance(hook, FunctionType):  # the guard would blame a step for reading the source
+                sys.setprofile(None)
             _helpers[id(code)] = Resumable(code, namespace)
         except WrongUsage as error:
             _helpers[id(code)] = str(error)
+        finally:
+            if isinstance(hook, FunctionType):
+                sys.setprofile(hook)
     return _helpers[id(code)]
 
 
