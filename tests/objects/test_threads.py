@@ -177,7 +177,7 @@ for i in range(3):
 @settings(max_examples=25)
 @given(blocks(depth=1))
 @example(["for x in range(3):", "    y = yield from helper(self.log, x)"])
-@example(["f = lambda: x", "yield", "x += 1", "yield", "y = f()"])
+@example(["f = lambda: x", "yield", "x += 1", "yield", "y = f() + len([x for x in range(x)])"])
 @example(LEFT_BY_BREAK.splitlines())
 @example(LEFT_BY_CONTINUE.splitlines())
 def test_it_does_what_a_generator_does(block: list[str]) -> None:

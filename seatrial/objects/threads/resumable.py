@@ -69,6 +69,7 @@ class Resumable:
         nested = [part for node in walk(tree.body) if isinstance(node, SCOPES) for part in ast.walk(node)]
         captured = {node.id for node in nested if isinstance(node, ast.Name)} & {*code.co_cellvars}
         self._captured = {name: hidden(f"cell_{name}") for name in sorted(captured - {self.receiver})}
+        _separate_comprehensions(tree, captured)
         lowered = Lowering().block(tree.body)
         self._iterators = sorted({iterator_name(node) for node in walk(lowered) if isinstance(node, ast.For)})
         live, rewriting = live_variables(lowered), Rewriting()
@@ -162,6 +163,19 @@ def _parameter_count(code: CodeType) -> int:
         + code.co_kwonlyargcount
         + (code.co_flags & (CO_VARARGS | CO_VARKEYWORDS)).bit_count()
     )
+
+
+def _separate_comprehensions(tree: ast.FunctionDef, captured: set[str]) -> None:
+    """Rename comprehension variables that shadow captured ones: `bytecode` cannot read that since 3.12."""
+    for node in walk(tree.body):
+        if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp):
+            targets = walk(clause.target for clause in node.generators)
+            shadowed = captured & {target.id for target in targets if isinstance(target, ast.Name)}
+            for part in {*ast.walk(node)} - {*ast.walk(node.generators[0].iter)}:
+                if isinstance(part, ast.Name) and part.id in shadowed:
+                    part.id = hidden(f"inner_{part.id}")
+                elif isinstance(part, ast.arg) and part.arg in shadowed:
+                    part.arg = hidden(f"inner_{part.arg}")
 
 
 def _prepare_thread(code: CodeType, tree: ast.FunctionDef, *, may_return: bool) -> None:
