@@ -32,6 +32,8 @@ class Attempt:
     reducing: FrameType | None = None
     """The generator expression, if any, whose consumer ignores order."""
     skipped_choices = 0
+    is_locating = False
+    """Whether to record the locations of choice points, which is slow."""
     is_running = False
     is_setup = False
     must_repeat = False
@@ -46,7 +48,7 @@ class Attempt:
     def choose(self, alternatives: int) -> int:
         """Record a choice point, and return the alternative to take."""
         index = len(self.choices)
-        self.choices += ((alternatives, user_location()),)
+        self.choices += ((alternatives, user_location() if self.is_locating else ""),)
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
     def arrange(self, items: list[Any]) -> list[Any]:
@@ -60,11 +62,11 @@ class Attempt:
         is_backward, start = divmod(order, size)
         return (items[start:] + items[:start])[:: -1 if is_backward else 1]
 
-    def alternatives(self) -> Iterator[tuple[Plan, str]]:
-        """Yield each plan that deviates from this one at one later choice point, with its location."""
-        for index, (count, location) in enumerate(self.choices[len(self.plan) :]):
+    def alternatives(self) -> Iterator[Plan]:
+        """Yield each plan that deviates from this one at one later choice point."""
+        for index, (count, _) in enumerate(self.choices[len(self.plan) :]):
             for alternative in range(1, count):
-                yield (*self.plan, *[0] * index, alternative), location
+                yield (*self.plan, *[0] * index, alternative)
 
     def abandon_shortcuts(self) -> None:
         """Ask for another run, in which every iteration is a choice point."""

@@ -66,11 +66,11 @@ class _Evaluation(Generic[T]):
     ) -> None:
         self._body, self._question, self._is_setup = body, question, is_setup
 
-    def run(self, plan: Plan = ()) -> tuple[Attempt, T]:
+    def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
         outer = current.attempt
         while True:
             attempt = self._attempt = Attempt()
-            attempt.plan, attempt.unordered = plan, self._unordered
+            attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
             attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
             try:
                 current.attempt = attempt
@@ -99,7 +99,7 @@ class _Evaluation(Generic[T]):
             raise Mistake("it builds a different system each time; use only its parameters and constants")
         plans, spare = deque(first.alternatives()), MAX_COMBINATIONS
         while plans:
-            plan, where = plans.popleft()
+            plan = plans.popleft()
             other, other_result = self.run(plan)
             if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
                 return self.compare_orders(*self.run(), key)
@@ -108,6 +108,8 @@ class _Evaluation(Generic[T]):
                 if keys := set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders)):
                     self._unordered |= keys
                     return self.compare_orders(*self.run(), key)
+                choices = self.run(plan, is_locating=True)[0].choices[: len(plan)]
+                where = choices[-1][1] if choices else self.location
                 raise Mistake(
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
                     f"use sorted(), or make the choice a parameter of an action ({where})"

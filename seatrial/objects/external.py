@@ -148,15 +148,18 @@ class ExternalState:
         names = [name for _, name in self._bindings]
         probes = [probe for probe, _, _ in self._probes]
 
-        def read() -> tuple[list[Any], list[Any]]:
-            objects = [*gc.get_referents(*containers), *chain(*dicts), *map(call, getters, names)]
-            return objects, [len(objects), *map(len, sized), *map(call, probes)]
-
-        saved_objects, saved_values = read()
+        containers = [value for value in containers if type(value) not in {dict, list, set, deque} or value]
+        sizes, bound = [*map(len, sized)], [*map(call, getters, names)]
+        contents, readings = [*gc.get_referents(*containers), *chain(*dicts)], [*map(call, probes)]
 
         def is_unchanged() -> bool:
-            objects, values = read()
-            return values == saved_values and all(map(is_, objects, saved_objects))
+            if containers:
+                now = [*gc.get_referents(*containers), *chain(*dicts)]
+                if len(now) != len(contents) or not all(map(is_, now, contents)):
+                    return False
+            if probes and [*map(call, probes)] != readings:
+                return False
+            return [*map(len, sized)] == sizes and all(map(is_, map(call, getters, names), bound))
 
         return is_unchanged
 
@@ -284,7 +287,9 @@ class ExternalState:
         kind = type(value)
         if isinstance(value, Collection) and not is_user_class(kind) and kind.__module__ != "collections":
             # A library's container may update its private indexes when it is read.
-            read: Callable[[], list[Any]] = partial(list, value.items() if isinstance(value, Mapping) else value)
+            read: Callable[[], list[Any]] = partial(
+                list, value.items() if isinstance(value, Mapping) else value
+            )
             self._probe(read, label)
             self._follow(read(), label)
             return

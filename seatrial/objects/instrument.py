@@ -34,7 +34,16 @@ _PRODUCERS = {
     *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
     *("CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET"),
 }
-_BLIND_CONSUMERS = ("POP_", "STORE_FAST", "STORE_ATTR", "CONTAINS_OP", "TO_BOOL", "UNARY_NOT")
+_BLIND_CONSUMERS = (
+    "POP_",
+    "STORE_FAST",
+    "STORE_ATTR",
+    "CONTAINS_OP",
+    "BINARY_SUBSCR",
+    "STORE_SUBSCR",
+    "TO_BOOL",
+    "UNARY_NOT",
+)
 _ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD"}
 _CLOSURE_SETUP = ("LOAD_CLOSURE", "LOAD_FAST", "BUILD_TUPLE", "POP_TOP", "NOT_TAKEN")
 _FUSED = {
@@ -75,10 +84,6 @@ _ADAPTERS: dict[type, Callable[[Any], Any]] = {
     defaultdict: _adapt_defaultdict,
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
-
-
-def _adapt(value: Any) -> Any:
-    return _ADAPTERS[type(value)](value)
 
 
 def _is_same(left: object, right: object) -> bool:
@@ -171,6 +176,8 @@ def _load_global(
     name: str, following: list[Any], namespace: Mapping[str, Any], *, is_called: bool
 ) -> list[Any]:
     load = Instr("LOAD_GLOBAL", (False, name))
+    if is_called and type(namespace.get(name)) is FunctionType:
+        return [load]
     if name in namespace or name not in _PURE_BUILTINS:
         return [load, *_inspect(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
@@ -195,7 +202,8 @@ def _inspect(following: list[Any]) -> list[Any]:
     done = Label()
     test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
     skip = Instr("POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE", done)
-    return [*test, skip, *_apply(_adapt), done]
+    adapt = [Instr("COPY", 1), *_apply(type), *_apply(_ADAPTERS.get), Instr("SWAP", 2), *_call(0)]
+    return [*test, skip, *adapt, done]
 
 
 def _constant(value: Any) -> Instr:

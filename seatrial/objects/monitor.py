@@ -122,7 +122,8 @@ class Monitor:
         def hook(frame: FrameType, event: str, argument: Any) -> None:
             if event == "c_call":
                 owner = argument.__self__
-                if type(owner) not in PURE_OWNERS and (owner is not builtins or argument is input):
+                is_pure = owner is sys or owner is builtins or type(owner) in PURE_OWNERS
+                if not is_pure or argument is input:
                     self._on_c_call(frame, argument)
             elif event == "call":
                 if id(frame.f_code) not in codes:
@@ -134,8 +135,6 @@ class Monitor:
 
     def _on_c_call(self, frame: FrameType, function: Any) -> None:
         owner = function.__self__
-        if owner is sys:
-            return
         if issubclass(type(owner), Random) and (owner is not GLOBAL_RANDOM or self._attempt.is_setup):
             if function.__name__ == "setstate":
                 self._is_seeded[owner] = True

@@ -69,7 +69,7 @@ def is_generated(code: CodeType) -> bool:
 def user_location(error: BaseException | None = None) -> str:
     """Return the model's innermost file and line, in a traceback or on the stack; "" if there is none."""
     frames: Iterable[tuple[FrameType, int]] = (
-        reversed(list(walk_tb(error.__traceback__))) if error else walk_stack(sys._getframe())
+        reversed(list(walk_tb(error.__traceback__))) if error else walk_stack(sys._getframe(1))
     )
     for frame, line in frames:
         if is_user_module(frame.f_globals) and not is_generated(frame.f_code):

@@ -3,6 +3,7 @@
 import io
 import random
 import sys
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterator
 from functools import partial
 from types import BuiltinFunctionType, FrameType, ModuleType
@@ -11,7 +12,7 @@ from typing import Any
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import running
 from seatrial.objects.origin import is_internal, is_user_code, user_location
-from seatrial.objects.sets import has_stable_hash
+from seatrial.objects.sets import FrozenInOrder, InOrder, Mirror, has_stable_hash
 
 _IMPURE_MODULES = {
     *("time", "posix", "nt", "io", "_io", "_socket", "socket", "select"),
@@ -24,12 +25,39 @@ _IMPURE_NAMES = {
     "_thread": {"start_new_thread", "start_joinable_thread"},
 }
 OUTPUT_PACKAGES = {"logging", "warnings", "_py_warnings", "traceback", "loguru", "structlog", "rich"}
-_TOOL_PACKAGES = {"importlib", "_frozen_importlib", "_pytest", "coverage", "ipykernel", "bdb", "pdb"}
+_TOOL_PACKAGES = {
+    "importlib",
+    "_frozen_importlib",
+    "_pytest",
+    "coverage",
+    "ipykernel",
+    "bdb",
+    "pdb",
+    "inspect",
+    "linecache",
+}
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = "make the value a parameter of an action, so that every possibility is checked"
 
-PURE_OWNERS = frozenset({list, dict, set, frozenset, tuple, str, int, bytes, float})
+PURE_OWNERS = frozenset(
+    {
+        InOrder,
+        FrozenInOrder,
+        Mirror,
+        deque,
+        defaultdict,
+        list,
+        dict,
+        set,
+        frozenset,
+        tuple,
+        str,
+        int,
+        bytes,
+        float,
+    }
+)
 """Types whose methods need no inspection."""
 
 GLOBAL_RANDOM = random.random.__self__  # type: ignore[attr-defined]

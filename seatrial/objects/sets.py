@@ -15,6 +15,9 @@ from seatrial.objects.origin import is_process
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
 """Modules that iterate during a call without showing the order to the model."""
 
+_LOOP_STARTS = bytes([opmap["GET_ITER"]]), bytes([opmap["CALL"], 0])
+"""The instructions that start a loop. From Python 3.15, calling a generator expression does."""
+
 _OPERATORS = ("and", "or", "sub", "xor")
 _COMBINERS = (
     *("copy", "union", "intersection", "difference", "symmetric_difference"),
@@ -90,7 +93,7 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
     if not running() or _INSPECTORS.intersection(callers):
         return iter(members(container))
     iterator = SetIterator(container, len(container))
-    iterator.feeds_loop = caller.f_code.co_code[caller.f_lasti] == opmap["GET_ITER"]
+    iterator.feeds_loop = caller.f_code.co_code.startswith(_LOOP_STARTS, caller.f_lasti)
     return iterator
 
 
@@ -172,6 +175,8 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
     method = getattr(base, name)
 
     def combine(*operands: Any) -> Any:
+        if {*map(type, operands)} <= _STATE_SETS:
+            return stand_in(method(*operands))
         result = method(*map(original, operands))
         if result is NotImplemented:
             return result
