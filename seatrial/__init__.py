@@ -37,8 +37,8 @@ if TYPE_CHECKING:
     from seatrial.checker.report import Report
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
-    from seatrial.objects.message import InFlight
     from seatrial.objects.marks import may, timeout, will
+    from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, remote, require
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System

@@ -239,6 +239,10 @@ class Scenario:
         """Name the messages that nobody received in a system that was searched, where that is known."""
         return ()
 
+    def for_trace(self, actions: Sequence[Json]) -> "Scenario":  # noqa: ARG002  # for subclasses
+        """Return the scenario on which to replay these stored actions, which may be in an earlier format."""
+        return self
+
     def at(self, values: Mapping[str, Any]) -> "Scenario":  # noqa: ARG002  # another scenario may look
         """Return the scenario with the properties that it has for these values of its parameters."""
         return self

@@ -6,7 +6,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from seatrial.core import system as core
 from seatrial.core.annotations import class_annotations, signature
@@ -245,6 +245,20 @@ class _Compiled(CoreScenario):
 
     def at(self, values: Mapping[str, Any]) -> CoreScenario:
         return _compile(self.source, self.parameters, values)
+
+    def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
+        # Release 0.1 numbered the messages of ordered links even with merge_messages.
+        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
+            system = self.source.system(given, mutant)
+            if system.has_queues:
+                system.use_sequence_numbers()
+            return compiled(system)
+
+        for action in actions:
+            match action:
+                case {"message": {"payload": {"number": int()}}}:
+                    return evolve(self, build=build)
+        return self
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}

@@ -113,10 +113,7 @@ class System:
         self.numbers = 0
         """The modulus of sequence numbers, such that no two messages on a link have the same; 0 if unused."""
         if ordered and not merge_messages:
-            capacity = self.limits.get("messages", self.limits.get("in-flight"))
-            if not isinstance(capacity, int):
-                raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
-            self.numbers = capacity + 1
+            self.use_sequence_numbers()
 
         self.groups: dict[str, tuple[str, ...]] = {}
         self.places: dict[str, Place] = {}
@@ -159,6 +156,13 @@ class System:
         """The class and method of each handler that has run."""
 
     # Construction
+
+    def use_sequence_numbers(self) -> None:
+        """Order links by numbering their messages, which then never merge."""
+        capacity = self.limits.get("messages", self.limits.get("in-flight"))
+        if not isinstance(capacity, int):
+            raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
+        self.numbers, self.has_queues = capacity + 1, False
 
     def _add(self, group: str, given: object) -> None:
         members: dict[str, object] = {group: given}

@@ -12,6 +12,7 @@ from seatrial import replay
 from seatrial.checker.trace.citation import citation_of
 from seatrial.checker.trace.file import read
 from seatrial.checker.trace.library import find_trace
+from seatrial.core.modules import load_module
 
 
 def stored(suffix):
@@ -32,3 +33,10 @@ def test_a_shipped_trace_can_be_cited(trace):
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
+
+
+def test_a_trace_with_numbered_messages_replays_without_merging():
+    here = Path(__file__).parent
+    load_module(str(here / "ordered_pings.py"), "ordered_pings")
+    result = replay(here / "traces" / "34ba862-ordered-pings.json")
+    assert (result.finding, result.seen_after) == ("server.pings is 2", 3)

@@ -123,7 +123,7 @@ def _replay(trace: Trace) -> Replay:
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(trace.parameters)
-    scenario = evolve(scenario.at(parameters), hunts=scenario.hunts)
+    scenario = evolve(scenario.at(parameters).for_trace(trace.actions), hunts=scenario.hunts)
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
