@@ -429,31 +429,30 @@ class _Freezers(dict[type, Callable[[Freezer, Any], Any]]):
         return self[cls]
 
 
-_FREEZERS = _Freezers(
-    {
-        bool: lambda _, value: _YES if value else _NO,
-        float: lambda _, value: Number(repr(value)),
-        bytes: lambda _, value: Octets(value.decode("latin-1")),
-        type: lambda _, value: constant_of(value),
-        ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
-        CodeType: lambda _, value: constant_of(value, ("", value.co_qualname)),
-        tuple: Freezer._tuple,
-        list: Freezer._list,
-        dict: Freezer._dict,
-        UnorderedDict: Freezer._dict,
-        set: Freezer._set,
-        InOrder: Freezer._set,
-        frozenset: Freezer._frozenset,
-        FrozenInOrder: Freezer._frozenset,
-        Mirror: Freezer._set,
-        FrozenMirror: lambda freezer, value: freezer._frozenset(value.source),
-        Named: Freezer._process,
-        Enum: Freezer._member,
-        FunctionType: Freezer._function,
-        BuiltinFunctionType: Freezer._function,
-        CellType: Freezer._cell,
-    }
-)
+_BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
+    bool: lambda _, value: _YES if value else _NO,
+    float: lambda _, value: Number(repr(value)),
+    bytes: lambda _, value: Octets(value.decode("latin-1")),
+    type: lambda _, value: constant_of(value),
+    ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
+    CodeType: lambda _, value: constant_of(value, ("", value.co_qualname)),
+    tuple: Freezer._tuple,
+    list: Freezer._list,
+    dict: Freezer._dict,
+    UnorderedDict: Freezer._dict,
+    set: Freezer._set,
+    InOrder: Freezer._set,
+    frozenset: Freezer._frozenset,
+    FrozenInOrder: Freezer._frozenset,
+    Mirror: Freezer._set,
+    FrozenMirror: lambda freezer, value: freezer._frozenset(value.source),
+    Named: Freezer._process,
+    Enum: Freezer._member,
+    FunctionType: Freezer._function,
+    BuiltinFunctionType: Freezer._function,
+    CellType: Freezer._cell,
+}
+_FREEZERS = _Freezers(_BUILT_IN_FREEZERS)
 
 
 class Thawer:
@@ -500,7 +499,7 @@ class Thawer:
         if make is getattr and type(snapshot.arguments[0]) is Who and isinstance(arguments[0], str):
             return ".".join(arguments)  # a method of a process that is represented by its name
         make = InOrder if make is set else FrozenInOrder if make is frozenset else make
-        value = make(*arguments)
+        value: Any = make(*arguments)
         if snapshot.can_change:
             self._objects[number] = value
         layout = layout_of(type(value))
