@@ -181,7 +181,7 @@ REFUSED: dict[str, tuple[Changes, str]] = {
     ),
     "limit with a typo": (
         {'"lock.leases"': '"lock.lease"'},
-        "the limit on lock.lease: lock has no lease (did you mean leases?)",
+        "the limit on lock.lease: lock has no lease (did you mean leases?) (lock.py, line N)",
     ),
     "nothing is returned": (
         {"return System": "System"},
@@ -225,7 +225,7 @@ REFUSED: dict[str, tuple[Changes, str]] = {
     ),
     "text as a parameter": (
         {"writes=2)": "writes='few')"},
-        "the parameter writes is 'few'; give it an int or bool default: writes=1",
+        "the parameter writes is 'few'; give it an int or bool default: writes=1 (lock.py, line N)",
     ),
     "argument that nothing chooses": (
         {"def let_the_lease_expire(self)": "def let_the_lease_expire(self, how)"},

@@ -109,7 +109,7 @@ class Search:
                 self.violated.add("no_failure")
             elif world.is_within_limits():
                 self.transitions += 1
-                self.occurred.add((step[2], mode) if kind == "act" else kind)
+                self.occurred.add((step[2], mode == "timeout") if kind == "act" else kind)
                 node.edges.append((obligation, self._visit(world, path)))
                 for _, function, _ in self._properties("each_step"):
                     self._record(function, in_step(function, node.world, world))
@@ -133,7 +133,8 @@ class Search:
             return self._outcome("undetermined")
         world = nodes[0].world
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
-        expected |= {action for member in world.members.values() for action in actions(type(member)).items()}
+        for member in world.members.values():
+            expected |= {(name, mode == "timeout") for name, mode in actions(type(member)).items()}
         expected |= {fault for fault in FAULTS if world.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)
         return self._outcome("vacuous" if missing else "holds", detail=str(missing))

@@ -113,6 +113,8 @@ class World:
         return all(size <= limit for name, limit in self.system.limits.items() for size in self._sizes(name))
 
     def _sizes(self, limit):
+        if limit == "copies" and self.system.ordered:  # sequence numbers or merging make each message unique
+            return [1] * len(self.messages)
         if limit in {"messages", "copies"}:
             return self._copies().values() if limit == "copies" else [len(self.messages)]
         owner, *path = limit.split(".")

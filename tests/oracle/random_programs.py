@@ -258,6 +258,8 @@ class _Writer:
             )
         elif kind == "each_step":
             condition = self.condition("{0}")
+            if ".memory" in condition:  # a step property sees only its own process
+                condition = "{0}.n == 1"
             parameters, claim = self.pick(
                 (
                     "before: Node, after: Node",

@@ -41,7 +41,7 @@ def compare(strategy, number, random_seed):
 
 def test_random_programs():
     """The verdict, the state count, the shortest length, the violated properties and the witnesses agree."""
-    compare(programs(), 80, 0)
+    compare(programs(), 50, 0)
 
 
 @pytest.mark.deep

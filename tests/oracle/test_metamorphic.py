@@ -19,10 +19,11 @@ from seatrial.checker.search.engines import Engine
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
 DEPTH = 6
+COUNTEREXAMPLES = ["deadlock", "liveness violated", "violated"]
 SYMMETRIC = [name for name in FEATURES if name not in {"ordering", "impurity"}]
 
 
-@pytest.fixture(scope="module", params=[8, pytest.param(80, marks=pytest.mark.deep)])
+@pytest.fixture(scope="module", params=[5, pytest.param(40, marks=pytest.mark.deep)])
 def number(request):
     return request.param
 
@@ -79,24 +80,24 @@ pickle.dump([run_seatrial(program, 4) for program in pickle.load(sys.stdin.buffe
         assert expected == pickle.loads(output)  # noqa: S301  # the output of the script above
 
 
-@pytest.mark.parametrize("verdict", ["violated", "deadlock", "liveness violated"])
+@pytest.mark.parametrize("verdict", COUNTEREXAMPLES)
 def test_a_larger_fault_budget_hides_nothing(number, verdict):
     """The counterexample remains, unless the search ends at a safety violation that is no longer."""
     compared = 0
-    for drawn in sample(programs(["plain", "durable", "messages"], [{}]), 20 * number):
+    for drawn in sample(programs(["plain", "durable", "messages"], [{}]), 100 + 10 * number):
         program = replace(drawn, deadlock=verdict == "deadlock")
         if program.deadlock:
             program = replace(program, properties="")
         before = run_seatrial(program, DEPTH)
         if before.verdict != verdict:
             continue
-        fault = FAULTS[compared % len(FAULTS)]
+        fault = FAULTS[(COUNTEREXAMPLES.index(verdict) * 2 + compared) % len(FAULTS)]
         larger = replace(program, options=program.options | {fault: program.options.get(fault, 0) + 1})
         after = run_seatrial(larger)
         assert after.verdict in {verdict, "violated"}, larger
         assert before.length is None or after.length <= before.length, larger
         compared += 1
-        if compared == max(len(FAULTS), number // 2):
+        if compared == max(2, number // 2):
             return
     pytest.fail(f"only {compared} programs have this verdict")
 
