@@ -106,7 +106,10 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
     if id(code) in ORIGINALS:
         return code
     if id(code) not in _rewritten:
-        program = Bytecode.from_code(code)
+        # The library confuses a free variable with a comprehension's variable of the same name.
+        local = {*code.co_varnames, *code.co_cellvars}
+        free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
+        program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
         program.clear()
         for index, item in enumerate(items):
@@ -117,7 +120,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
                 if isinstance(new, Instr):
                     new.location = item.location
                 program.append(new)
-        result = program.to_code()
+        result = program.to_code().replace(co_freevars=code.co_freevars)
         _rewritten[id(code)], ORIGINALS[id(result)] = result, code
     return _rewritten[id(code)]
 

@@ -146,6 +146,7 @@ PURE = {
     "single dispatch": ("import functools\n@functools.singledispatch\ndef f(v): return 1", "self.x = f(self.n)"),
     "local class": ("", "class C:\n def f(self): return super().__eq__(self)\nassert C().f()"),
     "match": ("", "match {self.n}:\n case set(v): self.x = {*v, 'a'}"),
+    "shadowed closure": ("def g(v):\n def f(): return v, [v for v in (1, 2)]\n return f\nf = g(0)", "assert f() == (0, [1, 2])"),
     "eval": ("", "assert eval('lambda: 1')() == 1"),
     "handlers": ("", "with contextlib.suppress(KeyError):\n try: set().pop()\n finally: self.x = 1"),
 }  # fmt: skip
