@@ -20,7 +20,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 
 ENGINES = (Engine(REFERENCE), Engine(COMPILED))
-MAX_STATES = 30
+MAX_STATES = 50
 """Larger programs are compared down to the depth at which they exceed this."""
 
 _serial = count()

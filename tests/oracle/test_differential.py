@@ -36,7 +36,7 @@ def compare(strategy, number, random_seed):
     assert counts.total() == number
     assert all(counts[verdict] for verdict in ("holds", "violated", "liveness violated", "deadlock")), counts
     assert counts["refused"] < number / 8, counts
-    assert counts["incomplete"] < number / 2, counts
+    assert counts["incomplete"] < number * 0.6, counts  # link faults triple the state count
 
 
 def test_random_programs():
