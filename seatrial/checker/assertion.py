@@ -20,6 +20,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_properties, property_name
+from seatrial.core.cleanup import with_cleanup
 from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.modules import prefer_current_directory
 from seatrial.core.scenario import Scenario
@@ -28,6 +29,7 @@ OWN = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The arguments of `check` that are no parameters of a scenario."""
 
 
+@with_cleanup
 def check(
     scenario: Any,
     *,
@@ -79,7 +81,7 @@ def check(
     if wanted is None and report.verdict != "holds":
         raise CheckFailed(_told(report), report)
     if wanted is None and not found.has_property:
-        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=2)
+        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
     if wanted is not None:
         standing = report.standing()
         if all(

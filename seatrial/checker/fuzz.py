@@ -29,6 +29,7 @@ from seatrial.checker.trace.file import make_trace, written
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
+from seatrial.core.cleanup import with_cleanup
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.core.local import LocalName
@@ -85,6 +86,7 @@ SETTINGS = tuple(Fuzz.__annotations__)
 """What a test class can set."""
 
 
+@with_cleanup
 def _fuzz(fuzz: type[Fuzz]) -> None:
     """Run the machine of a test class; raises Violated, shrunk and with its trace as a note.
 

@@ -1,7 +1,7 @@
 """One run of a model's code, with one iteration order for each set."""
 
 import threading
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Container, Hashable, Iterable, Iterator
 from enum import Enum
 from itertools import islice, permutations
 from math import factorial
@@ -25,9 +25,11 @@ class Attempt:
     choices: tuple[tuple[int, str], ...] = ()
     """The number of alternatives and the source location of each choice point so far."""
     unordered: frozenset[Hashable] = frozenset()
-    """The sorted keys of the dicts that are known to be filled in set order."""
+    """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
-    """The keys of each dict that was frozen after a choice point."""
+    """The field and keys of each dict that was frozen after a choice point."""
+    outside: Container[int] = ()
+    """The ids of the objects outside the state that the code can reach."""
     use_shortcuts = True
     reducing: FrameType | None = None
     """The generator expression, if any, whose consumer ignores order."""

@@ -7,6 +7,7 @@ from functools import lru_cache, partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
+from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import Attempt, Plan, current
 from seatrial.objects.origin import user_location
@@ -54,6 +55,9 @@ def _monitor(function: Callable[..., Any]) -> "Monitor":
     from seatrial.objects.monitor import Monitor  # noqa: PLC0415  # the bytecode library is slow to import
 
     return Monitor(function)
+
+
+on_finish(_monitor.cache_clear)
 
 
 class _Evaluation(Generic[T]):

@@ -8,7 +8,7 @@ import gc
 import pickle
 import sys
 from array import array
-from collections import OrderedDict, deque
+from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from enum import Enum
@@ -30,7 +30,7 @@ from types import (
 )
 from typing import Any
 
-from seatrial.objects.instrument import instrument
+from seatrial.objects.instrument import instrument, instrument_class
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
     is_internal,
@@ -62,7 +62,7 @@ class ExternalState:
         self.caches: dict[int, Any] = {}
         """The `functools.cache` wrappers, by the id of the wrapped code."""
         self._pending: deque[tuple[Any, str]] = deque()
-        self._seen: dict[int, Any] = {}
+        self.objects: dict[int, Any] = {}
         self._names: set[str] = set()
         self._namespaces: dict[int, tuple[Any, str]] = {}
         self._bindings: dict[tuple[int, str], tuple[Any, str, Any, str]] = {}
@@ -79,8 +79,8 @@ class ExternalState:
         self._pending.append((value, label))
         while self._pending:
             value, label = self._pending.popleft()
-            if type(value) not in _ATOMS and id(value) not in self._seen:
-                self._seen[id(value)] = value
+            if type(value) not in _ATOMS and id(value) not in self.objects:
+                self.objects[id(value)] = value
                 self._visit(value, label)
 
     def add_namespace(self, owner: Any, prefix: str) -> None:
@@ -129,6 +129,10 @@ class ExternalState:
         changed += [label for probe, saved, label in self._probes if probe() != saved]
         self.is_unchanged = bool if changed else self._compile_test()
         return changed[0] if changed else None
+
+    def has_defaultdict(self, label: str) -> bool:
+        """Return whether a watched object contains a defaultdict, which a lookup can change."""
+        return any(isinstance(value, defaultdict) and name == label for value, _, name in self._containers)
 
     def _is_harmless(self, container: Any, saved: list[Any], contents: list[Any]) -> bool:
         """Return whether a set was only rearranged, or an instance only gained cached properties."""
@@ -190,6 +194,7 @@ class ExternalState:
             self._visit_function(value)
         elif issubclass(kind, type):
             if is_user_class(value):
+                instrument_class(value)
                 self.add_namespace(value, f"{value.__name__}.")
                 self._follow([*value.__bases__, kind], label)
         elif issubclass(kind, ModuleType):
@@ -237,7 +242,7 @@ class ExternalState:
         for owner, prefix in self._namespaces.values():
             self._bind(owner, prefix, added)
         if "random" in added:
-            self._seen.pop(id(sys.modules.get("numpy")), None)
+            self.objects.pop(id(sys.modules.get("numpy")), None)
             self._follow([namespace.get(name) for name in code.co_names if not _is_special(name)], "")
         package = namespace.get("__package__")
         for name in code.co_names:  # imports inside the function

@@ -5,7 +5,7 @@ After each instruction that loads or computes a value, the new code does the equ
     if type(value) in _ADAPTERS:
         value = _ADAPTERS[type(value)](value)
 
-Line numbers are kept, no source is needed, and outside an evaluation the code behaves as before.
+Line numbers are kept, and no source is needed. The original code is restored when the check ends.
 """
 
 import builtins
@@ -15,15 +15,17 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
+from weakref import WeakSet
 
 from bytecode import Bytecode, Instr, Label
 
+from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import running
 from seatrial.objects.identity import is_same
-from seatrial.objects.origin import ORIGINALS
+from seatrial.objects.origin import ORIGINALS, original_code
 from seatrial.objects.purity import checked
-from seatrial.objects.sets import MUTATORS, Mirror, StandIn, mirror, original
+from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, InOrder, Mirror, StandIn, mirror, original
 from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
 from seatrial.objects.watch import Interrupted
 
@@ -59,10 +61,34 @@ _NULL_IS_ON_TOP = sys.version_info >= (3, 13)
 _rewritten: dict[int, CodeType] = {}
 """The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
 
+_functions: WeakSet[FunctionType] = WeakSet()
+_added_methods: list[tuple[type, str]] = []
+
 
 def instrument(function: FunctionType) -> None:
     """Replace the code of a function, unless it is instrumented already."""
     function.__code__ = instrument_code(function.__code__, function.__globals__)
+    _functions.add(function)
+
+
+def instrument_class(cls: type) -> None:
+    """Make the iteration order of a subclass of set or frozenset a choice point."""
+    if issubclass(cls, set | frozenset):
+        for name in ("__iter__", "pop"):
+            if getattr(getattr(cls, name, None), "__objclass__", None) in {set, frozenset}:
+                setattr(cls, name, getattr(InOrder, name))
+                _added_methods.append((cls, name))
+
+
+def _restore() -> None:
+    for function in _functions:
+        function.__code__ = original_code(function.__code__)
+    _functions.clear()
+    while _added_methods:
+        delattr(*_added_methods.pop())
+
+
+on_finish(_restore)
 
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
@@ -84,6 +110,30 @@ _ADAPTERS: dict[type, Callable[[Any], Any]] = {
     defaultdict: _adapt_defaultdict,
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
+_WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, Mirror), partial(mirror, refresh=False))
+"""Comparing a mirror with its source before each ``add`` would make filling a set quadratic."""
+
+
+def _adapt(value: Any) -> Any:
+    return _ADAPTERS[type(value)](value) if type(value) in _ADAPTERS else value
+
+
+def _call_adapted(function: Callable[..., Any], *args: Any) -> Any:
+    return _adapt(function(*map(_adapt, args)))
+
+
+def _map(function: Any, /, *iterables: Any, **options: Any) -> Any:
+    """Replace `map`, which passes values to a built-in without any instruction that loads them."""
+    if (
+        function in (type, list, tuple, iter, enumerate, str, repr)
+        or getattr(function, "__name__", "") == "join"
+    ):
+        function = partial(_call_adapted, function)
+    return map(function, *iterables, **options)
+
+
+def _builtin_class(value: Any) -> Any:
+    return value.builtin() if type(value) is StandIn else value
 
 
 def _is_same(left: object, right: object) -> bool:
@@ -116,13 +166,23 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
             if not isinstance(item, Instr):
                 program.append(item)
                 continue
-            for new in _translate(item, items[index + 1 : index + 16], namespace):
+            replacement = _translate(item, items[index + 1 : index + 16], namespace)
+            if len(replacement) == 1 and _may_yield_class(item, code):
+                replacement += _apply(_builtin_class)
+            for new in replacement:
                 if isinstance(new, Instr):
                     new.location = item.location
                 program.append(new)
         result = program.to_code().replace(co_freevars=code.co_freevars)
         _rewritten[id(code)], ORIGINALS[id(result)] = result, code
     return _rewritten[id(code)]
+
+
+def _may_yield_class(item: Any, code: CodeType) -> bool:
+    """Return whether an instruction may be ``type(value)`` or ``value.__class__``."""
+    if item.name == "CALL":
+        return item.arg == 1 and "type" in code.co_names
+    return item.name == "LOAD_ATTR" and item.arg in ("__class__", (False, "__class__"))
 
 
 def _split(item: Any) -> list[Any]:
@@ -185,6 +245,8 @@ def _load_global(
         return [load, *_inspect(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
         return [_constant(Mirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load]
+    if name == "map" and is_called:
+        return [_constant(_map)]
     # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.
     is_inlined = [_opname(item) for item in following[:2]] == ["COPY", "LOAD_COMMON_CONSTANT"]
     if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
@@ -202,10 +264,11 @@ def _inspect(following: list[Any]) -> list[Any]:
         return []
     if consumer in _ATTRIBUTE_LOADS and _operand(following[0]) not in _SET_ATTRIBUTES:
         return []
-    done = Label()
+    is_write = consumer in _ATTRIBUTE_LOADS and _operand(following[0]) in ITEM_MUTATORS
+    adapters, done = _WRITE_ADAPTERS if is_write else _ADAPTERS, Label()
     test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
     skip = Instr("POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE", done)
-    adapt = [Instr("COPY", 1), *_apply(type), *_apply(_ADAPTERS.get), Instr("SWAP", 2), *_call(0)]
+    adapt = [Instr("COPY", 1), *_apply(type), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
     return [*test, skip, *adapt, done]
 
 

@@ -4,6 +4,7 @@ import builtins
 import gc
 import sys
 from collections.abc import Callable
+from enum import Enum
 from inspect import getargvalues, unwrap
 from random import Random
 from types import CodeType, FrameType, FunctionType
@@ -11,12 +12,15 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import Attempt, sort_key
+from seatrial.objects.constants import CONSTANTS
 from seatrial.objects.external import ExternalState
+from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
     add_model_package,
     is_generated,
     is_internal,
     is_process,
+    is_user_class,
     is_user_code,
     is_user_module,
     location,
@@ -31,6 +35,7 @@ from seatrial.objects.purity import (
     refuse_call,
 )
 from seatrial.objects.reducers import REBUILT
+from seatrial.objects.survey import Survey
 
 _SEED = Random.seed.__code__
 
@@ -44,6 +49,7 @@ class Monitor:
     def __init__(self, function: Callable[..., Any]) -> None:
         self._function = function
         self._classes: set[type] = set()
+        self._surveys: dict[type, Survey] = {}
         self._attempt = Attempt()
         self._is_seeded: dict[Random, bool] = {}
         self._stale_caches: list[Any] = []
@@ -68,7 +74,9 @@ class Monitor:
             self._add_classes(args)
         if self._external.caches:
             self._external.refresh_caches()
-        self._attempt = attempt
+        if attempt.is_setup:
+            _cached_results.clear()
+        self._attempt, attempt.outside = attempt, self._external.objects
         profiler, collects, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
         try:
             gc.disable()  # unrelated finalizers must not be attributed to the model
@@ -103,18 +111,22 @@ class Monitor:
             wrapper, external = self._stale_caches.pop()
             wrapper.cache_clear()
             name = name or external.undo_changes()
-        if attempt.is_setup:
-            _cached_results.clear()
-        elif name := name or (None if self._external.is_unchanged() else self._external.undo_changes()):
-            remedy = "keep it in a field of a process or of a Shared object, or memoize with functools.cache"
-            subject = name if " " in name else f"global {name}"
-            if name == "numpy.random":
-                remedy = CHOICE_REMEDY
-            raise attempt.mistake or Mistake(
-                f"it changes the {subject}, which is not part of the state; {remedy}"
-            )
+        if not (attempt.is_setup or name or self._external.is_unchanged()):
+            name = self._external.undo_changes()
         if attempt.mistake:
             raise attempt.mistake
+        if name and not attempt.is_setup:
+            subject = name if " " in name else f"global {name}"
+            raise Mistake(f"it changes the {subject}, which is not part of the state; {self._remedy(name)}")
+
+    def _remedy(self, name: str) -> str:
+        if name == "numpy.random":
+            return CHOICE_REMEDY
+        if name.startswith("cached result"):
+            return "change a copy of it, or remove the decorator"
+        is_lookup = self._external.has_defaultdict(name)
+        alternative = "read a defaultdict with .get()" if is_lookup else "memoize with functools.cache"
+        return f"keep it in a field of a process or of a Shared object, or {alternative}"
 
     def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
         codes, caches = self._external.codes, self._external.caches
@@ -187,20 +199,55 @@ class Monitor:
             if name == "numpy" or (is_user_module(frame.f_globals)):
                 self._external.add(sys.modules.get(name), name)
             return
-        names, _, _, variables = getargvalues(frame)
-        arguments = tuple(map(variables.get, names))
+        names, rest, keywords, variables = getargvalues(frame)
+        arguments = (*map(variables.get, [*names, rest or ""]), *variables.get(keywords or "", {}).items())
         external = self._external
-        if takes_process := any(map(is_process, arguments)):
+        if takes_state := self._is_mutable(arguments):
             self._check_constant(code, arguments, result)
-        if takes_process or self._attempt.choices:  # the result may be wrong for the next attempt
+        if takes_state or self._attempt.choices:  # the result may be wrong for the next attempt
             external = ExternalState()
             self._stale_caches.append((wrapper, external))
         external.add(result, f"cached result of {code.co_name}")
 
+    def _is_mutable(self, argument: Any) -> bool:
+        """Return whether an argument of a cached function can change while its cache entry stays."""
+        if is_process(argument):
+            return True
+        if isinstance(argument, tuple | frozenset):
+            return any(map(self._is_mutable, layout_of(type(argument)).native.__iter__(argument)))
+        if (
+            not is_user_class(type(argument))
+            or isinstance(argument, type | Enum)
+            or id(argument) in CONSTANTS
+        ):
+            return False
+        layout = layout_of(type(argument))
+        return not layout.is_frozen or any(map(self._is_mutable, layout.attributes(argument).values()))
+
+    def _cache_key(self, argument: Any) -> object:
+        """Return a key that is equal for all copies of an argument, whatever steps have changed in them."""
+        if is_process(argument) or not self._is_mutable(argument):
+            return sort_key(argument)
+        cls, layout = type(argument), layout_of(type(argument))
+        if isinstance(argument, tuple | frozenset):
+            return layout.native(map(self._cache_key, layout.native.__iter__(argument)))
+        attributes = layout.attributes(argument)
+        if layout.is_frozen:
+            return cls, self._cache_key(tuple(attributes.values()))
+        if layout.is_hashed_by_value and cls.__eq__ is not object.__eq__:
+            return cls, hash(argument)
+        if cls not in self._surveys:
+            self._surveys[cls] = Survey([cls, self._function, *self._classes])
+        return cls, frozenset(
+            (name, sort_key(value))
+            for name, value in attributes.items()
+            if type(value).__hash__ and not (self._is_mutable(value) or self._surveys[cls].may_assign(name))
+        )
+
     def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
         """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
         value = sort_key(result)
-        if _cached_results.setdefault((code, sort_key(arguments)), value) != value:
+        if _cached_results.setdefault((code, self._cache_key(arguments)), value) != value:
             self._attempt.mistake = Mistake(
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"

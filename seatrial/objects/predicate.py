@@ -1,9 +1,6 @@
 """Evaluate a property function on frozen states, under the determinism guard."""
 
-import gc
-from collections import deque
 from collections.abc import Callable, Mapping, Sequence
-from functools import cached_property
 from itertools import product
 from operator import itemgetter
 from typing import Any
@@ -18,9 +15,9 @@ from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import view_of
 from seatrial.objects.looks import Look, Memo, describe_state, describe_step
-from seatrial.objects.origin import is_process, is_user_class
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import NotNow, no_field
+from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
@@ -127,9 +124,9 @@ class Predicate:
             result = self._call(call, binding, objects)
             looks.extend(reads)
             for key, state in states.items():
-                if state.system_.freeze(objects[key], state) != state and _without_caches(
+                if state.system_.freeze(objects[key], state) != state and _without_reads(
                     objects[key], state
-                ) != _without_caches(thaw([])[key], state):
+                ) != _without_reads(thaw([])[key], state):
                     raise _mutation(state.place_)
             return result
 
@@ -177,20 +174,10 @@ def _mutation(subject: str) -> Mistake:
     return Mistake(f"it changes {subject}; a property may only read, so work on a copy")
 
 
-def _without_caches(process: Any, state: State) -> State:
-    """Clear each ``cached_property`` in a process's fields and freeze it: filling one is only a read."""
-    pending, seen = list(vars(process).values()), set[int]()
-    while pending:
-        value = pending.pop()
-        cls = type(value)
-        if id(value) in seen or is_process(value) or isinstance(value, type):
-            continue
-        seen.add(id(value))
-        for name in list(getattr(value, "__dict__", ())):
-            if isinstance(getattr(cls, name, None), cached_property):
-                del vars(value)[name]
-        if is_user_class(cls) or isinstance(value, dict | list | tuple | set | frozenset | deque):
-            pending += gc.get_referents(value)
+def _without_reads(process: Any, state: State) -> State:
+    """Freeze a process without what reading its fields may have added to them."""
+    clear_cached_properties(vars(process).values())
+    clear_default_entries(vars(process).values())
     return state.system_.freeze(process, state)
 
 

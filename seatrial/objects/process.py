@@ -83,7 +83,7 @@ MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 
 RESERVED = frozenset({
     "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
-    "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "shown_",
+    "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "borrowed_", "shown_",
 })  # fmt: skip
 """The attributes of every process and of its frozen state."""
 

@@ -2,6 +2,7 @@
 
 import io
 import random
+import select
 import sys
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator
@@ -36,6 +37,7 @@ _TOOL_PACKAGES = {
     "inspect",
     "linecache",
 }
+_POLL = type(select.poll()) if hasattr(select, "poll") else None
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = "make the value a parameter of an action, so that every possibility is checked"
@@ -65,13 +67,16 @@ GLOBAL_RANDOM = random.random.__self__  # type: ignore[attr-defined]
 
 def impure_name(function: Any) -> str | None:
     """Return the name of a C function if it reads a clock, shared randomness or the outside world."""
-    owner, name = getattr(function, "__self__", None), function.__name__
+    owner: Any = getattr(function, "__self__", None)
+    name = function.__name__
     if owner is GLOBAL_RANDOM:
         return f"random.{name}"
     if isinstance(owner, io.StringIO | io.BytesIO) or name in _PURE_NAMES:
         return None
     if name in {"write", "writelines", "flush", "isatty"} and owner in (sys.stdout, sys.stderr):
         return None
+    if name == "poll" and (owner is select or (type(owner) is _POLL and not owner.poll(0))):
+        return None  # the idle event loop of a library whose transport the model has replaced
     cls = owner if isinstance(owner, type) else type(owner)
     module = owner.__name__ if isinstance(owner, ModuleType) else cls.__module__
     if module in _IMPURE_MODULES or name in _IMPURE_NAMES.get(module, ()):

@@ -139,6 +139,7 @@ class Reactions:
                 return None
             freezers: dict[str, Freezer] = {}
             after = tuple([system.freeze(*pair, freezers) for pair in zip(processes, states, strict=True)])
+            system.borrowed.check_unchanged()
         except NotNow:
             return None
         except (Mistake, WrongUsage):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
+from inspect import isfunction, unwrap
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
@@ -24,7 +25,7 @@ from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
 from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
-from seatrial.objects.origin import user_location
+from seatrial.objects.origin import is_generated, is_user_module, user_location
 from seatrial.objects.process import MUTANT, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.snapshot import Thawer
@@ -170,6 +171,14 @@ def _locating(make: Callable[..., System]) -> Iterator[None]:
         raise WrongUsage(f"{error}{defined_at(make)}") from None
 
 
+def _is_written_by_user(method: Any) -> bool:
+    """Return whether a class attribute is a method that neither Python nor a library has generated."""
+    function = unwrap(method) if isfunction(method) else None
+    if not isfunction(function) or function.__name__ == "__annotate__":
+        return False
+    return is_user_module(function.__globals__) and not is_generated(function.__code__)
+
+
 def _initial_states(system: System) -> object:
     """Return the initial states in a form that is comparable between two builds of a system."""
     return {
@@ -263,6 +272,7 @@ class _Compiled(CoreScenario):
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]
+        own += [name for name, value in vars(protocol).items() if _is_written_by_user(value)]
         changed = [name for name in own if name in known]
         if not changed:
             raise TypeError("it overrides nothing; override a method or a field of its base class")

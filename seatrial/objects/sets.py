@@ -2,7 +2,7 @@
 
 import sys
 from collections import Counter, defaultdict
-from collections.abc import Callable, ItemsView, Iterator, KeysView, ValuesView
+from collections.abc import Callable, ItemsView, Iterable, Iterator, KeysView, ValuesView
 from dataclasses import fields, is_dataclass
 from numbers import Number
 from opcode import opmap
@@ -23,8 +23,9 @@ _COMBINERS = (
     *("copy", "union", "intersection", "difference", "symmetric_difference"),
     *(f"__{side}{name}__" for name in _OPERATORS for side in ("", "r")),
 )
+ITEM_MUTATORS = ("add", "discard", "remove")
 MUTATORS = (
-    *("add", "clear", "discard", "remove", "update"),
+    *(*ITEM_MUTATORS, "clear", "update"),
     *("difference_update", "intersection_update", "symmetric_difference_update"),
     *(f"__i{name}__" for name in _OPERATORS),
 )
@@ -120,7 +121,7 @@ class InOrder(set[Any], metaclass=StandIn):
 
     def pop(self) -> Any:
         item = set.pop(original(self)) if not self or _has_native_order(self) else _choose_member(self)
-        self.discard(item)
+        Mirror.discard(self, item)
         return item
 
 
@@ -138,12 +139,14 @@ class Mirror(InOrder):
     """Stands in for a built-in set that the model created or found. Changes are written to both."""
 
     source: Any
+    is_from_state = False
 
 
 class FrozenMirror(FrozenInOrder):
     """Stands in for a built-in frozenset."""
 
     source: Any
+    is_from_state = False
 
 
 def original(value: Any) -> Any:
@@ -152,17 +155,29 @@ def original(value: Any) -> Any:
 
 
 def _has_native_order(value: Any) -> bool:
-    return isinstance(value, Mirror | FrozenMirror) and all(map(has_stable_hash, value.source))
+    if not isinstance(value, Mirror | FrozenMirror):
+        return False
+    return cannot_collide(value.source) if value.is_from_state else all(map(has_stable_hash, value.source))
 
 
-def mirror(value: Any) -> Any:
+def cannot_collide(items: Iterable[Any]) -> bool:
+    """Return whether a set of these items has the same order however it is filled."""
+    return all(item in range(8) for item in items)
+
+
+def is_from_state(value: Any) -> bool:
+    """Return whether a value is a set in the state, or was filled from one and has its unknown order."""
+    return value.is_from_state if type(value) is Mirror else type(value) in _STATE_SETS
+
+
+def mirror(value: Any, *, refresh: bool = True) -> Any:
     """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
     source, attempt = value.source if type(value) is Mirror else value, current.attempt
     if attempt is None or not attempt.is_running:
         return source
     if known := attempt.substitutes.get(id(source)):
         result = known[1]
-        if result != source:  # library code has changed the source
+        if refresh and result != source:  # library code has changed the source
             set.__init__(result, source)
         return result
     result = Mirror(source) if type(source) is set else FrozenMirror(source)
@@ -180,7 +195,7 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
         result = method(*map(original, operands))
         if result is NotImplemented:
             return result
-        return mirror(result) if _STATE_SETS.isdisjoint(map(type, operands)) else stand_in(result)
+        return stand_in(result) if any(map(is_from_state, operands)) else mirror(result)
 
     return combine
 
@@ -191,8 +206,10 @@ def _mutator(name: str) -> Callable[..., Any]:
     def mutate(self: Any, *args: Any) -> Any:
         if type(self) is not Mirror:  # called as set.add(other, item)
             return method(self, *args)
-        if name in {"add", "discard", "remove"}:
-            return method(self.source, *args) or method(self, *args)
+        if name in ITEM_MUTATORS:
+            method(self.source, *args)
+            return (set.add if name == "add" else set.discard)(self, *args)
+        self.is_from_state |= any(map(is_from_state, args))
         try:
             result = method(self.source, *args)
         finally:
@@ -282,8 +299,8 @@ _UNORDERED: dict[type, type] = {
 }
 
 
-def canonical(value: Any) -> Any:
-    """Return the object to snapshot in place of a set or a dict."""
+def canonical(value: Any, field: str) -> Any:
+    """Return the object to snapshot in place of a set or a dict that is found in a field."""
     kind, attempt = type(value), current.attempt
     if kind is Mirror:
         return value.source
@@ -292,7 +309,7 @@ def canonical(value: Any) -> Any:
             value[key] = value.pop(key)
     if attempt is None or not attempt.choices or kind not in _UNORDERED:
         return value
-    keys = tuple(map(sort_key, value))
+    keys = (field, *map(sort_key, value))
     if frozenset(keys) not in attempt.unordered:
         attempt.dict_orders += (keys,)
         return value

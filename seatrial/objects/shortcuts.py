@@ -8,7 +8,7 @@ from types import CodeType, GeneratorType
 from typing import Any
 
 from seatrial.objects.attempt import running
-from seatrial.objects.sets import FrozenInOrder, InOrder, members, original
+from seatrial.objects.sets import FrozenInOrder, InOrder, cannot_collide, is_from_state, members, original
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 
@@ -55,7 +55,7 @@ def for_sets(function: Any) -> Callable[..., Any]:
             if function not in (set, frozenset):
                 return function(items if _ignores_order(function, items) else args[0], **kwargs)
             # A copy of a set in the state inherits its unknown order, unless no two members can collide.
-            if original(args[0]) is args[0] and not all(item in range(8) for item in items):
+            if is_from_state(args[0]) and not cannot_collide(items):
                 return InOrder(items) if function is set else FrozenInOrder(items)
             return function(original(args[0]), **kwargs)
         return function(*args, **kwargs)

@@ -75,6 +75,10 @@ class Freezer:
         """Return the ids of the mutable objects in the values."""
         return [*map(id, self.objects())] if self._shareable else self._numbers
 
+    def number_of(self, identity: int) -> int:
+        """Return the index in `Thawer.numbered` of the copy of an object, which is given by id."""
+        return self._numbers[identity]
+
     def objects(self) -> list[Any]:
         """Return the mutable objects in the values."""
         return [value for value in self._objects if id(value) not in self._shareable]
@@ -162,7 +166,7 @@ class Freezer:
         return self._each(value)
 
     def _dict(self, value: Any) -> Any:
-        value = canonical(value)
+        value = canonical(value, self._where)
         if known := self._known(value):
             return known
         self._number(value)
@@ -170,7 +174,7 @@ class Freezer:
 
     def _set(self, value: Any) -> Any:
         if type(value) is not InOrder:
-            value = canonical(value)
+            value = canonical(value, self._where)
         if id(value) in self._numbers or id(value) in CONSTANTS:
             return self._known(value)
         self._number(value)
@@ -260,7 +264,7 @@ class Freezer:
 
     def _instance(self, value: Any) -> Any:
         if isinstance(value, set | dict):
-            value = canonical(value)
+            value = canonical(value, self._where)
         if known := self._known(value):
             return known
         layout = layout_of(type(value))
@@ -461,6 +465,11 @@ class Thawer:
     def __init__(self, named: Callable[[ProcessId], Any]) -> None:
         self._named = named
         self._objects: list[Any] = []
+
+    @property
+    def numbered(self) -> list[Any]:
+        """The objects so far that can have aliases."""
+        return self._objects
 
     def thaw(self, snapshot: Any) -> Any:
         """Return a new value for a snapshot."""

@@ -14,6 +14,7 @@ from seatrial.core.errors import Mistake, WrongUsage, expected
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
 from seatrial.core.system import check_process_count
+from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.looks import Look, value_of
@@ -44,7 +45,8 @@ from seatrial.objects.wiring import wire
 class State:
     """The frozen state of a process. A subclass adds the fields of the process.
 
-    Names that end in an underscore are seatrial's. See `seatrial.objects.links` for `links_`.
+    Names that end in an underscore are seatrial's. See `seatrial.objects.links` for `links_`, and
+    `seatrial.objects.borrowed` for `borrowed_`.
     """
 
     names_: ClassVar[tuple[str, ...]] = ()
@@ -53,6 +55,7 @@ class State:
     place_: ProcessId
     is_stopped_: bool
     links_: Any
+    borrowed_: tuple[int, ...] = attrs.field(repr=False)
     system_: "System" = attrs.field(eq=False, repr=False)
     has_aliases_: bool = attrs.field(eq=False, repr=False)
 
@@ -147,6 +150,7 @@ class System:
             name: tuple(optional_fields(type(process))) for name, process in self.places.items()
         }
         self._initial = {name: vars(process) for name, process in self.places.items()}
+        self.borrowed = Borrowed(self.places.__getitem__)
         self.start = {name: self._initial_state(name) for name in self.places}
         self.handlers = self._find_handlers()
         """The messages that each process can receive."""
@@ -252,7 +256,8 @@ class System:
         snapshots = [freezer.freeze(value) for value in values.values()]
         named_after = mutant_base(cls) if cls is MUTANT.get() else cls
         state_class = _state_class(named_after.__name__, tuple(values))
-        return state_class(ProcessId(name), False, (), self, freezer.has_aliases, *snapshots)  # noqa: FBT003  # a record
+        borrowed = self.borrowed.numbers_in(freezer)
+        return state_class(ProcessId(name), False, (), borrowed, self, freezer.has_aliases, *snapshots)  # noqa: FBT003  # a record
 
     def _find_handlers(self) -> dict[str, set[str]]:
         is_sent = any(
@@ -278,6 +283,7 @@ class System:
 
     def activate(self, states: Sequence[State]) -> list[Place]:
         """Load states into the processes for a step. Call `deactivate` afterwards."""
+        self.borrowed.clear()
         processes = [self.places[state.place_] for state in states]
         for process in processes:
             _make_acting(process)
@@ -293,10 +299,13 @@ class System:
 
     def _load(self, process: Place, state: State, processes: Mapping[str, Place]) -> None:
         name, values = state.place_, {}
-        thaw = Thawer(processes.__getitem__).thaw
+        thawer = Thawer(processes.__getitem__)
+        thaw, borrowed = thawer.thaw, state.borrowed_ if processes is self.places else ()
         for field in state.names_:
             value = getattr(state, field)
             values[field] = value if type(value) in PLAIN else thaw(value)
+            if borrowed:
+                self.borrowed.watch(thawer, borrowed, f"{name}.{field}")
         for field in self._optional[name]:
             if values.get(field) is Unset.UNSET:
                 del values[field]
@@ -335,7 +344,8 @@ class System:
                     )
             others[name] = freezer
         is_stopped = object.__getattribute__(process, "is_stopped")
-        return type(before)(name, is_stopped, before.links_, self, freezer.has_aliases, *snapshots)
+        borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
+        return type(before)(name, is_stopped, before.links_, borrowed, self, freezer.has_aliases, *snapshots)
 
     def _changed_fields(self, before: State, values: Mapping[str, Any]) -> Mistake:
         name = before.place_

@@ -5,6 +5,7 @@ from time import process_time
 from types import TracebackType
 from typing import Any
 
+from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import Mistake
 from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
 
@@ -13,6 +14,7 @@ LONGEST = 5.0
 
 _timeouts: dict[Hashable, TracebackType | None] = {}
 """The traceback of each call that timed out, so that building its trace does not wait again."""
+on_finish(_timeouts.clear)
 
 
 class Interrupted(BaseException):

@@ -40,6 +40,8 @@ def fine(p):
 """
 NUMBERS = count()
 ENTRY = "@dataclass(frozen=True)\nclass E:\n    v: object"
+BORROWED = r"object in p\.\w+ that is also a global"
+CACHED = "class C:\n def __init__(self, k): self.k, self.v = k, 0\n @lru_cache\n def get(self): return self.k + self.v"
 ORDER = "iteration order of a set"
 
 
@@ -114,6 +116,19 @@ IMPURE = {
     "environment": ("import os", "os.environ['GUARDED'] = '1'", "it calls os"),
     "enum attribute": ("F = enum.Enum('F', 'A')", "F.A.seen = True", "F.A"),
     "alias of hash": ("h = partial(hash, 'a')", "h()", "hash"),
+    "stored global": ("L = []", "if self.n == 1: self.x = L\nelse: self.x.append(1)", BORROWED),
+    "stored and dropped": ("S = set()", "if self.n == 1: self.x = S\nelse: self.x.add(1); self.x = 0", BORROWED),
+    "shallow copy": ("D = {1: []}", "if self.n == 1: self.x = dict(D)\nelse: self.x[1] += [1]", BORROWED),
+    "stored cache": ("@cache\ndef f(): return {}", "if self.n == 1: self.x = f()\nelse: self.x[1] = 1", BORROWED),
+    "thread variable": ("L = []", "v = L\nyield\nv.append(1)", BORROWED),
+    "cached helper": (CACHED, "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
+    "cached by hash": (CACHED + "\n def __hash__(self): return 1", "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
+    "global defaultdict": ("D = defaultdict(int)", "D[1]", "with .get"),
+    "copied numbers": ("", "self.x = {*self.x}.pop() if self.x else {0, 8}", ORDER),
+    "updated numbers": ("", "t = set(); t.update(self.x or ()); self.x = list(t.copy()) or {0, 8}", ORDER),
+    "set subclass": ("class S(set): pass", "self.x = S('ab').pop()", ORDER),
+    "stored subclass": ("class S(frozenset): pass", "self.x = list(self.x) if self.x else S('ab')", ORDER),
+    "mapped sets": ("Q = [{'x', 'y'}]", "self.x = list(map(list, Q))", ORDER),
     "dict order": ("", "self.x = list(self.x) if self.x else dict.fromkeys(self.names)", ORDER),
 }  # fmt: skip
 
@@ -147,6 +162,14 @@ PURE = {
     "local class": ("", "class C:\n def f(self): return super().__eq__(self)\nassert C().f()"),
     "match": ("", "match {self.n}:\n case set(v): self.x = {*v, 'a'}"),
     "shadowed closure": ("def g(v):\n def f(): return v, [v for v in (1, 2)]\n return f\nf = g(0)", "assert f() == (0, [1, 2])"),
+    "stored global": ("L = [[1]]", "self.x = [*self.x, 1] if self.x else L"),
+    "copied global": ("L = []", "if self.n == 1: self.x = list(L)\nelse: self.x.append(1)"),
+    "stored settings": ("@dataclass\nclass C:\n @cached_property\n def v(self): return 1\nc = C()", "self.x = self.x.v if self.x else c"),
+    "cached helper": (CACHED, "self.x = self.x or [C(1), C(2)]; assert [c.get() for c in self.x] == [1, 2]"),
+    "idle poll": ("import select", "assert not hasattr(select, 'poll') or select.poll().poll(0) == []"),
+    "type as key": ("H = {set: 1}", "t = type(self.names); assert H[t] == H[self.names.__class__] and [*map(type, [{1}])] == [set]"),
+    "set subclass": ("class S(set): pass", "self.x = self.x or S('ab'); assert sorted(self.x) == ['a', 'b']"),
+    "unrelated dict": ("", "if self.x: assert [*self.x] == [*'abc']\nself.x, self.names = dict.fromkeys('abc'), dict.fromkeys(self.names)"),
     "eval": ("", "assert eval('lambda: 1')() == 1"),
     "handlers": ("", "with contextlib.suppress(KeyError):\n try: set().pop()\n finally: self.x = 1"),
 }  # fmt: skip
@@ -180,6 +203,66 @@ def test_nondeterministic_scenarios_are_refused(model, initial, message):
 @pytest.mark.parametrize("initial", ["random.Random(1).random()", "{k: set() for k in set('ab')}"])
 def test_deterministic_scenarios_hold(model, initial):
     assert check(model(initial=initial)).result.states == 3
+
+
+@pytest.mark.parametrize(
+    ("setup", "step", "initial", "invariant"),
+    [
+        ("L = []", "self.x.append(len(L))", "L", "True"),
+        ("L = []", "self.x.append(1)", "L", "not L"),
+        ("class B:\n def __init__(self, v=[]): self.v = v", "self.x.v.append(len(B().v))", "B()", "True"),
+    ],
+)
+def test_changing_an_initial_alias_is_refused(model, setup, step, initial, invariant):
+    with pytest.raises(WrongUsage, match=BORROWED):
+        check(model(setup, step, initial, invariant))
+
+
+def test_a_global_that_only_initializes_a_field_is_state(model):
+    assert check(model("L = []", "self.x.append(1)", "L")).result.states == 3
+
+
+def test_a_property_may_read_a_missing_key(model):
+    scenario = model(initial="defaultdict(lambda: defaultdict(set))", invariant="not p.x[1][2]")
+    assert check(scenario).result.states == 3
+
+
+def test_a_property_may_not_fill_a_missing_key(model):
+    with pytest.raises(WrongUsage, match="may only read"):
+        check(model(initial="defaultdict(set)", invariant="not p.x[1].add(2)"))
+
+
+def test_a_check_restores_functions_and_classes(model):
+    scenario = model("class S(set): pass\ndef f(): return S()", "f()")
+    function = scenario.make.__globals__["f"]
+    code = function.__code__
+    check(scenario)
+    assert function.__code__ is code
+    assert type(function()).__iter__ is set.__iter__
+
+
+def test_a_timeout_does_not_outlast_its_check(model, monkeypatch):
+    scenario = model()
+    with monkeypatch.context() as patch:
+        patch.setattr("seatrial.objects.watch.LONGEST", 0)
+        check(scenario, violates="fine")
+    assert check(scenario).result.states == 3
+
+
+def test_a_mutant_may_override_only_a_special_method(model):
+    scenario = model()
+    base = scenario.make.__globals__["P"]
+
+    class Late(base):
+        def __init__(self, x):
+            super().__init__(x=x, n=3)
+
+    class Same(base):
+        pass
+
+    check(scenario, mutant=Late, violates="fine")
+    with pytest.raises(WrongUsage, match="overrides nothing"):
+        check(scenario, mutant=Same)
 
 
 def test_properties_are_guarded(model):
