@@ -299,7 +299,7 @@ _UNORDERED: dict[type, type] = {
 }
 
 
-def canonical(value: Any, field: str) -> Any:
+def canonical(value: Any, field: str = "") -> Any:
     """Return the object to snapshot in place of a set or a dict that is found in a field."""
     kind, attempt = type(value), current.attempt
     if kind is Mirror:
