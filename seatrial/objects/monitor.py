@@ -3,7 +3,7 @@
 import builtins
 import gc
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from enum import Enum
 from inspect import getargvalues, unwrap
 from random import Random
@@ -234,14 +234,15 @@ class Monitor:
         attributes = layout.attributes(argument)
         if layout.is_frozen:
             return cls, self._cache_key(tuple(attributes.values()))
-        if layout.is_hashed_by_value and cls.__eq__ is not object.__eq__:
+        if layout.is_hashed_by_value and any("__eq__" in vars(base) for base in cls.__mro__[:-1]):
             return cls, hash(argument)
         if cls not in self._surveys:
             self._surveys[cls] = Survey([cls, self._function, *self._classes])
         return cls, frozenset(
             (name, sort_key(value))
             for name, value in attributes.items()
-            if type(value).__hash__ and not (self._is_mutable(value) or self._surveys[cls].may_assign(name))
+            if isinstance(value, Hashable)
+            and not (self._is_mutable(value) or self._surveys[cls].may_assign(name))
         )
 
     def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
