@@ -4,6 +4,8 @@ A trace's id is a hash of its names and actions, so a stored trace is never rewr
 translated when they are looked up, and today's actions are compared in their earlier encoding.
 """
 
+import re
+
 from seatrial.core.encoding import Json
 
 MOVED_MODULES = {
@@ -18,6 +20,11 @@ MOVED_MODULES = {
     "model.raft.mutants.offices": "seatrial.model.raft.mutants.leases",
     "model.raft.readings": "seatrial.article.evidence.readings",
 }
+
+
+def shows_object(text: str) -> bool:
+    """Return whether a Python model's trace text shows an instance, whose form depends on the release."""
+    return re.search(r"\b(_*[A-Z]\w*|object|iter|reversed)\(|the same as object", text) is not None
 
 
 def in_first_format(value: Json) -> Json:

@@ -12,7 +12,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
 from seatrial.core.rule import Mutant, mutant_of
-from seatrial.core.system import System
+from seatrial.core.system import Action, System
 
 Statement = Property | LivenessProperty
 
@@ -242,6 +242,14 @@ class Scenario:
     def for_trace(self, actions: Sequence[Json]) -> "Scenario":  # noqa: ARG002  # for subclasses
         """Return the scenario on which to replay these stored actions, which may be in an earlier format."""
         return self
+
+    def as_released(self, system: System, action: Action) -> Action:  # noqa: ARG002  # for subclasses
+        """Return an action with its values as earlier releases recorded them, to find it in their traces."""
+        return action
+
+    def is_stable_text(self, text: str) -> bool:  # noqa: ARG002  # for subclasses
+        """Return whether a replay must reproduce the values in this text of a stored trace."""
+        return True
 
     def at(self, values: Mapping[str, Any]) -> "Scenario":  # noqa: ARG002  # another scenario may look
         """Return the scenario with the properties that it has for these values of its parameters."""

@@ -9,8 +9,8 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import current
-from seatrial.objects.constants import COPIED
 from seatrial.objects.reads import clear_cached_properties
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import Freezer, Thawer
 
 
@@ -37,7 +37,7 @@ class Borrowed:
     def numbers_in(self, freezer: Freezer) -> tuple[int, ...]:
         """Return the numbers of the borrowed objects in a snapshot."""
         attempt = current.attempt
-        outside = COPIED if attempt is None or attempt.is_setup else attempt.outside
+        outside = SCOPE.get().copied if attempt is None or attempt.is_setup else attempt.outside
         return tuple(
             [freezer.number_of(key) for key in freezer.met() if key in outside or key in self._parts]
         )

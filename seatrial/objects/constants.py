@@ -10,45 +10,38 @@ from enum import Enum
 from functools import reduce
 from itertools import count
 from types import CodeType
-from typing import Any
+from typing import Any, Never
 
 from seatrial.core.errors import Mistake
+from seatrial.objects.legacy import describe_contents
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.values import Constant, Reference
 
-CONSTANTS: dict[int, Constant] = {}
-"""All constants, by the id of their object, which they keep alive."""
-
-COPIED: dict[int, object] = {}
-"""The other objects outside the state that a model mentions, by id. Snapshots hold copies of them."""
-
-AMBIGUOUS_ENUMS: set[type] = set()
-"""Enums that share their ``__name__`` with another enum of their model."""
-
-_names: dict[tuple[str, str], object] = {}
-"""The names that the most recent model uses."""
+_globals: dict[int, tuple[CodeType, dict[str, Any]]] = {}
+"""Code objects with the globals to run them in, by id."""
 
 
 def register(objects: Iterable[tuple[Any, str, str]], *, is_new_model: bool) -> None:
     """Make constants of objects, each given with a module and a preferred name."""
-    if is_new_model:
-        _names.clear()
     enums = {"Truth", "Unset"}
     for value, module, name in objects:
-        if is_new_model or id(value) not in CONSTANTS:
-            _add(value, module, name)
+        if is_new_model or id(value) not in SCOPE.get().constants:
+            constant = _add(value, module, name)
+            if not module and type(value) is not object:
+                constant.reference.describe = describe_contents
         if isinstance(value, type) and issubclass(value, Enum):
             if value.__name__ in enums:
-                AMBIGUOUS_ENUMS.add(value)
+                SCOPE.get().ambiguous_enums.add(value)
             enums.add(value.__name__)
 
 
 def _add(value: object, module: str, name: str) -> Constant:
     for number in count(1):
         unique = name if number == 1 else f"{name}#{number}"
-        owner = _names.setdefault((module, unique), value)
+        owner = SCOPE.get().names.setdefault((module, unique), value)
         if owner is value or (isinstance(value, CodeType) and owner == value):
             break
-    constant = CONSTANTS[id(value)] = Constant(module, unique, Reference(value))
+    constant = SCOPE.get().constants[id(value)] = Constant(module, unique, Reference(value))
     return constant
 
 
@@ -68,22 +61,52 @@ def is_importable(definition: Any) -> bool:
 
 def constant_of(value: Any, name: tuple[str, str] | None = None) -> Constant:
     """Return the constant for a class or function, or for any object with a module and name."""
-    if id(value) in CONSTANTS:
-        return CONSTANTS[id(value)]
-    if name is None and name_of(value) in _names and not is_importable(value):
+    if known := SCOPE.get().constants.get(id(value)):
+        return known
+    if name is None and name_of(value) in SCOPE.get().names and not is_importable(value):
         raise Mistake(f"{value.__qualname__} is defined again by each step; define it outside the method")
     return _add(value, *(name or name_of(value)))
 
 
-def code_constant(code: CodeType, namespace: dict[str, Any]) -> Constant:
-    """Return the constant for a code object. Its reference also holds the globals to run it in."""
-    if id(code) not in CONSTANTS:
-        column = max(position[3] or 0 for position in code.co_positions())
-        name = f"{code.co_qualname}:{code.co_firstlineno}:{column}"
-        _add(code, str(namespace.get("__name__")), name).reference.namespace = namespace
-    return CONSTANTS[id(code)]
+def register_code(code: CodeType, namespace: dict[str, Any]) -> None:
+    """Record the globals in which a code object runs."""
+    _globals.setdefault(id(code), (code, namespace))
 
 
 def globals_of(code: CodeType) -> dict[str, Any]:
-    """Return the globals that were given to `code_constant`."""
-    return CONSTANTS[id(code)].reference.namespace
+    """Return the globals that were given to `register_code`."""
+    return _globals[id(code)][1]
+
+
+def code_constant(code: CodeType) -> Constant:
+    """Return the constant for a code object."""
+    if known := SCOPE.get().constants.get(id(code)):
+        return known
+    module = str(globals_of(code).get("__name__")) if id(code) in _globals else ""
+    column = max(position[3] or 0 for position in code.co_positions())
+    return _add(code, module, f"{code.co_qualname}:{code.co_firstlineno}:{column}")
+
+
+class CopiedToken:
+    """Stands in for an ``object()`` that a step created and a message copied.
+
+    It would never equal the original, so a model that matches replies by it would silently ignore them all.
+    """
+
+    __slots__ = ()
+
+    def __eq__(self, other: object) -> bool:
+        if (
+            self is not other
+            and type(other) in {object, CopiedToken}
+            and id(other) not in SCOPE.get().constants
+        ):
+            self._refuse()
+        return self is other
+
+    def _refuse(self) -> Never:
+        raise Mistake(
+            "it compares an object() that a step created and a message copied; use a number as the token"
+        )
+
+    __hash__ = _refuse

@@ -5,15 +5,17 @@ from collections import ChainMap, deque
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from inspect import getsource
-from types import FunctionType, MemberDescriptorType, ModuleType
+from types import FunctionType, ModuleType
 from typing import Any
 
 from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.fields import class_attribute, class_location, scope_of, user_bases
+from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import is_generated
 from seatrial.objects.process import Place
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer, Thawer
 from seatrial.objects.usage import functions_of, location_of
 
@@ -60,7 +62,7 @@ def _durable_fields(cls: type) -> frozenset[str]:
     return frozenset(durable)
 
 
-durable_fields: Callable[[type], frozenset[str]] = cache(_durable_fields)
+durable_fields: Callable[[type], frozenset[str]] = per_check(_durable_fields)
 
 
 def check_durable_syntax(classes: list[type]) -> None:
@@ -124,11 +126,7 @@ def _parts(value: Any) -> Mapping[Any, Any]:
         parts |= {("item", key): item for key, item in dict.items(value)}
     elif isinstance(value, list | tuple | deque):
         parts |= dict(enumerate(value))
-    for base in type(value).__mro__:
-        for name, slot in vars(base).items() if "__slots__" in vars(base) else ():
-            if isinstance(slot, MemberDescriptorType) and hasattr(value, name):
-                parts[name] = getattr(value, name)
-    return {**parts, **getattr(value, "__dict__", {})}
+    return parts | layout_of(type(value)).attributes(value)
 
 
 def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, Any]:

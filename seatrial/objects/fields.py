@@ -6,7 +6,6 @@ from collections import ChainMap
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import KW_ONLY, MISSING, InitVar
 from functools import cache, cached_property, partial
-from pathlib import Path
 from types import BuiltinFunctionType, FrameType, MemberDescriptorType
 from typing import Any, ClassVar, NamedTuple, get_args, get_origin
 from weakref import WeakKeyDictionary
@@ -15,7 +14,8 @@ import attrs
 
 from seatrial.core.annotations import class_annotations
 from seatrial.objects.field_types import Scope, Undefined, alternatives, has_qualifier, resolve
-from seatrial.objects.origin import is_internal
+from seatrial.objects.origin import is_internal, location
+from seatrial.objects.scope import per_check
 from seatrial.objects.usage import usage_of
 from seatrial.objects.values import Named
 
@@ -63,8 +63,8 @@ def declare(cls: Any, frame: FrameType) -> None:
     ):
         frame = frame.f_back
     local_names = {} if frame.f_locals is frame.f_globals else dict(frame.f_locals)
-    location = f" ({Path(frame.f_code.co_filename).name}, line {frame.f_lineno})"
-    _definitions[cls] = _Definition(ChainMap(local_names, frame.f_globals), location)
+    where = f" ({location(frame.f_code, frame.f_lineno)})"
+    _definitions[cls] = _Definition(ChainMap(local_names, frame.f_globals), where)
     fields = _collect(cls)
     for name in class_annotations(cls):
         if name in fields and not hasattr(cls, name):
@@ -163,7 +163,7 @@ def _fields_of(cls: type) -> Mapping[str, Field]:
     return {name: field for name, field in _collect(cls).items() if _pseudo_type(field) is None}
 
 
-fields_of: Callable[[type], Mapping[str, Field]] = cache(_fields_of)
+fields_of: Callable[[type], Mapping[str, Field]] = per_check(_fields_of)
 
 
 def may_be_wired(field: Field) -> bool:

@@ -8,28 +8,32 @@ from types import FunctionType, MethodType
 from typing import Any
 
 from seatrial.core.errors import Mistake
-from seatrial.objects.constants import CONSTANTS, COPIED
+from seatrial.objects.constants import CopiedToken
 from seatrial.objects.layout import layout_of
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.values import Named
 
 
-def is_same(left: Any, right: Any) -> bool:
+def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kind of value
     """Return ``left is right``. Raises Mistake if a snapshot may have changed the answer."""
     if left is right:
         return True
     cls = type(left)
+    if cls is CopiedToken or type(right) is CopiedToken:
+        return bool(left == right if cls is CopiedToken else right == left)
     if cls is not type(right) and not (isinstance(left, frozenset) and isinstance(right, frozenset)):
         return False
     if isinstance(left, Named):  # a process, a reference to it and a view of it are separate objects
         return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
-    if isinstance(left, bool | Enum | MethodType) or id(left) in CONSTANTS or id(right) in CONSTANTS:
+    constants, copied = SCOPE.get().constants, SCOPE.get().copied
+    if isinstance(left, bool | Enum | MethodType) or id(left) in constants or id(right) in constants:
         return False
-    if (id(left) in COPIED) != (id(right) in COPIED) and Freezer().freeze(left) == Freezer().freeze(right):
+    if (id(left) in copied) != (id(right) in copied) and Freezer().freeze(left) == Freezer().freeze(right):
         raise Mistake(
             f"`is` compares two equal {cls.__name__} objects, of which the state has a copy; use =="
         )
-    if id(left) in COPIED or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
+    if id(left) in copied or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
         return False
     snapshot = Freezer().freeze(left)
     keeps_identity = cls is not FunctionType and getattr(snapshot, "can_change", False)

@@ -9,6 +9,9 @@ from functools import cache
 from types import FunctionType, MemberDescriptorType
 from typing import Any
 
+from seatrial.objects.origin import STDLIB
+from seatrial.objects.values import BUILT_IN_ATTRIBUTES
+
 LIBRARIES = frozenset({"attr", "attrs", "numpy", "pydantic", "pydantic_core", "sortedcontainers"})
 """Packages whose own classes, like those of the standard library, are known to pickle completely."""
 
@@ -17,7 +20,6 @@ CONTAINERS = frozenset({list, dict, set, deque, OrderedDict, defaultdict})
 
 _HOOKS = ("__reduce__", "__reduce_ex__", "__getstate__", "__setstate__", "__getnewargs__", "__new__")
 _HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
-_STDLIB = dis.__file__.removesuffix("dis.py")
 
 
 def is_library(module: object) -> bool:
@@ -25,7 +27,7 @@ def is_library(module: object) -> bool:
     package = str(module).partition(".")[0]
     if package in sys.stdlib_module_names:  # a model may shadow a name such as ``queue``
         file = getattr(sys.modules.get(package), "__file__", None) or ""
-        return not file.endswith(".py") or file.startswith(_STDLIB)
+        return not file.endswith(".py") or file.startswith(STDLIB)
     return package in LIBRARIES
 
 
@@ -71,6 +73,8 @@ class Layout:
         """Store an attribute, bypassing ``__setattr__``."""
         if name in self.slots:
             self.slots[name].__set__(instance, value)
+        elif name in BUILT_IN_ATTRIBUTES:
+            self.native.__setattr__(instance, name, value)
         else:
             object.__getattribute__(instance, "__dict__")[name] = value
 
@@ -94,6 +98,17 @@ def _is_frozen(cls: Any) -> bool:
         setter.__name__ == "_frozen_setattrs"  # attrs
         or not any(step.opname.startswith("RETURN") for step in dis.get_instructions(setter))
     )
+
+
+def unpack_recipe(cls: type, recipe: tuple[Any, ...]) -> tuple[Any, ...]:
+    """Split a result of ``__reduce__`` into callable, arguments, attributes, state, items and pairs."""
+    make, arguments, state, items, pairs = (*recipe, None, None, None)[:5]
+    attributes: dict[str, Any] = {}
+    if not hasattr(cls, "__setstate__"):  # the state is __dict__, or a pair of that and the slots
+        for part in state if isinstance(state, tuple) else (state,):
+            attributes |= part or {}
+        state = None
+    return make, arguments, attributes, state, items, pairs
 
 
 def allocate(cls: type, *arguments: Any) -> Any:

@@ -74,9 +74,6 @@ def _bound(system: System, name: str, limit: Any) -> Bound:
         # The engines count in integers, so round in the direction that preserves the comparison.
         return int(floor(size) if ceil(size) > limit >= size else ceil(size))
 
-    for process in processes:
-        if measure(system.start[process]) > limit:
-            raise WrongUsage(f"{process} starts beyond the limit of {limit} on {name}; raise the limit")
     return Bound(name, limit, State, measure)  # type: ignore[arg-type]  # a float is only compared and shown
 
 

@@ -5,10 +5,10 @@ decision tree: each node is a field, each branch a value, and each leaf a result
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from functools import lru_cache
 from typing import Any
 
 from seatrial.core.encoding import words
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
 
 Look = tuple[str, str]
@@ -81,7 +81,7 @@ def value_of(state: Any, field: str) -> Any:
     return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
 
 
-_words: Callable[[Any], str] = lru_cache(10_000)(words)
+_words: Callable[[Any], str] = per_check(words)
 """A liveness property describes every state that misses its goal, and many have the same values."""
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from functools import WRAPPER_ASSIGNMENTS, cache, partialmethod, wraps
+from functools import WRAPPER_ASSIGNMENTS, partialmethod, wraps
 from inspect import Parameter, currentframe
 from types import FunctionType, ModuleType, UnionType
 from typing import Any, TypeVar
@@ -10,6 +10,7 @@ from weakref import WeakKeyDictionary
 
 from seatrial.core.annotations import signature
 from seatrial.core.errors import WrongUsage
+from seatrial.objects.scope import per_check
 
 M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
 
@@ -158,7 +159,7 @@ def _actions_of(cls: type) -> Mapping[str, Any]:
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
 
 
-deeds_of: Callable[[type], Mapping[str, Any]] = cache(_actions_of)
+deeds_of: Callable[[type], Mapping[str, Any]] = per_check(_actions_of)
 
 
 def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
@@ -189,7 +190,7 @@ def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
 
 _VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
 
-parameters_of: Callable[[type, str], Mapping[str, Parameter]] = cache(_parameters_of)
+parameters_of: Callable[[type, str], Mapping[str, Parameter]] = per_check(_parameters_of)
 
 
 def call_action(process: object, name: str, arguments: Mapping[str, Any]) -> Any:

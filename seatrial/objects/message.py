@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable, Mapping
-from functools import cache, partial
+from functools import partial
 from inspect import BoundArguments, Parameter, Signature, unwrap
 from itertools import islice, pairwise
 from traceback import walk_stack
@@ -17,6 +17,7 @@ from seatrial.core.errors import Mistake
 from seatrial.objects.field_types import has_qualifier
 from seatrial.objects.fields import class_attribute, fields_of, scope_of
 from seatrial.objects.marks import deeds_of
+from seatrial.objects.origin import instructions_of
 from seatrial.objects.process import (
     REFERENCE,
     STEP,
@@ -28,8 +29,9 @@ from seatrial.objects.process import (
     name_of,
     set_role,
 )
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
-from seatrial.objects.usage import instructions_of, usage_of
+from seatrial.objects.usage import usage_of
 
 
 @frozen(cache_hash=True)
@@ -102,7 +104,7 @@ class Handler:
         return bound.args, bound.kwargs
 
 
-handler_of: Callable[[type, str], Handler] = cache(Handler)
+handler_of: Callable[[type, str], Handler] = per_check(Handler)
 
 
 def _only_messages(cls: type) -> Mapping[str, str]:
@@ -121,7 +123,7 @@ def _only_messages(cls: type) -> Mapping[str, str]:
     return found
 
 
-only_messages: Callable[[type], Mapping[str, str]] = cache(_only_messages)
+only_messages: Callable[[type], Mapping[str, str]] = per_check(_only_messages)
 
 
 class Sent:

@@ -12,7 +12,6 @@ from typing import Any
 
 from seatrial.core.errors import Mistake
 from seatrial.objects.attempt import Attempt, sort_key
-from seatrial.objects.constants import CONSTANTS
 from seatrial.objects.external import ExternalState
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import (
@@ -35,6 +34,7 @@ from seatrial.objects.purity import (
     refuse_call,
 )
 from seatrial.objects.reducers import REBUILT
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.survey import Survey
 
 _SEED = Random.seed.__code__
@@ -218,7 +218,7 @@ class Monitor:
         if (
             not is_user_class(type(argument))
             or isinstance(argument, type | Enum)
-            or id(argument) in CONSTANTS
+            or id(argument) in SCOPE.get().constants
         ):
             return False
         layout = layout_of(type(argument))

@@ -1,5 +1,6 @@
 """Distinguish a model's code from that of libraries and of seatrial."""
 
+import dis
 import sys
 from collections.abc import Iterable, Mapping
 from functools import cache
@@ -8,7 +9,7 @@ from traceback import walk_stack, walk_tb
 from types import CodeType, FrameType
 from typing import Any
 
-_STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
+STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
 
 ORIGINALS: dict[int, CodeType] = {}
 """The original of each instrumented code object, by the id of the latter."""
@@ -19,6 +20,11 @@ _model_packages: set[str] = set()
 def original_code(code: CodeType) -> CodeType:
     """Return code as it was before instrumentation."""
     return ORIGINALS.get(id(code), code)
+
+
+def instructions_of(code: CodeType) -> list[dis.Instruction]:
+    """Return the instructions of a function as the user wrote it."""
+    return [item for item in dis.get_instructions(original_code(code)) if item.opname != "EXTENDED_ARG"]
 
 
 def add_model_package(module: str) -> None:
@@ -46,7 +52,7 @@ def _is_user_file(module: str, file: str | None) -> bool:
         return False
     if file and ("site-packages" in file or "dist-packages" in file):
         return package in _model_packages
-    return package not in sys.stdlib_module_names or bool(file and not file.startswith(_STDLIB))
+    return package not in sys.stdlib_module_names or bool(file and not file.startswith(STDLIB))
 
 
 def is_user_module(namespace: Mapping[str, Any]) -> bool:

@@ -27,6 +27,7 @@ from seatrial.objects.fields import (
     user_bases,
 )
 from seatrial.objects.marks import deeds_of
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, copy_default
 from seatrial.objects.thread import make_thread
 from seatrial.objects.usage import is_passing_self
@@ -256,10 +257,41 @@ def _prepare(cls: Any) -> None:
                 )
             if isinstance(value, MemberDescriptorType):
                 setattr(cls, name, Slot())
-    provider = next(base for base in cls.__mro__ if "__init__" in vars(base))
+    provider = _constructor_provider(cls.__mro__)
     if provider is not cls and not _has_own_constructor(provider):
-        cls.__init__ = Place.__init__  # a dataclass base does not know the fields of this class
+        _inject(cls, "__init__", _inherited_constructor(cls))
     _adapt_special_methods(cls)
+
+
+_replaced: dict[type, dict[str, Any]] = {}
+"""The attributes that `_inject` has set on each class, with their earlier values or MISSING."""
+
+
+def _inject(cls: type, name: str, value: object) -> None:
+    if class_attribute(cls, name) is not value:
+        _replaced.setdefault(cls, {}).setdefault(name, vars(cls).get(name, MISSING))
+        setattr(cls, name, value)
+
+
+def _written(cls: type) -> dict[str, Any]:
+    """Return the namespace of a class without injected methods, which must not hide those of a mutant."""
+    namespace = vars(cls) | _replaced.get(cls, {})
+    return {name: value for name, value in namespace.items() if value is not MISSING}
+
+
+def _constructor_provider(bases: tuple[type, ...]) -> Any:
+    return next(base for base in bases if "__init__" in _written(base))
+
+
+def _inherited_constructor(cls: type) -> Callable[..., None]:
+    """Return an ``__init__`` that skips that of a dataclass base, which lacks the fields of this class."""
+
+    def construct(process: Place, /, *args: Any, **kwargs: Any) -> None:
+        bases = type(process).__mro__
+        provider = _constructor_provider(bases[bases.index(cls) :])
+        (provider if _has_own_constructor(provider) else Place).__init__(process, *args, **kwargs)
+
+    return construct
 
 
 def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Place, object], Any]:
@@ -281,18 +313,18 @@ def _has_own_order(cls: type) -> bool:
 
 def _adapt_special_methods(cls: type) -> None:
     """Let the user's special methods take precedence over those of `Place`, but respect roles."""
-    written = {name: value for base in user_bases(cls) for name, value in vars(base).items()}
-    for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__"}:
-        setattr(cls, name, written[name])  # it may be in a mixin that follows Process
+    written = {name: value for base in user_bases(cls) for name, value in _written(base).items()}
+    for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__", *ORDERINGS}:
+        _inject(cls, name, written[name])  # it may be in a mixin that follows Process
     if not _has_own_order(cls):
         for name, method in ORDERINGS.items():
-            setattr(cls, name, method)
+            _inject(cls, name, method)
     for name, slot in (("__getattribute__", _reader), ("__setattr__", _writer)):
         if name in written:
-            setattr(cls, name, _with_roles(written[name], slot))
+            _inject(cls, name, _with_roles(written[name], slot))
     for name in ("__repr__", "__str__"):
         if getattr(cls, name) is not Place.__repr__:
-            setattr(cls, name, _named_when_remote(getattr(cls, name)))
+            _inject(cls, name, _named_when_remote(getattr(cls, name)))
 
 
 def _with_roles(method: Any, slot: Any) -> Any:
@@ -412,4 +444,4 @@ def _messages_of(cls: type) -> tuple[str, ...]:
     return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
 
 
-messages_of: Callable[[type], tuple[str, ...]] = cache(_messages_of)
+messages_of: Callable[[type], tuple[str, ...]] = per_check(_messages_of)

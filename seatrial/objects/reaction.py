@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import AsyncGenerator, Callable, Coroutine, Generator
-from functools import cache, partial
+from functools import partial
 from inspect import isasyncgenfunction, iscoroutinefunction
 from types import FunctionType
 from typing import Any
@@ -20,6 +20,7 @@ from seatrial.objects.marks import call_action, deeds_of, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
 from seatrial.objects.process import STEP, NotNow, Place, Shared, is_method, missing_attribute, name_of
+from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
@@ -164,7 +165,8 @@ class Reactions:
             return
         cls: type = type(process)
         payload = call_of(event)
-        name, thawer = payload.method, Thawer(self._system.places.__getitem__)
+        name = payload.method
+        thawer = Thawer(self._system.places.__getitem__, message=isinstance(event, Receive))
         arguments = {
             key: value if type(value) in PLAIN else thawer.thaw(value) for key, value in payload.arguments
         }
@@ -200,7 +202,7 @@ NOT_PLAIN = (
 )
 
 
-@cache
+@per_check
 def _function(cls: Any, name: str) -> Callable[..., Any]:
     """Return a method as a function that takes the process first."""
     method = class_attribute(cls, name)
@@ -209,7 +211,7 @@ def _function(cls: Any, name: str) -> Callable[..., Any]:
     return lambda process, /, *args, **kwargs: method.__get__(process, cls)(*args, **kwargs)
 
 
-@cache
+@per_check
 def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
     return tuple(key for key, parameter in parameters_of(cls, name).items() if parameter.kind in POSITIONAL)
 

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import Any
 
-from seatrial.objects.constants import CONSTANTS
 from seatrial.objects.origin import is_process, is_user_class
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import Freezer
 
 
@@ -16,7 +16,12 @@ def _walk(values: Iterable[Any]) -> Iterator[Any]:
     pending, seen = list(values), dict[int, Any]()
     while pending:
         value = pending.pop()
-        if id(value) in seen or id(value) in CONSTANTS or is_process(value) or isinstance(value, type):
+        if (
+            id(value) in seen
+            or id(value) in SCOPE.get().constants
+            or is_process(value)
+            or isinstance(value, type)
+        ):
             continue
         seen[id(value)] = value
         yield value

@@ -1,5 +1,6 @@
 """Recipes for built-in objects that the copy protocol rejects or detaches from their container."""
 
+import weakref
 from collections import OrderedDict, deque
 from collections.abc import Callable
 from gc import get_referents
@@ -9,8 +10,11 @@ from types import CodeType, FunctionType, MappingProxyType, MethodType
 from typing import Any
 
 from seatrial.core.errors import Mistake
-from seatrial.objects.constants import code_constant, globals_of
+from seatrial.objects.constants import globals_of, register_code
+from seatrial.objects.layout import layout_of
+from seatrial.objects.locks import LOCK_REDUCERS
 from seatrial.objects.origin import is_user_code, original_code
+from seatrial.objects.values import Named
 
 Recipe = tuple[Any, ...]
 """A result of ``__reduce__``."""
@@ -93,7 +97,7 @@ def _reduce_list_iterator(iterator: Any) -> Recipe:
 
 def _reduce_function(value: FunctionType) -> Recipe:
     code = original_code(value.__code__)
-    code_constant(code, value.__globals__)
+    register_code(code, value.__globals__)
     keywords = tuple((value.__kwdefaults__ or {}).items())
     return function, (code, value.__closure__, value.__defaults__, keywords), vars(value)
 
@@ -106,11 +110,26 @@ def _reduce_method(method: MethodType) -> Recipe:
     return MethodType, (method.__func__, owner)  # private, overridden or renamed
 
 
+def weak_reference(target: object) -> Any:
+    """Rebuild a weak reference, which is dead if `target` is None."""
+    return weakref.ref(set() if target is None else target)
+
+
+def _reduce_weak_reference(reference: Any) -> Recipe:
+    target = reference()
+    is_value = not isinstance(target, Named | None) and layout_of(type(target)).is_hashed_by_value
+    if reference.__callback__ or is_value:
+        raise Mistake("a weak reference has a callback or refers to a hashable value; use a normal reference")
+    return weak_reference, (target,)
+
+
 def _refuse_iterator(iterator: object) -> Recipe:
     raise Mistake(f"a {type(iterator).__name__} is kept between steps; iterate over list(...) or sorted(...)")
 
 
 REDUCERS: dict[type, Callable[[Any], Recipe]] = {
+    **LOCK_REDUCERS,
+    weakref.ref: _reduce_weak_reference,
     FunctionType: _reduce_function,
     MethodType: _reduce_method,
     MappingProxyType: lambda proxy: (MappingProxyType, tuple(get_referents(proxy))),

@@ -15,6 +15,7 @@ from seatrial.core.catalogue import property_name
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import Mistake, WrongUsage, unknown
 from seatrial.core.liveness import LivenessProperty, When
+from seatrial.core.migrations import shows_object
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
 from seatrial.core.rule import Mutant, sentence_of
@@ -24,10 +25,12 @@ from seatrial.objects.actions import compiled
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
+from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
 from seatrial.objects.origin import is_generated, is_user_module, user_location
 from seatrial.objects.process import MUTANT, Process, messages_of
 from seatrial.objects.reaction import Do, With, call_of
+from seatrial.objects.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.snapshot import Thawer
 from seatrial.objects.statement import PropertyFunction, Statement
 from seatrial.objects.survey import register_function
@@ -51,6 +54,7 @@ class Scenario:
             raise WrongUsage("@scenario takes no arguments; put it on a function that returns a System")
         self.make = make
         self.name = property_name(make)
+        self._functions: list[object] = []  # properties and triggers
         self.statements: list[Statement] = []
         self.enables: Mapping[str, Collection[str]] = {}
         """For each parameter, the names that need not occur if the user sets it to 0."""
@@ -92,7 +96,7 @@ class Scenario:
         for value in given:
             if not callable(value):
                 raise WrongUsage(f"a property or trigger of {self.name} is {value!r}; pass a function")
-            register_function(value)
+            self._functions.append(value)
         name = property_name(function)
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(statement.says) == name for statement in self.statements)
@@ -112,8 +116,18 @@ class Scenario:
             for name, parameter in signature(self.make).parameters.items()
         }
 
-    def system(self, parameters: Mapping[str, Any], mutant: type | None = None) -> System:
-        """Build the system, with `mutant` in place of its base class."""
+    def system(
+        self, parameters: Mapping[str, Any], mutant: type | None = None, scope: Scope | None = None
+    ) -> System:
+        """Build the system, with `mutant` in place of its base class.
+
+        `scope` is that of an earlier build in the same check. It identifies the defaults that are sentinels.
+        """
+        SCOPE.set(scope.derive() if scope else Scope())
+        if scope is None:
+            clear_caches()
+            for function in self._functions:
+                register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
             system = call(self.make, **self.arguments(parameters))
@@ -179,6 +193,10 @@ def _is_written_by_user(method: Any) -> bool:
     return is_user_module(function.__globals__) and not is_generated(function.__code__)
 
 
+def _objects_of(system: core.System) -> System:
+    return next(state.system_ for state in system.initial_locals if isinstance(state, State))
+
+
 def _initial_states(system: System) -> object:
     """Return the initial states in a form that is comparable between two builds of a system."""
     return {
@@ -206,7 +224,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
 
     def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
         with _locating(source.make):
-            return compiled(source.system(given, mutant))
+            return compiled(source.system(given, mutant, system.scope))
 
     return _Compiled(
         name=source.name,
@@ -219,6 +237,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         description=source.description,
         never=(source.never,) if isinstance(source.never, str) else tuple(source.never),
         source=source,
+        scope=system.scope,
         classes={name: type(process) for name, process in system.places.items()},
     )
 
@@ -228,6 +247,7 @@ class _Compiled(CoreScenario):
     """A compiled Python model. Any subclass of one of its process classes can be a mutant."""
 
     source: Any = field(default=None, eq=False)
+    scope: Scope | None = field(default=None, eq=False)
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
 
@@ -246,7 +266,7 @@ class _Compiled(CoreScenario):
         return None
 
     def never_received(self, system: core.System) -> Sequence[str]:
-        objects = next(state.system_ for state in system.initial_locals if isinstance(state, State))
+        objects = _objects_of(system)
         classes = {type(process) for process in objects.places.values() if isinstance(process, Process)}
         handlers = {(cls, name): label for cls in classes for name, label in only_messages(cls).items()}
         received = {handlers.get(key) for key in objects.received}
@@ -258,7 +278,7 @@ class _Compiled(CoreScenario):
     def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
         # Release 0.1 numbered the messages of ordered links even with merge_messages.
         def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
-            system = self.source.system(given, mutant)
+            system = self.source.system(given, mutant, self.scope)
             if system.has_queues:
                 system.use_sequence_numbers()
             return compiled(system)
@@ -268,6 +288,29 @@ class _Compiled(CoreScenario):
                 case {"message": {"payload": {"number": int()}}}:
                     return evolve(self, build=build)
         return self
+
+    def as_released(self, system: core.System, action: core.Action) -> core.Action:
+        references = _objects_of(system).references
+
+        def convert(event: Any) -> Any:
+            if isinstance(event, With):
+                return evolve(event, event=convert(event.event))
+            if not isinstance(event, Call):
+                return event
+            thaw, freeze = Thawer(references.__getitem__).thaw, LegacyFreezer().freeze
+            try:
+                return evolve(
+                    event, arguments=tuple((name, freeze(thaw(value))) for name, value in event.arguments)
+                )
+            except UNSUPPORTED:
+                return event
+
+        if action.message is not None:
+            return evolve(action, message=evolve(action.message, payload=convert(action.message.payload)))
+        return evolve(action, parts=tuple((process, convert(event)) for process, event in action.parts))
+
+    def is_stable_text(self, text: str) -> bool:
+        return not shows_object(text)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}

@@ -9,22 +9,25 @@ copy protocol.
 
 import copyreg
 import dis
+import sys
+import weakref
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from enum import Enum
 from functools import cache, cached_property
 from pickle import PicklingError
-from types import BuiltinFunctionType, CellType, CodeType, FunctionType, ModuleType
+from types import BuiltinFunctionType, CellType, CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any
 
 from seatrial.core.encoding import encode
 from seatrial.core.errors import Mistake
 from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
-from seatrial.objects.constants import AMBIGUOUS_ENUMS, CONSTANTS, constant_of, is_importable
-from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of
+from seatrial.objects.constants import CopiedToken, code_constant, constant_of, is_importable
+from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of, unpack_recipe
 from seatrial.objects.reducers import REDUCERS
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.sets import FrozenInOrder, FrozenMirror, InOrder, Mirror, UnorderedDict, canonical
 from seatrial.objects.survey import Survey
 from seatrial.objects.values import (
@@ -57,7 +60,11 @@ class Freezer:
 
     def __init__(self, *, message: bool = False) -> None:
         self._is_message = message
+        self._keeps_causes = not message  # a deep copy drops them
+        self._constants = SCOPE.get().constants
         self._where = "it"
+        self._owners: dict[int, object] = {}  # numbered instances, by the id of their __dict__
+        self._earlier: list[Any] = []
         self._numbers: dict[int, int] = {}
         self._objects: list[Any] = []  # keeps them alive, so that ids stay unique
         self._shareable: set[int] = set()  # numbered, but never modified
@@ -81,7 +88,13 @@ class Freezer:
 
     def objects(self) -> list[Any]:
         """Return the mutable objects in the values."""
-        return [value for value in self._objects if id(value) not in self._shareable]
+        return [value for value in self._earlier + self._objects if id(value) not in self._shareable]
+
+    def restart_numbering(self) -> None:
+        """Give the objects so far negative numbers, so that later ones count from 0."""
+        self._earlier, self._objects = self._objects, []
+        for key in self._numbers:
+            self._numbers[key] -= len(self._earlier)
 
     def freeze(self, value: Any, where: str = "it") -> Any:
         """Return the snapshot of a value. Raises Mistake, which mentions `where`, if there is none."""
@@ -108,7 +121,7 @@ class Freezer:
         """Return a freezer with its own numbering."""
         fork = Freezer(message=message)
         fork._where, fork._processes = self._where, self._processes
-        fork._checks_constants = self._checks_constants
+        fork._checks_constants, fork._keeps_causes = self._checks_constants, self._keeps_causes
         return fork
 
     def _number(self, value: object) -> None:
@@ -125,10 +138,10 @@ class Freezer:
                 )
             self.has_aliases = True
             return Again(self._numbers[key])
-        return self._sentinel(value) if key in CONSTANTS else None
+        return self._sentinel(value) if key in self._constants else None
 
     def _sentinel(self, value: Any) -> Constant:
-        constant, cls = CONSTANTS[id(value)], type(value)
+        constant, cls = self._constants[id(value)], type(value)
         if cls is object or not self._checks_constants:
             return constant
         fork, layout = self._fork(), layout_of(cls)
@@ -142,7 +155,7 @@ class Freezer:
             constant.reference.contents = contents
         if constant.reference.contents != contents:
             raise Mistake(
-                f"{self._where} is {constant}, which is defined outside the state and has been modified; "
+                f"{self._where} is {constant.name}, which is defined outside the state and was modified; "
                 "store a copy of it"
             )
         return constant
@@ -157,15 +170,17 @@ class Freezer:
     # Built-in types
 
     def _tuple(self, value: tuple[Any, ...]) -> Any:
-        return CONSTANTS.get(id(value)) or Tuple(self._each(value))
+        return self._constants.get(id(value)) or Tuple(self._each(value))
 
     def _list(self, value: list[Any]) -> Any:
-        if id(value) in self._numbers or id(value) in CONSTANTS:
+        if id(value) in self._numbers or id(value) in self._constants:
             return self._known(value)
         self._number(value)
         return self._each(value)
 
     def _dict(self, value: Any) -> Any:
+        if id(value) in self._owners:
+            return Object(constant_of(vars), (self._known(self._owners[id(value)]),), can_change=False)
         value = canonical(value, self._where)
         if known := self._known(value):
             return known
@@ -175,15 +190,15 @@ class Freezer:
     def _set(self, value: Any) -> Any:
         if type(value) is not InOrder:
             value = canonical(value, self._where)
-        if id(value) in self._numbers or id(value) in CONSTANTS:
+        if id(value) in self._numbers or id(value) in self._constants:
             return self._known(value)
         self._number(value)
         members = self._members([*set.__iter__(value)])
         return members if type(members) is frozenset else Object(constant_of(set), (), items=members)
 
     def _frozenset(self, value: Any) -> Any:
-        if id(value) in CONSTANTS:
-            return CONSTANTS[id(value)]
+        if id(value) in self._constants:
+            return self._constants[id(value)]
         members = self._members([*frozenset.__iter__(value)])
         if type(members) is frozenset:
             return FrozenSet(members)
@@ -224,13 +239,13 @@ class Freezer:
         if not _is_encodable(cls):
             owner = constant_of(cls)
             return Constant(owner.module, f"{owner.name}.{value.name}", Reference(value))
-        if cls in AMBIGUOUS_ENUMS or (cls._member_type_ is not object and not self._is_message):
+        if cls in SCOPE.get().ambiguous_enums or (cls._member_type_ is not object and not self._is_message):
             owner = constant_of(cls)
             return Member(f"{owner.module}.{owner.name}", value)
         return value
 
     def _function(self, value: Any) -> Any:
-        if id(value) in CONSTANTS or is_importable(value):
+        if id(value) in self._constants or is_importable(value):
             return constant_of(value)
         if id(value) in self._unbuilt:
             raise Mistake(f"{self._where} has a recursive nested function; make it a method")
@@ -268,7 +283,7 @@ class Freezer:
         if known := self._known(value):
             return known
         layout = layout_of(type(value))
-        if layout.is_library or not layout.is_transparent:
+        if layout.is_library or not layout.is_transparent or type(value) in REDUCERS:
             return self._by_protocol(value, layout)
         if self._is_message and (layout.hooks or layout.native is not object) and self._copies_exactly(value):
             return self._by_protocol(value, layout)  # the form that trace ids are computed from
@@ -278,9 +293,10 @@ class Freezer:
         except Mistake:
             if layout.hooks <= {"__new__"}:
                 raise
-        # It holds something like a lock or a socket, and its class says how to do without.
+        # It holds something like a file or a socket, and its class says how to do without.
         while len(self._objects) > count:
             del self._numbers[id(self._objects.pop())]
+        self._owners = {key: owner for key, owner in self._owners.items() if id(owner) in self._numbers}
         self.has_aliases, self._where, self._unbuilt = before
         return self._by_protocol(value, layout)
 
@@ -309,11 +325,8 @@ class Freezer:
 
     def _by_protocol(self, value: Any, layout: Layout) -> Any:
         cls = type(value)
-        if cls is object and self._is_message:
-            raise Mistake(
-                f"{self._where} has an object() that a step created, whose copy would equal nothing; "
-                "use a number as the token"
-            )
+        if cls is weakref.ref and self._is_message:
+            raise Mistake(f"{self._where} has a weak reference; send the object itself")
         reducer = REDUCERS.get(cls) or copyreg.dispatch_table.get(cls)
         try:
             recipe: Any = reducer(value) if reducer else value.__reduce_ex__(3)
@@ -326,19 +339,17 @@ class Freezer:
             ) from error
         if isinstance(recipe, str):
             return constant_of(value, (cls.__module__, recipe))
-        make, arguments, state, items, pairs = (*recipe, None, None, None)[:5]
-        attributes: dict[str, Any] = {}
-        if not hasattr(cls, "__setstate__"):  # the state is __dict__, or a pair of that and the slots
-            for part in state if isinstance(state, tuple) else (state,):
-                attributes |= part or {}
-            state = None
+        make, arguments, attributes, state, items, pairs = unpack_recipe(cls, recipe)
         is_value = layout.is_frozen or (layout.is_hashed_by_value and not attributes and state is None)
         if not self._is_message and layout.is_library and layout.is_hashed_by_value:
             is_value = True
             if type(state) is dict:  # a temporary, as that of a UUID
                 self._shareable.add(id(state))
         elif cls.__module__ == "collections" or not (
-            layout.is_library or layout.hooks & {"__reduce__", "__reduce_ex__"} or self._is_message
+            layout.is_library
+            or cls in REDUCERS
+            or layout.hooks & {"__reduce__", "__reduce_ex__"}
+            or self._is_message
         ):  # add the attributes that the recipe leaves out
             kept = state if isinstance(state, dict) else attributes
             dropped = [pair for pair in layout.attributes(value).items() if pair[0] not in kept]
@@ -364,6 +375,10 @@ class Freezer:
             self._unbuilt = (*unbuilt, id(value))
         call = self._each((make, *arguments))
         self._unbuilt = unbuilt
+        if can_change and contents[0] is None and type(value).__dictoffset__:
+            attributes = self._with_namespace(value, attributes)
+        if self._keeps_causes and isinstance(value, BaseException):
+            attributes |= _causes(value)
         names, frozen = sorted(attributes), []
         for name in names:
             part = attributes[name]
@@ -383,6 +398,36 @@ class Freezer:
             can_change,
             () if names == [*attributes] else tuple(attributes),
         )
+
+    def _with_namespace(self, value: object, attributes: dict[str, Any]) -> dict[str, Any]:
+        """Return the attributes to record: ``__dict__`` itself in place of its items, if it has an alias."""
+        namespace = object.__getattribute__(value, "__dict__")
+        key = id(namespace)
+        has_alias = key in self._numbers or key in self._owners or key in SCOPE.get().copied
+        if type(namespace) is dict and not has_alias:
+            self._owners[key] = value
+            return attributes
+        if isinstance(value, SimpleNamespace):  # its __dict__ cannot be assigned
+            raise Mistake(f"the __dict__ of {self._where} is also stored elsewhere; store a copy of it")
+        return {name: item for name, item in attributes.items() if name not in namespace} | {
+            "__dict__": namespace
+        }
+
+    def _token(self, token: CopiedToken) -> Any:
+        cls = object if self._is_message else CopiedToken
+        return self._known(token) or self._record(token, _NEW, (cls,), {}, (None, (), ()), can_change=True)
+
+
+def _causes(error: BaseException) -> dict[str, Any]:
+    """Return the attributes that chain an exception to others, except one that the check's caller handles."""
+    context = None if error.__context__ is sys.exception() else error.__context__
+    if error.__cause__ is None and context is None and not error.__suppress_context__:
+        return {}
+    return {
+        "__cause__": error.__cause__,
+        "__context__": context,
+        "__suppress_context__": error.__suppress_context__,
+    }
 
 
 def _native_arguments(value: Any, native: Any) -> Iterable[Any]:
@@ -439,7 +484,8 @@ _BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
     bytes: lambda _, value: Octets(value.decode("latin-1")),
     type: lambda _, value: constant_of(value),
     ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
-    CodeType: lambda _, value: constant_of(value, ("", value.co_qualname)),
+    CodeType: lambda _, value: code_constant(value),
+    CopiedToken: Freezer._token,
     tuple: Freezer._tuple,
     list: Freezer._list,
     dict: Freezer._dict,
@@ -462,8 +508,10 @@ _FREEZERS = _Freezers(_BUILT_IN_FREEZERS)
 class Thawer:
     """Rebuilds the values of one `Freezer`, in the same order. `named` returns a process by its name."""
 
-    def __init__(self, named: Callable[[ProcessId], Any]) -> None:
+    def __init__(self, named: Callable[[ProcessId], Any], *, message: bool = False) -> None:
         self._named = named
+        self._is_message = message
+        self._earlier: list[Any] = []
         self._objects: list[Any] = []
 
     @property
@@ -475,6 +523,13 @@ class Thawer:
         """Return a new value for a snapshot."""
         thaw = _THAWERS.get(type(snapshot))
         return snapshot if thaw is None else thaw(self, snapshot)
+
+    def restart_numbering(self) -> None:
+        """Do as `Freezer.restart_numbering` did at this point."""
+        self._earlier, self._objects = self._objects, []
+
+    def _alias(self, snapshot: Again) -> Any:
+        return (self._earlier if snapshot.number < 0 else self._objects)[snapshot.number]
 
     def substitute(self, replacements: Mapping[int, Any]) -> None:
         """Resolve later aliases of some thawed objects, given by id, to other objects."""
@@ -509,6 +564,8 @@ class Thawer:
             return ".".join(arguments)  # a method of a process that is represented by its name
         make = InOrder if make is set else FrozenInOrder if make is frozenset else make
         value: Any = make(*arguments)
+        if self._is_message and type(value) is object:
+            value = CopiedToken()
         if snapshot.can_change:
             self._objects[number] = value
         layout = layout_of(type(value))
@@ -540,7 +597,7 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
     Member: lambda _, snapshot: snapshot.member,
     Constant: lambda _, snapshot: snapshot.reference.target,
     Who: lambda thawer, snapshot: thawer._named(snapshot.name),
-    Again: lambda thawer, snapshot: thawer._objects[snapshot.number],
+    Again: Thawer._alias,
     Tuple: lambda thawer, snapshot: tuple(thawer._each(snapshot.items)),
     FrozenSet: lambda thawer, snapshot: FrozenInOrder(thawer._each(snapshot.items)),
     tuple: Thawer._list,

@@ -1,6 +1,5 @@
 """Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
 
-import dis
 from collections import deque
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -12,7 +11,8 @@ from typing import Any
 
 from seatrial.objects import constants
 from seatrial.objects.layout import is_library, layout_of
-from seatrial.objects.origin import original_code
+from seatrial.objects.origin import instructions_of, original_code
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.sets import original
 from seatrial.objects.values import Named
 
@@ -49,7 +49,7 @@ class _Names:
         if code.co_flags & CO_GENERATOR and code.co_name != "<genexpr>":
             self.generators.append(code)
         self.attributes.update(code.co_names)
-        steps = [step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG"]
+        steps = instructions_of(code)
         for index, step in enumerate(steps):
             previous = steps[index - 1]
             if step.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
@@ -122,7 +122,7 @@ class Survey:
             elif self._is_sentinel(value, reach):
                 instances.append((value, "", self._variables.get(id(value), [name])[0]))
             elif reach is Reach.MENTIONED:
-                constants.COPIED[id(value)] = value
+                SCOPE.get().copied[id(value)] = value
         definitions.sort(key=lambda entry: not constants.is_importable(entry[0]))
         constants.register([*definitions, *instances], is_new_model=is_new_model)
 
@@ -136,7 +136,7 @@ class Survey:
         cls: Any = type(value)
         if isinstance(value, (Named, Enum, ModuleType, *_WRAPPERS)) or isroutine(value):
             return False
-        if cls is object or id(value) in constants.CONSTANTS:
+        if cls is object or id(value) in SCOPE.get().constants:
             return True
         if cls.__eq__ is not object.__eq__:  # a copy would do, but for `is`
             is_compared = not self._compared.isdisjoint(self._variables.get(id(value), ()))
@@ -239,7 +239,8 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
 
 
 def register_model(processes: Iterable[object]) -> Survey:
-    """Register the constants of a system. Call this before freezing its processes."""
+    """Register the constants of a system in a new scope. Call this before freezing its processes."""
+    SCOPE.set(SCOPE.get().derive())
     survey = Survey(processes)
     survey.register(is_new_model=True)
     return survey

@@ -33,6 +33,7 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
+from seatrial.objects.scope import SCOPE, per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
 from seatrial.objects.thread import DONE, link_threads
@@ -133,6 +134,7 @@ class System:
             self.environment = ProcessId(f"{self.environment}_")
 
         link_threads(self.places.values(), Shared, register_model(self.places.values()))
+        self.scope = SCOPE.get()
         self.known: dict[str, dict[str, list[str]]] = {name: {} for name in self.places}
         """The processes that each field was filled in with."""
         self._wired = {name: self._fill_fields(name) for name in self.places}
@@ -299,8 +301,11 @@ class System:
 
     def _load(self, process: Place, state: State, processes: Mapping[str, Place]) -> None:
         name, values = state.place_, {}
+        SCOPE.set(self.scope)
         thawer = Thawer(processes.__getitem__)
         thaw, borrowed = thawer.thaw, state.borrowed_ if processes is self.places else ()
+        wired = {field: thaw(value) for field, value in self._wired[name].items()}
+        thawer.restart_numbering()
         for field in state.names_:
             value = getattr(state, field)
             values[field] = value if type(value) in PLAIN else thaw(value)
@@ -309,8 +314,7 @@ class System:
         for field in self._optional[name]:
             if values.get(field) is Unset.UNSET:
                 del values[field]
-        for field, value in self._wired[name].items():
-            values[field] = thaw(value)
+        values.update(wired)
         _set_fields(process, values)
         object.__setattr__(process, "is_stopped", state.is_stopped_)
 
@@ -325,27 +329,39 @@ class System:
         wired, freezer, snapshots = self._wired[name], Freezer(), []
         if len(values) != len(before.names_) + len(wired):
             raise self._changed_fields(before, values)
+        for field, snapshot in wired.items():
+            if freezer.freeze(values.get(field), f"{name}.{field}") != snapshot:
+                raise Mistake(
+                    f"{name} changes {field}, which System filled in; use a copy, or assign {field} before "
+                    "creating the System"
+                )
+        freezer.restart_numbering()
         for field in before.names_:
             if field not in values:
                 raise self._changed_fields(before, values)
             value = values[field]
             snapshots.append(value if type(value) in PLAIN else freezer.freeze(value, f"{name}.{field}"))
-        for field, snapshot in wired.items():
-            if freezer.freeze(values.get(field), f"{name}.{field}") != snapshot:
-                raise Mistake(
-                    f"{name} changes or keeps an alias of {field}, which System filled in; use a copy, or "
-                    f"assign {field} before creating the System"
-                )
         if others is not None:
             for other, earlier in others.items():
-                if set(freezer.met()).intersection(earlier.met()):
+                if common := set(freezer.met()).intersection(earlier.met()):
                     raise Mistake(
-                        f"{name} and {other} now share a mutable object; store a copy, such as list(…)"
+                        f"{self._holder(name, common)} and {self._holder(other, common)} now share a mutable "
+                        "object; store a copy, or keep such objects in a list of the Shared object and refer "
+                        "to them by index"
                     )
             others[name] = freezer
         is_stopped = object.__getattribute__(process, "is_stopped")
         borrowed = before.borrowed_ if others is None else self.borrowed.numbers_in(freezer)
         return type(before)(name, is_stopped, before.links_, borrowed, self, freezer.has_aliases, *snapshots)
+
+    def _holder(self, name: str, objects: set[int]) -> str:
+        """Name the field or variable through which an acting process reaches one of some objects, by id."""
+        for field, value in _get_fields(self.places[name]).items():
+            freezer = Freezer()
+            freezer.freeze(value)
+            if not field.endswith("_") and objects.intersection(freezer.met()):
+                return f"{name}.{field}"
+        return name
 
     def _changed_fields(self, before: State, values: Mapping[str, Any]) -> Mistake:
         name = before.place_
@@ -410,7 +426,7 @@ def _places_of(cls: type) -> frozenset[str]:
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 
 
-places_of: Callable[[type], frozenset[str]] = cache(_places_of)
+places_of: Callable[[type], frozenset[str]] = per_check(_places_of)
 
 
 def _view(cls: type, name: str, looks: list[Look] | None) -> Place:

@@ -131,8 +131,9 @@ def _thread(method: Any, generator: FunctionType, taken: set[str]) -> Any:
             _IS_RUNNING.reset(token)
         if label not in stops and (label != DONE or kept):
             raise Mistake(f"a helper yields the reserved or unknown label {label!r}; rename or remove it")
-        lend = Lending(process).convert
-        values.update({fields[name]: lend(value) for name, value in kept.items()}, at=label)
+        lending = Lending(process)
+        values.update({fields[name]: lending.convert(value) for name, value in kept.items()}, at=label)
+        lending.refuse_generators()
         return None
 
     initial = {"at": next(iter(stops)), **dict.fromkeys(fields.values(), UNSET)}

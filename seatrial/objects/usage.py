@@ -5,15 +5,14 @@ The results only decide what is supported. Each conclusion is checked again when
 
 import dis
 from collections.abc import Callable, Iterator
-from functools import cache
 from inspect import unwrap
 from itertools import pairwise
-from pathlib import Path
 from types import CodeType, FrameType, FunctionType
 from typing import NamedTuple
 
 from seatrial.objects.marks import definitions_of
-from seatrial.objects.origin import is_internal, original_code
+from seatrial.objects.origin import instructions_of, is_internal, location, original_code
+from seatrial.objects.scope import per_check
 
 MUTATORS = frozenset({
     "add", "append", "appendleft", "clear", "difference_update", "discard", "extend", "insert",
@@ -38,11 +37,6 @@ def functions_of(cls: type) -> Iterator[tuple[type, FunctionType]]:
             function = layer.fset if isinstance(layer, property) else layer
             if isinstance(function, FunctionType) and not is_internal(base.__module__):
                 yield base, function
-
-
-def instructions_of(code: CodeType) -> list[dis.Instruction]:
-    """Return the instructions of a function as the user wrote it."""
-    return [item for item in dis.get_instructions(original_code(code)) if item.opname != "EXTENDED_ARG"]
 
 
 def _nested(code: CodeType) -> Iterator[CodeType]:
@@ -80,7 +74,7 @@ def _mutates(following: list[dis.Instruction]) -> bool:
     return first.opname.startswith("LOAD") and last.opname in {"STORE_ATTR", "STORE_SUBSCR", "DELETE_SUBSCR"}
 
 
-usage_of: Callable[[type], Usage] = cache(_usage_of)
+usage_of: Callable[[type], Usage] = per_check(_usage_of)
 
 
 def is_passing_self(frame: FrameType) -> bool:
@@ -96,4 +90,4 @@ def is_passing_self(frame: FrameType) -> bool:
 def location_of(method: object) -> str:
     """Return `` (file, line N)`` for the definition of a method, or nothing if it has no code."""
     code = getattr(unwrap(method), "__code__", None) if callable(method) else None
-    return "" if code is None else f" ({Path(code.co_filename).name}, line {code.co_firstlineno})"
+    return "" if code is None else f" ({location(code)})"

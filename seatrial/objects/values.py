@@ -1,6 +1,7 @@
 """The records that snapshots consist of. Their class and field names are hashed into trace ids."""
 
-from collections.abc import Iterator, Mapping
+import dataclasses
+from collections.abc import Callable, Iterator, Mapping
 from enum import Enum
 from typing import Any
 
@@ -9,6 +10,9 @@ from attrs import field, frozen
 from seatrial.core.encoding import Opaque, words
 from seatrial.core.errors import Mistake, expected
 from seatrial.core.process import ProcessId
+
+BUILT_IN_ATTRIBUTES = frozenset({"__dict__", "__cause__", "__context__", "__suppress_context__"})
+"""The attributes in a snapshot that are neither slots nor items of ``__dict__``."""
 
 
 class Named:
@@ -83,7 +87,7 @@ class Member(Opaque):
     member: Any
 
     def __str__(self) -> str:
-        return str(self.member.name or self.member)
+        return str((issubclass(type(self.member), int | str) and self.member.name) or self.member)
 
 
 @frozen(cache_hash=True)
@@ -140,13 +144,11 @@ class Unordered(Dict):
 class Reference:
     """The object behind a `Constant`, hidden from code that walks or compares records."""
 
-    __slots__ = ("contents", "namespace", "target")
-
-    namespace: dict[str, Any]
-    """For a code object, its globals."""
+    __slots__ = ("contents", "describe", "target")
 
     def __init__(self, target: Any) -> None:
         self.target = target
+        self.describe: Callable[[Any], str | None] | None = None
         self.contents: Any = None
         """For a sentinel, its first snapshot, which shows if it is modified."""
 
@@ -160,12 +162,16 @@ class Constant(Opaque):
     reference: Reference = field(eq=False, repr=False)
 
     def __str__(self) -> str:
-        return self.name
+        describe = self.reference.describe
+        return (describe(self.reference.target) if describe else None) or self.name
 
 
 @frozen(cache_hash=True)
 class Again(Opaque):
-    """An alias: the mutable object of this number, in the order in which they are reached."""
+    """An alias: the mutable object of this number, in the order in which they are reached.
+
+    Negative numbers refer to the fields that `System` filled in.
+    """
 
     number: int
 
@@ -191,12 +197,23 @@ class Object(Opaque):
     order: tuple[str, ...] = field(default=(), eq=False, repr=False)
 
     def named(self) -> Mapping[str, Any]:
-        return dict(self.attributes)
+        return {name: value for name, value in self.attributes if name not in BUILT_IN_ATTRIBUTES}
 
     def __str__(self) -> str:
         takes_class = getattr(self.make, "name", None) in {"__newobj__", "allocate"}
         cls, *arguments = self.arguments if takes_class else (self.make, *self.arguments)
         parts = [*map(words, arguments)]
-        parts += [f"{name}={words(value)}" for name, value in self.attributes if not name.startswith("__")]
-        parts += [words(part) for part in (self.state, self.items, self.pairs) if part]
+        attributes, state = self.attributes, self.state
+        if state and takes_class and (fields := _generated_state(cls.reference.target, state)):
+            attributes, state = fields, None
+        parts += [f"{name}={words(value)}" for name, value in attributes if not name.startswith("__")]
+        parts += [words(part) for part in (state, self.items, self.pairs) if part]
         return f"{str(cls).rpartition('.')[2]}({', '.join(parts)})"
+
+
+def _generated_state(cls: Any, state: Any) -> tuple[tuple[str, Any], ...]:
+    """Return the fields in the result of a ``__getstate__`` that dataclasses or attrs generated."""
+    module = getattr(cls.__getstate__, "__module__", None)
+    if module == "dataclasses":
+        return tuple(zip((item.name for item in dataclasses.fields(cls)), state, strict=True))
+    return state.pairs if module == "attr._make" and isinstance(state, Dict) else ()

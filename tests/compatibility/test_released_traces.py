@@ -15,8 +15,8 @@ from seatrial.checker.trace.library import find_trace
 from seatrial.core.modules import load_module
 
 
-def stored(suffix):
-    for release in ("f8a2c34", "34ba862"):
+def stored(suffix, releases=("f8a2c34", "34ba862")):
+    for release in releases:
         file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
         for trace in map(json.loads, file.read_text(encoding="utf-8").splitlines()):
             yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}")
@@ -40,3 +40,11 @@ def test_a_trace_with_numbered_messages_replays_without_merging():
     load_module(str(here / "ordered_pings.py"), "ordered_pings")
     result = replay(here / "traces" / "34ba862-ordered-pings.json")
     assert (result.finding, result.seen_after) == ("server.pings is 2", 3)
+
+
+@pytest.mark.parametrize("trace", list(stored("-payloads", ["34ba862"])))
+def test_a_trace_with_earlier_snapshots_replays_and_can_be_cited(trace):
+    load_module(str(Path(__file__).with_name("payloads.py")), "payloads")
+    result = replay(trace)
+    assert (result.trace.id, result.seen_after) == (trace["id"], 2)
+    assert citation_of(read(trace, "trace"), Path("trace")).id == trace["id"]

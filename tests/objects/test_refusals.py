@@ -142,10 +142,10 @@ REFUSED: dict[str, tuple[Changes, str]] = {
         },
         "lock in acquire: its result depends on the iteration order of a set, or of a dict filled from a set; use sorted(), or make the choice a parameter of an action (lock.py, line N)",
     ),
-    "lock as a field": (
-        {FIELDS: f"{FIELDS}    guard: object = field(default_factory=threading.Lock)\n",
+    "thread-local as a field": (
+        {FIELDS: f"{FIELDS}    guard: object = field(default_factory=threading.local)\n",
          HEAD: f"import threading\nfrom dataclasses import field\n{HEAD}"},
-        f"lock.guard is a lock, {VALUES} (lock.py, line N)",
+        f"lock.guard is a _local, {VALUES} (lock.py, line N)",
     ),
     "property of an unknown process": (
         {"def no_stale_write(store)": "def no_stale_write(storage)"},

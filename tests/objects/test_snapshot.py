@@ -10,7 +10,6 @@ from enum import Enum, IntEnum, StrEnum
 from fractions import Fraction
 from pathlib import PurePosixPath
 from random import Random
-from threading import Lock
 from typing import Any
 from uuid import UUID
 
@@ -284,10 +283,10 @@ def test_cycles() -> None:
 @pytest.mark.parametrize(
     ("value", "said"),
     [
-        (Lock(), "it is a lock"),
+        (memoryview(b""), "it is a memoryview"),
         ((number for number in ()), "it is a generator"),
-        ([{"a": Lock()}], "it is a lock"),
-        (Entry(1, Lock()), "it.log is a lock"),  # type: ignore[arg-type]  # that is the mistake
+        ([{"a": memoryview(b"")}], "it is a memoryview"),
+        (Entry(1, memoryview(b"")), "it.log is a memoryview"),  # type: ignore[arg-type]  # that is the mistake
     ],
 )
 def test_what_has_no_snapshot(value: Any, said: str) -> None:

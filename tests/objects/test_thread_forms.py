@@ -3,6 +3,7 @@
 # ruff: noqa: RUF012  # each process gets its own copy of a default
 
 from collections import OrderedDict, deque
+from contextlib import contextmanager
 from functools import wraps
 
 import pytest
@@ -155,7 +156,7 @@ def test_a_reference_to_a_reassigned_field_is_refused():
             yield
             self.table.rows = rows.copy()
 
-    with pytest.raises(WrongUsage, match="copy"):
+    with pytest.raises(WrongUsage, match=r"thread\.rows .* copy"):
         check(scenario(lambda: System(table=Table(), thread=Thread())))
 
 
@@ -196,3 +197,24 @@ def test_a_lock_made_of_helpers(is_atomic):
         return thread.at == "waiting"
 
     check(locking, violates=None if is_atomic else "exclusive")
+
+
+@pytest.mark.filterwarnings("error::pytest.PytestUnraisableExceptionWarning")
+def test_a_generator_context_manager_is_refused_with_a_remedy():
+    class Thread(Process):
+        is_held = False
+
+        @contextmanager
+        def _holding(self):
+            try:
+                yield
+            finally:
+                self.is_held = False
+
+        @will
+        def run(self):
+            with self._holding():
+                yield
+
+    with pytest.raises(WrongUsage, match=r"generator _holding .* __enter__"):
+        check(scenario(lambda: System(thread=Thread())))

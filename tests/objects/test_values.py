@@ -3,20 +3,23 @@
 # ruff: noqa: RUF012  # each process gets its own copy of a default
 
 from collections import Counter, OrderedDict, UserList, defaultdict, deque
+from contextlib import nullcontext
 from dataclasses import dataclass, make_dataclass
 from decimal import Decimal
 from enum import Enum
 from fractions import Fraction
-from threading import Lock
+from queue import Queue
+from threading import Condition, Event, Lock
 from types import MappingProxyType, SimpleNamespace
 from uuid import UUID
+from weakref import ref
 
 import attrs
 import numpy as np
 import pytest
 from sortedcontainers import SortedDict, SortedList, SortedSet
 
-from seatrial import Process, System, check, may, require, scenario, will
+from seatrial import Process, System, check, may, remote, require, scenario, will
 from seatrial.checker.check import check as search
 from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.core.network import order_of
@@ -49,6 +52,10 @@ class Id:
 @attrs.frozen(cache_hash=True)
 class Key:
     text: str
+
+
+class AttributeDict(dict):
+    pass
 
 
 class Odd(Enum):
@@ -187,13 +194,13 @@ class Forgetful(Node):
         return {"version": 1}
 
     def __setstate__(self, state):
-        self.lock = Lock()
+        self.buffer = memoryview(b"")
 
 
 def test_getstate_loses_nothing():
     value = Forgetful(3)
     assert 3 == copied(value).label == copied(value, message=True).label
-    value.lock = Lock()
+    value.buffer = memoryview(b"")
     assert 3 == copied(value).label
 
 
@@ -274,9 +281,91 @@ def test_a_limit_measures_the_value(name, value, increment, limit, count):
     [
         ({"p.box": 1}, "cannot measure"), ({"p.box.valu": 1}, "did you mean value"), ({"p": 1}, "no field"),
         ({"p.alias": "3"}, "at least 0"), ({"p.alias": -1}, "at least 0"), ({"copies": 0}, "at least 1"),
-        ({"p.increment": 0}, "starts beyond"),
     ],
 )  # fmt: skip
 def test_an_invalid_limit_is_refused(limits, error):
     with pytest.raises(WrongUsage, match=error):
         states(lambda: System(p=Grower(0, 1), limits=limits))
+
+
+def test_a_system_may_start_beyond_a_limit():
+    model = scenario(lambda: System(p=Grower(2, -1), limits={"p.alias": 1}))
+
+    @model.always
+    def positive(p):
+        return p.alias > 0
+
+    check(model, violates="positive")
+
+
+@pytest.mark.parametrize("message", [False, True])
+def test_aliases_of_an_instance_dict(message):
+    table, first, second = AttributeDict(), Node(0), Node(0)
+    table.__dict__, second.__dict__ = table, vars(first)
+    for order in (1, -1):
+        values = copied([table, first, second, vars(first)][::order], message=message)[::order]
+        values[0].label = values[1].label = 1
+        assert 1 == values[0]["label"] == values[2].label == values[3]["label"]
+
+
+@pytest.mark.parametrize("cls", [OSError, type("Custom", (Exception,), {})])
+def test_an_exception_keeps_its_chain(cls):
+    error = cls()
+    error.__cause__ = KeyError(1)
+    error.__cause__.__context__ = ValueError(2)
+    copy = copied(error)
+    assert (2,) == copy.__cause__.__context__.args
+    assert (True, False) == (copy.__suppress_context__, copy.__cause__.__suppress_context__)
+
+
+def test_locks_and_queues_never_wait():
+    lock, queue, event, _ = copied([Lock(), Queue(), Event(), Condition()])
+    assert lock.acquire()
+    queue.put(1)
+    lock, queue = copied([lock, queue])
+    assert (False, 1) == (lock.acquire(blocking=False), queue.get())
+    for wait in (lock.acquire, queue.get, event.wait):
+        with pytest.raises(Mistake, match="require"):
+            wait()
+
+
+def test_weak_references():
+    node = Node(1)
+    alive, node, dead = copied([ref(node), node, ref(Node(2))])
+    assert (node, None) == (alive(), dead())
+
+
+def test_a_field_may_refer_to_a_list_that_system_filled_in():
+    class Peer(Process):
+        peers: list["Peer"]
+        helper = None
+
+        @may
+        def go(self):
+            self.helper = self.helper or Node(self.peers)
+            assert self.helper.label is self.peers
+
+    assert 4 == states(lambda: System(peers=[Peer(), Peer()]))
+
+
+@pytest.mark.parametrize("match", [None, lambda a, b: a is b, lambda a, b: a == b, lambda a, b: {a: 1}[b]])
+def test_a_new_object_can_be_sent_but_not_recognized(match):
+    class Echo(Process):
+        token = None
+
+        @may
+        def go(self):
+            require(self.token is None)
+            self.token = object()
+            remote(self).reply(self.token)
+
+        def reply(self, token):
+            self.token = match(self.token, token) if match else token
+
+    with pytest.raises(WrongUsage, match="number as the token") if match else nullcontext():
+        assert 3 == states(lambda: System(echo=Echo()))
+
+
+@pytest.mark.parametrize(("value", "text"), [(Id(1), "Id(number=1)"), (Key("a"), "Key(text=a)")])
+def test_a_slotted_message_shows_its_fields(value, text):
+    assert text == str(Freezer(message=True).freeze(value))

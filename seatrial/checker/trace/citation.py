@@ -44,7 +44,7 @@ def citation_of(trace: Trace, path: Path) -> Citation:
     if again.finding is None and not wrong:
         gone = again.why_gone or holds(trace.property, again.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {gone}")
-    for difference in (*_other_steps(trace.steps, again.trace.steps), *wrong):
+    for difference in (*_other_steps(again.scenario, trace.steps, again.trace.steps), *wrong):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {WHY}")
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
     steps = f"{len(trace.steps)} step{'' if len(trace.steps) == 1 else 's'}"
@@ -55,14 +55,15 @@ def citation_of(trace: Trace, path: Path) -> Citation:
     return Citation(trace.id, command, text, _bibtex(trace.id, title, command))
 
 
-def _other_steps(written: Sequence[Step], done: Sequence[Step]) -> Iterator[str]:
+def _other_steps(scenario: Scenario, written: Sequence[Step], done: Sequence[Step]) -> Iterator[str]:
     """Yield where a file tells other steps than a replay."""
     yield from unlike("number of steps", len(written), len(done))
     for number, (one, other) in enumerate(zip(written, done, strict=False), start=1):
-        if not is_reworded(one.sentence, other.sentence):
+        if scenario.is_stable_text(one.sentence) and not is_reworded(one.sentence, other.sentence):
             yield from unlike(f"step {number}", one.sentence, other.sentence)
         for what, said, shown in (("changes", one.changes, other.changes), ("sent", one.sent, other.sent)):
-            yield from unlike(f"step {number}, {what}", "; ".join(map(str, said)), "; ".join(map(str, shown)))
+            if scenario.is_stable_text(text := "; ".join(map(str, said))):
+                yield from unlike(f"step {number}, {what}", text, "; ".join(map(str, shown)))
 
 
 def command_of(trace: Trace, scenario: Scenario) -> str:

@@ -132,7 +132,7 @@ def _replay(trace: Trace) -> Replay:
     trace = evolve(trace, property=DEADLOCK if stated is None else stated.name)  # by its name of today
     system, _ = built(scenario, parameters, mutant)
     try:
-        run, worlds = _run_of(system, trace.actions)
+        run, worlds = _run_of(scenario, system, trace.actions)
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
@@ -146,11 +146,13 @@ def _replay(trace: Trace) -> Replay:
     return evolve(again, trace=told, finding=finding, seen_after=seen_after)
 
 
-def _run_of(system: System, actions: Sequence[Mapping[str, Any]]) -> tuple[tuple[Action, ...], list[World]]:
+def _run_of(
+    scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]]
+) -> tuple[tuple[Action, ...], list[World]]:
     """Return the actions that a trace names, and the states between them."""
     run, worlds = [], [system.initial()]
     for number, wanted in enumerate(actions, start=1):
-        action = _find_action(system, worlds[-1], wanted)
+        action = _find_action(scenario, system, worlds[-1], wanted)
         stepped = None if action is None else system.step(worlds[-1], action)
         if action is None or stepped is None or stepped[1]:
             if action is None:
@@ -165,9 +167,14 @@ def _run_of(system: System, actions: Sequence[Mapping[str, Any]]) -> tuple[tuple
     return tuple(run), worlds
 
 
-def _find_action(system: System, world: World, wanted: Mapping[str, Any]) -> Action | None:
+def _find_action(
+    scenario: Scenario, system: System, world: World, wanted: Mapping[str, Any]
+) -> Action | None:
     given = canonical(wanted)  # compared as text, since in Python 1 == 1.0 == True
-    for encoding in (encode_action, lambda action: in_first_format(encode_action(action))):
+    for encoding in (
+        encode_action,
+        lambda action: in_first_format(encode_action(scenario.as_released(system, action))),
+    ):
         for action in system.candidates(world):
             if canonical(encoding(action)) == given:
                 return action
@@ -230,7 +237,7 @@ def differences(written: Trace, again: Replay) -> Iterator[str]:
             if seen.finding == written.finding:
                 yield from unlike("property", again.trace.property, seen.stated.name)
     else:
-        if not is_reworded(written.finding, again.finding):
+        if again.scenario.is_stable_text(written.finding) and not is_reworded(written.finding, again.finding):
             yield from unlike("finding", written.finding, again.finding)
         yield from unlike("returns", written.returns, again.trace.returns)
     for stated in again.scenario.liveness:

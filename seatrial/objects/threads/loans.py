@@ -5,18 +5,17 @@ That is exact if the field is never reassigned. Any other reference into a share
 """
 
 from collections.abc import Iterable
+from contextlib import suppress
+from types import GeneratorType
 from typing import Any, Never
 
 from seatrial.core.errors import Mistake
-from seatrial.objects.constants import CONSTANTS
 from seatrial.objects.layout import layout_of
 from seatrial.objects.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
+from seatrial.objects.scope import SCOPE
 from seatrial.objects.survey import Survey
 from seatrial.objects.threads.cursor import Cursor
 from seatrial.objects.threads.resumable import Frame
-
-_reassigned: dict[type, set[str]] = {}
-"""For each shared class, the fields that some model may reassign."""
 
 _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LIST_ITERATORS})
 
@@ -24,7 +23,7 @@ _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LI
 def register_shared(shared: Iterable[object], survey: Survey) -> None:
     """Record which fields of shared objects can be lent."""
     for owner in shared:
-        _reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
+        SCOPE.get().reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
 
 
 class Loan:
@@ -66,9 +65,24 @@ class Lending(_Conversion):
     def __init__(self, process: object) -> None:
         super().__init__()
         self._process = process
+        self._generators: list[Any] = []
+
+    def refuse_generators(self) -> None:
+        """Raise Mistake if a converted value was a generator, which has no snapshot."""
+        for generator in reversed(self._generators):
+            with suppress(Exception):  # its cleanup would otherwise run outside the step
+                generator.close()
+        if self._generators:
+            raise Mistake(
+                f"the generator {self._generators[0].__name__} is kept across a yield; use a list, or "
+                "replace @contextmanager with a class that has __enter__ and __exit__"
+            )
 
     def _replace(self, value: Any) -> Any:
         cls: Any = type(value)
+        generator = getattr(value, "gen", None) if cls.__module__ == "contextlib" else value
+        if type(generator) is GeneratorType:
+            self._generators.append(generator)
         if cls in _ADAPTERS:
             make, arguments, *state = REDUCERS.get(cls, cls.__reduce__)(value)
             lent = tuple(map(self.convert, arguments))
@@ -80,15 +94,15 @@ class Lending(_Conversion):
             return (
                 self.convert(Cursor(mapping, part, len(mapping) - remaining)) if direction is iter else value
             )
-        if value is None or layout_of(cls).is_hashed_by_value or id(value) in CONSTANTS:
+        if value is None or layout_of(cls).is_hashed_by_value or id(value) in SCOPE.get().constants:
             return value
-        holders = [self._process]
+        holders, reassigned = [self._process], SCOPE.get().reassigned
         for holder in holders:  # grows by the shared objects that it reaches
             for name, item in vars(holder).items():
-                if item is value and holder is not self._process and name not in _reassigned[type(holder)]:
+                if item is value and holder is not self._process and name not in reassigned[type(holder)]:
                     return Loan(getattr, (holder, name))
                 members = item if isinstance(item, list | tuple) else [item]
-                holders += [other for other in members if type(other) in _reassigned and other not in holders]
+                holders += [other for other in members if type(other) in reassigned and other not in holders]
         return value
 
 

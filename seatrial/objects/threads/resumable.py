@@ -11,7 +11,7 @@ from types import CellType, CodeType, FunctionType, GeneratorType, SimpleNamespa
 from typing import Any, NamedTuple
 
 from seatrial.core.errors import Mistake, WrongUsage
-from seatrial.objects.constants import code_constant
+from seatrial.objects.constants import register_code
 from seatrial.objects.origin import add_model_package, original_code
 from seatrial.objects.reducers import runnable
 from seatrial.objects.threads.cursor import cursor
@@ -205,7 +205,7 @@ _helpers: dict[int, Resumable | str] = {}
 def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str:
     """Compile a generator function for ``yield from``, or return why that is not possible."""
     if id(code) not in _helpers:
-        code_constant(code, namespace)
+        register_code(code, namespace)
         hook = sys.getprofile()
         try:
             if isinstance(hook, FunctionType):  # the guard would blame a step for reading the source
