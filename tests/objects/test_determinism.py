@@ -120,6 +120,7 @@ IMPURE = {
     "stored and dropped": ("S = set()", "if self.n == 1: self.x = S\nelse: self.x.add(1); self.x = 0", BORROWED),
     "shallow copy": ("D = {1: []}", "if self.n == 1: self.x = dict(D)\nelse: self.x[1] += [1]", BORROWED),
     "stored cache": ("@cache\ndef f(): return {}", "if self.n == 1: self.x = f()\nelse: self.x[1] = 1", BORROWED),
+    "shared __dict__": ("class B:\n D = {}\n def __init__(self): self.__dict__ = self.D", "if self.x: self.x.v = 1\nelse: self.x = B()", BORROWED),
     "thread variable": ("L = []", "v = L\nyield\nv.append(1)", BORROWED),
     "cached helper": (CACHED, "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
     "cached by hash": (CACHED + "\n def __hash__(self): return 1", "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
