@@ -137,16 +137,19 @@ class Reactions:
             processes = system.activate(states)
             self._run(processes[0], event, call)
             if STEP.is_disabled:
+                system.borrowed.check_unchanged()
                 return None
             freezers: dict[str, Freezer] = {}
             after = tuple([system.freeze(*pair, freezers) for pair in zip(processes, states, strict=True)])
             system.borrowed.check_unchanged()
         except NotNow:
+            system.borrowed.check_unchanged()  # the condition may have read the original
             return None
         except (Mistake, WrongUsage):
             raise
         except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
             reason = _describe(error)
+            system.borrowed.check_unchanged()
             failure = Failure(f"{states[0].place_} fails in {call_of(event).method}: {reason}")
             return None if STEP.is_disabled else Outcome(failure, passes=Become(states[1:]))
         finally:

@@ -55,7 +55,8 @@ class _Names:
             if step.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
                 self.loaded.add(step.argval)
             elif step.opname in {"STORE_ATTR", "DELETE_ATTR"}:
-                if code.co_name not in _CONSTRUCTORS or "self" not in previous.argrepr:
+                is_own = {"self", *code.co_varnames[:1]}.intersection(previous.argrepr.split()[-1:])
+                if code.co_name not in _CONSTRUCTORS or not is_own:
                     self.stored.add(step.argval)
             elif step.opname == "IS_OP" and previous.opname != "LOAD_CONST":
                 self.compared.update(str(operand.argval) for operand in steps[max(index - 3, 0) : index])

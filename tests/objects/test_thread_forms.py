@@ -2,6 +2,7 @@
 
 # ruff: noqa: RUF012  # each process gets its own copy of a default
 
+import threading
 from collections import OrderedDict, deque
 from contextlib import contextmanager
 from functools import wraps
@@ -218,3 +219,24 @@ def test_a_generator_context_manager_is_refused_with_a_remedy():
 
     with pytest.raises(WrongUsage, match=r"generator _holding .* __enter__"):
         check(scenario(lambda: System(thread=Thread())))
+
+
+def test_a_threading_lock_is_held_across_a_yield():
+    class Guarded(Shared):
+        def __init__(this):  # noqa: N805  # any name marks the attribute as its own
+            this.lock, this.users = threading.Lock(), 0
+
+    class Thread(Process):
+        memory: Guarded
+        log = ()
+
+        @will
+        def run(self):
+            require(not self.memory.lock.locked())
+            with self.memory.lock:
+                self.memory.users += 1
+                yield
+                self.log = (self.memory.users,)
+                self.memory.users -= 1
+
+    assert {(1,)} == final_logs(thread=Thread(), other=Thread(), memory=Guarded())

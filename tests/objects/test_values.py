@@ -369,3 +369,24 @@ def test_a_new_object_can_be_sent_but_not_recognized(match):
 @pytest.mark.parametrize(("value", "text"), [(Id(1), "Id(number=1)"), (Key("a"), "Key(text=a)")])
 def test_a_slotted_message_shows_its_fields(value, text):
     assert text == str(Freezer(message=True).freeze(value))
+
+
+@pytest.mark.parametrize("use", [require, lambda count: 1 / count])
+def test_a_change_to_a_global_is_refused_even_if_the_step_does_not_complete(use):
+    common = {"count": 0}
+
+    class Borg:
+        def __init__(self):
+            self.__dict__ = common
+
+    class Writer(Process):
+        def __init__(self):
+            self.borg = Borg()
+
+        @may
+        def go(self):
+            self.borg.count = 1
+            use(Borg().count)
+
+    with pytest.raises(WrongUsage, match="also a global"):
+        states(lambda: System(writer=Writer()))
