@@ -39,7 +39,7 @@ settings.register_profile("deep", max_examples=1000, stateful_step_count=100, de
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
 
 
-ONE_BY_ONE = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py")
+ONE_BY_ONE = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")
 """The files whose tests take long and share nothing."""
 
 
