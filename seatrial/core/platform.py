@@ -4,6 +4,7 @@ No function here fails because a platform lacks a facility; each documents its f
 """
 
 import os
+import select
 import signal
 import sys
 import threading
@@ -99,6 +100,13 @@ def _rlimits() -> Iterator[int]:
             if limit != resource.RLIM_INFINITY:
                 reserved = max(0, getattr(_memory_info(), field, 0) - resident_bytes())
                 yield limit - reserved if reserved < limit else limit
+
+
+def is_idle_poller(owner: object) -> bool:
+    """Return whether ``owner.poll()`` only creates a polling object, or polls one that has no events."""
+    if not hasattr(select, "poll"):
+        return False
+    return owner is select or (isinstance(owner, type(select.poll())) and not owner.poll(0))
 
 
 def cpu_count() -> int:

@@ -64,6 +64,8 @@ def constant_of(value: Any, name: tuple[str, str] | None = None) -> Constant:
     if known := SCOPE.get().constants.get(id(value)):
         return known
     if name is None and name_of(value) in SCOPE.get().names and not is_importable(value):
+        if value.__module__ == "unittest.mock":
+            raise Mistake("a Mock cannot be part of the state; write a small class that records its calls")
         raise Mistake(f"{value.__qualname__} is defined again by each step; define it outside the method")
     return _add(value, *(name or name_of(value)))
 

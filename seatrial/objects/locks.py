@@ -44,7 +44,9 @@ def condition(lock: Any) -> threading.Condition:
 
 
 def _refuse_waiting(*_: object, **__: object) -> Never:
-    raise Mistake("it waits for another thread; call require first, as in require(not queue.empty())")
+    raise Mistake(
+        "it waits for another thread; test first, as in `if event.is_set()` or require(not queue.empty())"
+    )
 
 
 def _reduce_reentrant(lock: Any) -> tuple[Any, ...]:

@@ -2,7 +2,6 @@
 
 import io
 import random
-import select
 import sys
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator
@@ -11,6 +10,7 @@ from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import Mistake
+from seatrial.core.platform import is_idle_poller
 from seatrial.objects.attempt import running
 from seatrial.objects.origin import is_internal, is_user_code, user_location
 from seatrial.objects.sets import FrozenInOrder, InOrder, Mirror, has_stable_hash
@@ -37,7 +37,6 @@ _TOOL_PACKAGES = {
     "inspect",
     "linecache",
 }
-_POLL = type(select.poll()) if hasattr(select, "poll") else None
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = "make the value a parameter of an action, so that every possibility is checked"
@@ -75,7 +74,7 @@ def impure_name(function: Any) -> str | None:
         return None
     if name in {"write", "writelines", "flush", "isatty"} and owner in (sys.stdout, sys.stderr):
         return None
-    if name == "poll" and (owner is select or (type(owner) is _POLL and not owner.poll(0))):
+    if name == "poll" and is_idle_poller(owner):
         return None  # the idle event loop of a library whose transport the model has replaced
     cls = owner if isinstance(owner, type) else type(owner)
     module = owner.__name__ if isinstance(owner, ModuleType) else cls.__module__

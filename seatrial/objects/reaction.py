@@ -24,6 +24,7 @@ from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
+from seatrial.objects.watch import CallTimeoutError
 
 
 @frozen(cache_hash=True)
@@ -151,7 +152,8 @@ class Reactions:
             reason = _describe(error)
             system.borrowed.check_unchanged()
             failure = Failure(f"{states[0].place_} fails in {call_of(event).method}: {reason}")
-            return None if STEP.is_disabled else Outcome(failure, passes=Become(states[1:]))
+            is_disabled = STEP.is_disabled and not isinstance(error, CallTimeoutError)
+            return None if is_disabled else Outcome(failure, passes=Become(states[1:]))
         finally:
             STEP.outbox = None
             system.deactivate(states)

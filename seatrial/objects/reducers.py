@@ -119,7 +119,10 @@ def _reduce_weak_reference(reference: Any) -> Recipe:
     target = reference()
     is_value = not isinstance(target, Named | None) and layout_of(type(target)).is_hashed_by_value
     if reference.__callback__ or is_value:
-        raise Mistake("a weak reference has a callback or refers to a hashable value; use a normal reference")
+        raise Mistake(
+            "weak containers, and weak references with a callback or to a hashable value, are not supported; "
+            "use a set, a dict or a normal reference"
+        )
     return weak_reference, (target,)
 
 

@@ -236,7 +236,8 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
         yield from (vars(value) if isinstance(value, Named) else layout.attributes(value)).items()
     elif layout.is_library:
         for attribute in ("__func__", "__wrapped__", "fget", "fset", "func", "args", "default_factory"):
-            yield name, getattr(value, attribute, None)
+            with suppress(AttributeError):  # bypass __getattr__, which may invent objects without end
+                yield name, object.__getattribute__(value, attribute)
 
 
 def register_model(processes: Iterable[object]) -> Survey:

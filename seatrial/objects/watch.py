@@ -21,6 +21,10 @@ class Interrupted(BaseException):
     """Raised by the watchdog inside a call that has used up its CPU time."""
 
 
+class CallTimeoutError(TimeoutError):
+    """A call did not return in time. A model may raise a plain TimeoutError of its own."""
+
+
 def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
     """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
     if _timeouts and key in _timeouts:
@@ -51,4 +55,4 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
 
 
 def _timeout(traceback: TracebackType | None) -> TimeoutError:
-    return TimeoutError(f"it does not end within {LONGEST:g} seconds").with_traceback(traceback)
+    return CallTimeoutError(f"it does not end within {LONGEST:g} seconds").with_traceback(traceback)

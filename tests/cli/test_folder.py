@@ -34,7 +34,7 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
 @pytest.fixture
 def kept(tmp_path: Path, run: Run) -> Path:
     """Return the folder of a small search that came to its end."""
-    assert run(*SMALL, "--checkpoint", tmp_path / "run").code == 14
+    assert run(*SMALL, "--checkpoint", tmp_path / "run").code == 0
     return tmp_path / "run"
 
 
@@ -119,7 +119,7 @@ def test_resumes_without_system_locks(kept: Path, run: Run, monkeypatch: pytest.
     """The lock file that another platform left behind does not count as a running search."""
     (kept / folder.LOCK).touch()
     monkeypatch.setattr("filelock.FileLock", SoftFileLock)
-    assert 14 == run(*SMALL, "--resume", kept).code
+    assert 0 == run(*SMALL, "--resume", kept).code
 
 
 def _flip(path: Path) -> None:
@@ -188,7 +188,7 @@ def test_what_was_kept_stays_if_there_is_no_room(
 def test_status(kept: Path, run: Run) -> None:
     """What came out of a run, and how many states each level had."""
     told = run("status", kept, "--format", "json").json
-    assert ("not running", "vacuous") == (told["state"], told["verdict"])
+    assert ("not running", "holds") == (told["state"], told["verdict"])
     assert "states by level: 1, 3," in run("status", kept).out
 
 

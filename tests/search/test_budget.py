@@ -1,6 +1,7 @@
 """Time and memory limits hold in every phase. The models under test move a fake clock and memory gauge."""
 
 import gc
+import itertools
 import sys
 from contextlib import suppress
 from typing import Literal
@@ -210,14 +211,15 @@ def test_table_is_incomplete_not_wrong(capsys):
 @pytest.mark.parametrize("enabled", [True, False])
 def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     """Whatever a method does after catching the watchdog's exception, it has failed."""
-    monkeypatch.setattr("seatrial.objects.watch.process_time", lambda: MACHINE["now"])
+    monkeypatch.setattr("seatrial.objects.watch.process_time", itertools.count().__next__)
     monkeypatch.setattr("seatrial.objects.watch.LONGEST", 0.1)
 
     class Stubborn(Process):
         @may
         def spin(self):
             with suppress(BaseException):
-                hang()
+                while True:
+                    abs(0)
             seatrial.require(enabled)
 
     @scenario

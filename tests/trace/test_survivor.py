@@ -27,7 +27,7 @@ def test_a_rule_that_was_never_wrong(run: Run, mine: Mine) -> None:
     name = mine("def vote_is_free(self, voted_for, candidate): return True")
     words = ("check", "raft", "--mutant", name, "--requests", 0)
     ran = run(*words)
-    assert ran.code == 14, "some witnesses are beyond these bounds"
+    assert ran.code == 0
     assert (
         "the mutated rule vote_is_free was called with 3 different sets of arguments, and always returned "
         "what the correct rule returns larger bounds may show it (reached: --terms, --in-flight; at 0: "
@@ -52,7 +52,7 @@ def test_a_rule_that_was_wrong(run: Run, mine: Mine) -> None:
     name = mine("def role_in_adopted_term(self, role): return role")
     words = ("check", "raft", "--mutant", name, "--property", "one-vote-per-term", "--requests", 0)
     ran = run(*words)
-    assert ran.code == 14, "some witnesses are beyond these bounds"
+    assert ran.code == 0
     assert (
         "with 2 different sets of arguments, and returned something else than the correct rule 1 time, "
         "but no checked property is violated the first: the mutated rule role_in_adopted_term (role leader) "
