@@ -62,9 +62,15 @@ def peak_bytes() -> int:
 
 
 def resident_bytes() -> int:
-    """Return the resident memory of this process, or the peak if the current figure is unknown."""
+    """Return the resident memory of this process or, if that is unknown, the growth of its peak."""
     info = _memory_info()
-    return int(info.rss) if info else peak_bytes()
+    return int(info.rss) if info else max(0, peak_bytes() - _initial_peak())
+
+
+@cache
+def _initial_peak() -> int:
+    # Linux hands a parent's peak on to the programs that it starts.
+    return peak_bytes()
 
 
 def usable_memory() -> int:
