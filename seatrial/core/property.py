@@ -70,6 +70,9 @@ class Property:
     itself: bool = False
     """Of a property over pairs: whether it must hold of a process and itself, ``check(a, a)``, too."""
 
+    skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
+    """Of a step property: whether ``skips(before, after)`` is no step for it, and so does not exercise it."""
+
     def __call__(self, *arguments: Any) -> Finding:
         return self.check(*arguments)
 

@@ -73,8 +73,6 @@ class Predicate:
         memos = {name: Memo() for name in self._system.places}
 
         def check(before: State, after: State) -> Finding:
-            if before.links_ != after.links_ and _visible(before) == _visible(after):
-                return None  # only the sequence numbers of ordered links changed
             name, states = after.place_, {BEFORE: before, AFTER: after}
             known: tuple[Finding] | None = memos[name].find(states)
             if known is not None:
@@ -179,6 +177,13 @@ def _without_reads(process: Any, state: State) -> State:
     clear_cached_properties(vars(process).values())
     clear_default_entries(vars(process).values())
     return state.system_.freeze(process, state)
+
+
+def only_links_differ(before: object, after: object) -> bool:
+    """Return whether a step changed nothing but the bookkeeping of ordered links."""
+    if not isinstance(before, State) or not isinstance(after, State):
+        return False
+    return before.links_ != after.links_ and _visible(before) == _visible(after)
 
 
 def _visible(state: State) -> list[Any]:

@@ -4,7 +4,7 @@ import warnings
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from seatrial.core.errors import Mistake, ModelWarning, WrongUsage
 from seatrial.core.liveness import Goal, LivenessProperty, When
@@ -14,7 +14,7 @@ from seatrial.objects.actions import fairness_of
 from seatrial.objects.binding import MESSAGE, Binder, Binding
 from seatrial.objects.bytecode import layers
 from seatrial.objects.message import Call
-from seatrial.objects.predicate import Predicate, States, located
+from seatrial.objects.predicate import Predicate, States, located, only_links_differ
 from seatrial.objects.system import State, System
 
 PropertyFunction = Callable[..., Any]
@@ -61,7 +61,8 @@ class Statement:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
             states = _StatesOf("State", (), {"processes": processes})
-            return [self._property(Shape.STEP, states, predicate.step_check(binding))]
+            prop = self._property(Shape.STEP, states, predicate.step_check(binding))
+            return [evolve(prop, skips=only_links_differ)]
         bindings = self._bindings(binder, predicate)
         if not bindings[0].names:
             raise Mistake("it takes no process; add a parameter named like one, or annotated with its class")

@@ -112,7 +112,8 @@ class Inspector:
         return self._ask(self._of[Shape.PAIR], (a, b), a, b)
 
     def _look_at_step(self, before: Local, after: Local) -> Observations:
-        return self._ask(self._of[Shape.STEP], (before, after), before, after)
+        properties = [prop for prop in self._of[Shape.STEP] if not (prop.skips and prop.skips(before, after))]
+        return self._ask(properties, (before, after), before, after)
 
     def _look_at_message(self, message: Message) -> Observations:
         return self._ask(self._of[Shape.MESSAGE], (message.payload,), message)
