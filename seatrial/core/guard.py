@@ -7,7 +7,7 @@ a mistake is found as any other counterexample is, by every engine, and no engin
 
 from collections.abc import Callable
 from pathlib import Path
-from traceback import extract_tb
+from traceback import walk_tb
 from typing import Any
 
 from attrs import evolve, frozen
@@ -257,11 +257,11 @@ def raised(error: BaseException) -> str:
 
 
 def _location(error: BaseException) -> str:
-    frames = extract_tb(error.__traceback__)
+    frames = list(walk_tb(error.__traceback__))
     if len(frames) < 2:  # raised by the call itself: wrong arguments, say
         return ""
-    here = frames[-1]
-    return f" ({Path(here.filename).name}, line {here.lineno}, in {here.name})"
+    frame, line = frames[-1]
+    return f" ({Path(frame.f_code.co_filename).name}, line {line}, in {frame.f_code.co_name})"
 
 
 def _shown(value: object) -> str:
