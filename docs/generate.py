@@ -44,7 +44,7 @@ def renewed(page: Path, *, slow: bool = False) -> dict[Path, str]:
 
     def renew(found: re.Match[str]) -> str:
         name = found.group(1)
-        lines = tables[name]() if name in tables else [found.group(2).rstrip("\n")]
+        lines = tables[name]() if name in tables else [found.group(2).removesuffix("\n")]
         return "\n".join([f"<!-- {name} -->", *lines, f"<!-- end of {name} -->"])
 
     text, plots = with_transcripts(page.read_text(encoding="utf-8"), slow=slow)
