@@ -149,7 +149,9 @@ def scenario_name(typed: str) -> str:
     if isinstance(typed, LocalName):
         return typed
     source, attribute = split_reference(typed)
-    if "@" in (attribute if isfile(source) and not _is_built_in(source.partition("@")[0]) else typed):  # noqa: PTH113  # never raises
+    # The catalogue is slow to load, so consult it last.
+    path_has_at = "@" in source and isfile(source) and not _is_built_in(source.partition("@")[0])  # noqa: PTH113  # never raises
+    if "@" in (attribute if path_has_at else typed):
         model, _, code = typed.partition("@")
         return f"{scenario_name(model)}@{code}"
     if attribute:
