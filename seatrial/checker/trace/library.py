@@ -10,11 +10,14 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, nearest
 from seatrial.core.files import read_text
 
+TRACES = "seatrial-traces"
+"""The default directory for traces saved by failing tests."""
+
 SHIPPED = Path(__file__).parents[2] / "traces"
-"""The traces of the zoo, the claims and the course."""
+"""The built-in traces, of mutants, article claims and course lessons."""
 
 RETIRED = SHIPPED / "retired.jsonl"
-"""Traces that have left the gallery, one per line. Their ids may have been cited."""
+"""Traces removed from the gallery, one per line. They are kept because their ids may have been cited."""
 
 
 def is_trace_id(text: str) -> bool:
@@ -24,15 +27,15 @@ def is_trace_id(text: str) -> bool:
 
 def find_trace(identifier: str) -> Json:
     """Return the JSON of the trace with an id. Raises WrongUsage if there is none."""
-    wanted, seen = identifier.strip().upper(), []
+    wanted, known_ids = identifier.strip().upper(), []
     for content in _candidates(wanted):
         if isinstance(content, dict) and isinstance(content.get("id"), str):
             if content["id"] == wanted:
                 return content
-            seen.append(content["id"])
-    hint = "".join(f" (did you mean {near}?)" for near in nearest(wanted, seen, cutoff=0.8)[:1])
+            known_ids.append(content["id"])
+    hint = "".join(f" (did you mean {near}?)" for near in nearest(wanted, known_ids, cutoff=0.8)[:1])
     raise WrongUsage(
-        f"the trace {wanted} is neither built in nor in seatrial-traces/{hint}; give the path of its file, "
+        f"the trace {wanted} is neither built in nor in {TRACES}/{hint}; give the path of its file, "
         "or run the command in its citation"
     )
 
@@ -41,6 +44,6 @@ def _candidates(identifier: str) -> Iterator[Json]:
     for file in sorted(SHIPPED.glob("*/*.json")):
         yield json.loads(read_text(file))
     yield from map(json.loads, read_text(RETIRED).splitlines())
-    for directory in (".", "seatrial-traces"):
+    for directory in (".", TRACES):
         with suppress(OSError, ValueError, RecursionError):
             yield json.loads(read_text(Path(directory, f"{identifier}.json")))
