@@ -1,7 +1,7 @@
-"""How hard Hypothesis tries, and how tests are dealt to the workers of pytest-xdist.
+"""Hypothesis profiles, pytest-xdist scheduling and shared fixtures.
 
-Hypothesis has three profiles, by ``--hypothesis-profile`` or ``HYPOTHESIS_PROFILE``. Where nobody says, it is
-`ci` under continuous integration, else `dev`. A test that says how many examples it wants keeps to that.
+Select a profile with ``--hypothesis-profile`` or ``HYPOTHESIS_PROFILE``. The default is `ci` in CI, and `dev`
+elsewhere.
 """
 
 import os
@@ -22,15 +22,14 @@ from seatrial.core import platform
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
 
 COMMON = {
-    # How long one example takes depends on what else the machine does; no test is about that.
+    # No test may depend on the machine's load.
     "deadline": None,
-    # The same goes for drawing it, which for a fuzz takes steps of the model.
     "suppress_health_check": [HealthCheck.too_slow],
 }
 
-# Hypothesis's own default is derandomized where it sees CI: what differs is said here.
+# Set derandomize explicitly, because Hypothesis changes its default in CI.
 settings.register_profile("dev", max_examples=25, stateful_step_count=50, derandomize=False, **COMMON)
-# The same examples every time, whatever was found before: what fails here fails everywhere.
+# Reproducible: fixed examples and no example database.
 settings.register_profile(
     "ci", max_examples=25, stateful_step_count=50, derandomize=True, database=None, print_blob=True, **COMMON
 )
@@ -39,26 +38,26 @@ settings.register_profile("deep", max_examples=1000, stateful_step_count=100, de
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
 
 
-ONE_BY_ONE = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")
-"""The files whose tests take long and share nothing."""
+SPLIT_FILES = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")
+"""Files with slow tests that share no cached state."""
 
 
-class Dealing(LoadGroupScheduling):
-    """Deals whole files, whose tests share what is cached in a process, and groups as they are marked.
+class FileScheduling(LoadGroupScheduling):
+    """Send each file or marked group to one worker, so that its tests share in-process caches.
 
-    The tests of `ONE_BY_ONE` come last, one at a time, so that no worker is left alone with a long file.
+    The tests in `SPLIT_FILES` run last and are scheduled individually, to balance the workers.
     """
 
     def _split_scope(self, nodeid: str) -> str:
         scope = super()._split_scope(nodeid)
         file = nodeid.partition("::")[0]
-        return file if scope == nodeid and not file.endswith(ONE_BY_ONE) else scope
+        return file if scope == nodeid and not file.endswith(SPLIT_FILES) else scope
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Dealing:
-    """Return what deals the tests."""
-    return Dealing(config, log)
+def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> FileScheduling:
+    """Install the scheduler."""
+    return FileScheduling(config, log)
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -81,13 +80,13 @@ def no_default_deadlines() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def court() -> Court:
-    """Return a court of the correct protocols: what it has settled once, it knows."""
+    """Return a claim evaluator that caches its results for all tests."""
     return Court()
 
 
 @pytest.fixture
 def ctrl_c() -> Iterator[None]:
-    """Let Ctrl-C be raised: what a shell starts in the background ignores it, and so would the test."""
+    """Restore the default SIGINT handler, which a shell disables in background jobs."""
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield
     signal.signal(signal.SIGINT, before)

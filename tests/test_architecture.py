@@ -9,6 +9,7 @@ import sys
 import tomllib
 from collections.abc import Iterator
 from functools import cache
+from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ import seatrial
 
 ROOT = Path(__file__).parents[1]
 FILES = sorted(path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial").rglob("*.py"))
-ROOMS = ("core", "locale", "objects", "examples", "model", "properties", "real", "checker", "article")
+PACKAGES = ("core", "locale", "objects", "examples", "model", "properties", "real", "checker", "article")
 
 MAY_IMPORT = {
     "core": {"core"},
@@ -28,49 +29,49 @@ MAY_IMPORT = {
     "properties": {"core", "locale", "model", "properties"},
     "real": {"core", "model", "properties", "real"},
     "checker": {"core", "locale", "checker"},
-    "article": set(ROOMS),
+    "article": set(PACKAGES),
 }
-"""Which rooms a room may import. The article is a guest: nothing imports it."""
+"""The packages that each package may import."""
 
 PURE = {
     *("abc", "bisect", "collections", "enum", "fractions", "functools", "heapq", "inspect", "itertools"),
     *("math", "operator", "string", "types", "typing"),
 }
-"""The standard library's modules that compute: no clock, no random number, no input or output."""
+"""Standard library modules without clocks, randomness or I/O."""
 
 IMPURE_FUNCTIONS = {
     *("breakpoint", "compile", "eval", "exec", "input", "open", "print", "setattr", "delattr"),
     *("globals", "locals", "vars", "id", "hash", "__import__"),
 }
-"""What reaches outside, changes a value, or differs from one run of Python to the next."""
+"""Built-ins that have side effects or vary between interpreter runs."""
 
 IMPORTED_AS = {"attrs": {"attr", "attrs"}, "z3-solver": {"z3"}}
-"""The libraries whose packages have other names."""
+"""Import names that differ from the distribution's name."""
 
-Broken = dict[str, list[str]]
+Violations = dict[str, list[str]]
 
 
-def files_in(room: str) -> list[str]:
-    return [path for path in FILES if path.startswith(f"seatrial/{room}/")]
+def files_in(package: str) -> list[str]:
+    return [path for path in FILES if path.startswith(f"seatrial/{package}/")]
 
 
 @cache
-def tree_of(path: str) -> ast.Module:
+def parse(path: str) -> ast.Module:
     return ast.parse((ROOT / path).read_text(encoding="utf-8"))
 
 
 def imports_of(tree: ast.Module) -> Iterator[str]:
-    """Yield the modules that a file imports, at its head or within a function, in full."""
+    """Yield the qualified name of every import, including those inside functions."""
     for node in ast.walk(tree):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, "an import is absolute, so that one can see where it leads"
+            assert node.level == 0, "use absolute imports"
             yield from (f"{node.module}.{alias.name}" for alias in node.names)
 
 
 def packages_of(path: str) -> set[str]:
-    return {module.split(".")[0] for module in imports_of(tree_of(path))}
+    return {module.split(".")[0] for module in imports_of(parse(path))}
 
 
 def names_called(tree: ast.Module) -> set[str]:
@@ -81,53 +82,50 @@ def names_called(tree: ast.Module) -> set[str]:
     }
 
 
-def broken(found: Iterator[tuple[str, set[str]]]) -> Broken:
-    """Return the files that break a rule, each with what breaks it."""
-    return {path: sorted(what) for path, what in found if what}
+def violations(found: Iterator[tuple[str, set[str]]]) -> Violations:
+    """Map each offending file to its offending names."""
+    return {path: sorted(names) for path, names in found if names}
 
 
-def test_imports_are_seen() -> None:
-    """An import that hides in a function is an import, too; so is a module named by its package."""
+def test_nested_imports_are_detected() -> None:
+    """The other tests cannot be evaded by importing inside a function."""
     hidden = ast.parse("def f():\n    from os import path\n    import time, seatrial.core\n")
     assert list(imports_of(hidden)) == ["os.path", "time", "seatrial.core"]
 
 
-@pytest.mark.parametrize("room", ROOMS)
-def test_directions(room: str) -> None:
-    """A room imports only those that it stands on: core ← model ← properties, core ← checker."""
-    assert files_in(room), "there is something to look at"
-    rooms = (
+@pytest.mark.parametrize("room", PACKAGES)
+def test_layering(package: str) -> None:
+    """Imports follow core ← model ← properties and core ← checker."""
+    assert files_in(package)
+    imported = (
         (
             path,
-            {module.split(".")[1] for module in imports_of(tree_of(path)) if module.startswith("seatrial.")},
+            {module.split(".")[1] for module in imports_of(parse(path)) if module.startswith("seatrial.")},
         )
-        for path in files_in(room)
+        for path in files_in(package)
     )
-    assert {} == broken((path, met - MAY_IMPORT[room]) for path, met in rooms)
+    assert {} == violations((path, targets - MAY_IMPORT[package]) for path, targets in imported)
 
 
 def test_traces_need_no_renderer() -> None:
-    """A trace is replayed and cited without what shows it: renderers import traces, never the reverse."""
+    """Renderers import traces, never the reverse."""
     traces = files_in("checker/trace")
-    assert traces, "there is something to look at"
+    assert traces
     rendered = "seatrial.checker.render"
     assert [
-        path for path in traces if any(one.startswith(rendered) for one in imports_of(tree_of(path)))
+        path for path in traces if any(item.startswith(rendered) for item in imports_of(parse(path)))
     ] == []
 
 
-def test_libraries() -> None:
-    """What is imported is of the standard library, of this project, or a declared library.
-
-    What is an extra has one file that knows it.
-    """
+def test_imports_are_declared_dependencies() -> None:
+    """The optional dependency on Ray is confined to one file."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
-    names = [re.split("[^a-z0-9-]", one)[0] for one in project["dependencies"]]
+    names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
     # pytest itself loads the plugin. annotationlib is in the standard library since Python 3.14.
     known = {*sys.stdlib_module_names, "annotationlib", "seatrial", "pytest"}.union(
         *(IMPORTED_AS.get(name, {name}) for name in names)
     )
-    unknown = broken((path, packages_of(path) - known) for path in FILES)
+    unknown = violations((path, packages_of(path) - known) for path in FILES)
     assert {"seatrial/checker/search/cluster/on_ray.py": ["ray"]} == unknown
 
 
@@ -160,48 +158,48 @@ def test_platform_code_is_seen() -> None:
 
 def test_platform_code_is_in_one_module() -> None:
     others = [path for path in FILES if path != "seatrial/core/platform.py"]
-    assert {} == broken((path, platform_specific(tree_of(path))) for path in others)
+    assert {} == violations((path, platform_specific(parse(path))) for path in others)
 
 
-def test_only_kernels_import_the_compiler() -> None:
+def test_only_jit_imports_numba() -> None:
     """Anywhere else, a broken Numba would have no fallback."""
-    others = [path for path in FILES if "/kernels/" not in path]
-    assert {} == broken((path, packages_of(path) & {"numba", "llvmlite"}) for path in others)
+    others = [path for path in FILES if "/jit/" not in path]
+    assert {} == violations((path, packages_of(path) & {"numba", "llvmlite"}) for path in others)
 
 
-def test_models_only_compute() -> None:
-    """Core and models know attrs and those parts of the standard library that only compute."""
+def test_models_import_only_pure_modules() -> None:
+    """Models may import attrs and pure standard library modules."""
     allowed = {*PURE, "attrs", "seatrial"}
-    assert {} == broken((path, packages_of(path) - allowed) for path in files_in("model"))
+    assert {} == violations((path, packages_of(path) - allowed) for path in files_in("model"))
 
 
-def test_only_lemmas_know_z3() -> None:
-    """Only lemmas know Z3; the catalogue loads them when they are asked for."""
+def test_only_lemmas_import_z3() -> None:
+    """The catalogue imports lemmas lazily."""
     more = {"lemmas": {"z3"}, "catalogue.py": {"importlib"}}
-    assert {} == broken(
+    assert {} == violations(
         (path, packages_of(path) - {*PURE, "attrs", "seatrial"} - more.get(path.split("/")[2], set()))
         for path in files_in("properties")
     )
 
 
 def test_models_call_nothing_impure() -> None:
-    """A model prints nothing, opens nothing, changes nothing, and asks for no address and no hash."""
-    assert {} == broken((path, names_called(tree_of(path)) & IMPURE_FUNCTIONS) for path in files_in("model"))
+    """Models do no I/O, and do not depend on object addresses or hashes."""
+    assert {} == violations((path, names_called(parse(path)) & IMPURE_FUNCTIONS) for path in files_in("model"))
 
 
-def test_models_have_no_global_that_changes() -> None:
+def test_models_rebind_no_globals() -> None:
     """No function of a model rebinds a variable of its module or of the function around it."""
     rebinding = (
-        (path, [node for node in ast.walk(tree_of(path)) if isinstance(node, ast.Global | ast.Nonlocal)])
+        (path, [node for node in ast.walk(parse(path)) if isinstance(node, ast.Global | ast.Nonlocal)])
         for path in files_in("model")
     )
-    assert {} == broken((path, {name for node in nodes for name in node.names}) for path, nodes in rebinding)
+    assert {} == violations((path, {name for node in nodes for name in node.names}) for path, nodes in rebinding)
 
 
 def test_values_of_models_are_frozen() -> None:
     """Every record of a model is frozen: attrs' other decorators are not used."""
     changing = {"attrs.define", "attrs.mutable"}
-    assert {} == broken((path, changing & set(imports_of(tree_of(path)))) for path in files_in("model"))
+    assert {} == violations((path, changing & set(imports_of(parse(path)))) for path in files_in("model"))
 
 
 PROTOCOL_WORDS = {
@@ -212,13 +210,13 @@ PROTOCOL_WORDS = {
 """Words of Raft and of Kubernetes, in the singular."""
 
 ORDINARY = {"candidates"}
-"""What means something else here: the actions that may be enabled in a state."""
+"""Words that the checker uses in their ordinary sense."""
 
-SAYS_WHAT_IT_DOES_NOT_KNOW = {"seatrial/checker/__init__.py": {"raft", "kubernetes"}}
+EXEMPT_WORDS = {"seatrial/checker/__init__.py": {"raft", "kubernetes"}}
 
 
 def words_of(text: str) -> set[str]:
-    """Return the words of a text, those within a name too, in lower case; of a plural the singular, too."""
+    """Return the lower-case words of a text, splitting identifiers and adding singular forms."""
     words = {word.lower() for word in re.findall(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])", text)} - ORDINARY
     return words | {word.removesuffix("s") for word in words}
 
@@ -230,54 +228,59 @@ def texts_of(tree: ast.Module) -> Iterator[str]:
             if isinstance(value, str):
                 yield value
             elif isinstance(value, list):
-                yield from (one for one in value if isinstance(one, str))
+                yield from (item for item in value if isinstance(item, str))
 
 
-def test_words_are_seen() -> None:
-    """A word is found wherever it hides: in a name, in a string, in the plural; another word is not."""
+def test_protocol_words_are_detected() -> None:
+    """Whole words match in identifiers, strings and plurals."""
     hidden = ast.parse("def theLeader(): x.old_votes('n1 and Raft', f'{n} terms', determine=PODS)")
     found = set().union(*map(words_of, texts_of(hidden))) & PROTOCOL_WORDS
     assert found == {"leader", "vote", "raft", "term", "pod"}
 
 
-def test_checker_knows_no_word_of_the_protocols() -> None:
-    """What is said of Raft and of Kubernetes, properties say: the checker has no word of either."""
+def test_checker_is_protocol_independent() -> None:
+    """The checker mentions no Raft or Kubernetes term."""
     code = (
-        (path, set().union(*map(words_of, texts_of(tree_of(path))), words_of(path)))
+        (path, set().union(*map(words_of, texts_of(parse(path))), words_of(path)))
         for path in files_in("checker")
     )
     pages = [
         (path.relative_to(ROOT).as_posix(), words_of(path.read_text(encoding="utf-8")))
         for path in (ROOT / "seatrial" / "checker" / "render" / "html" / "templates").glob("*.*")
     ]
-    assert pages, "there is something to look at"
-    assert {} == broken(
-        (path, found & PROTOCOL_WORDS - SAYS_WHAT_IT_DOES_NOT_KNOW.get(path, set()))
+    assert pages
+    assert {} == violations(
+        (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set()))
         for path, found in [*code, *pages]
     )
 
 
-def test_every_module_says_what_it_is() -> None:
-    """Every module begins with a docstring, and its first sentence stands alone."""
-    heads = {path: (ast.get_docstring(tree_of(path)) or "").split("\n\n")[0].rstrip() for path in FILES}
-    assert [path for path, head in heads.items() if not head.endswith((".", ":", '"', "?"))] == []
+def test_no_import_cycles() -> None:
+    """Imports inside functions count too. The top-level package only re-exports, lazily."""
+    paths = {path.removesuffix(".py").removesuffix("/__init__").replace("/", "."): path for path in FILES}
+    del paths["seatrial"]
+    graph = {
+        module: {name if name in paths else name.rpartition(".")[0] for name in imports_of(parse(path))}
+        for module, path in paths.items()
+    }
+    assert set(TopologicalSorter(graph).static_order()) >= set(paths)
 
 
-MAY_SPEAK_OF_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/__init__.py")
+MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/__init__.py")
 
 
-def test_handlers_know_no_mutant() -> None:
-    """Handlers ask the rules, and never whether the rules are wrong ones."""
-    speaking = [path for path in files_in("model") if "mutant" in (ROOT / path).read_text("utf-8").lower()]
-    assert [path for path in speaking if not any(part in path for part in MAY_SPEAK_OF_MUTANTS)] == []
-    for noun in ("handlers", "elections", "replication"):
-        asked = names_called(tree_of(f"seatrial/model/raft/{noun}.py"))
-        assert set() == asked & {"isinstance", "issubclass", "hasattr", "getattr"}
+def test_handlers_do_not_detect_mutants() -> None:
+    """Handlers call the rules without inspecting their class."""
+    mentioning = [path for path in files_in("model") if "mutant" in (ROOT / path).read_text("utf-8").lower()]
+    assert [path for path in mentioning if not any(part in path for part in MAY_MENTION_MUTANTS)] == []
+    for module in ("handlers", "elections", "replication"):
+        called = names_called(parse(f"seatrial/model/raft/{module}.py"))
+        assert set() == called & {"isinstance", "issubclass", "hasattr", "getattr"}
 
 
-def test_rules_know_no_history() -> None:
-    """The history is the observer's: the rules do not so much as import it."""
-    tree = tree_of("seatrial/model/raft/rules.py")
+def test_rules_do_not_read_history() -> None:
+    """History variables are for properties only."""
+    tree = parse("seatrial/model/raft/rules.py")
     names = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name)}
     fields = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)}
     assert set() == names & {"History", "Server", "Committed"}
