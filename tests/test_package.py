@@ -1,4 +1,4 @@
-"""The wheel: what it installs, and that it works beside a user's own `model`, `checker` and `properties`."""
+"""The wheel's contents, and its use beside a user's own `model`, `checker` and `properties` modules."""
 
 import os
 import shutil
@@ -58,7 +58,7 @@ class TestMine(Fuzz):
 
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Build the wheel of a copy that has only the package: no link at the top of the repository, say."""
+    """Build the wheel from a copy without the repository's top-level links."""
     source, made = tmp_path_factory.mktemp("source"), tmp_path_factory.mktemp("dist")
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE"):
@@ -70,28 +70,28 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="module")
 def user(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a folder with a user's modules, and a fresh environment with the wheel and its libraries."""
-    folder = tmp_path_factory.mktemp("user")
-    venv.create(folder / "venv")
-    pip("--python", folder / "venv", "install", "--no-deps", "--no-index", wheel)
-    # The libraries are those of this environment: named in a file, its own editable seatrial stays out.
-    (site,) = (folder / "venv" / "lib").glob("python*/site-packages")
+    """Return a directory with a user's modules and a fresh environment that has the wheel installed."""
+    directory = tmp_path_factory.mktemp("user")
+    venv.create(directory / "venv")
+    pip("--python", directory / "venv", "install", "--no-deps", "--no-index", wheel)
+    # Reuse this environment's libraries through a .pth file, which omits its editable seatrial.
+    (site,) = (directory / "venv" / "lib").glob("python*/site-packages")
     (site / "libraries.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
     for name, text in MODULES.items():
-        (folder / name).write_text(text, encoding="utf-8")
-    return folder
+        (directory / name).write_text(text, encoding="utf-8")
+    return directory
 
 
-def pip(*words: object) -> None:
-    subprocess.run([sys.executable, "-m", "pip", "--quiet", *map(str, words)], check=True)
+def pip(*arguments: object) -> None:
+    subprocess.run([sys.executable, "-m", "pip", "--quiet", *map(str, arguments)], check=True)
 
 
-def run(folder: Path, program: str, *words: str) -> subprocess.CompletedProcess[str]:
-    """Run a program of the fresh environment in the user's folder."""
+def run(directory: Path, program: str, *arguments: str) -> subprocess.CompletedProcess[str]:
+    """Run a program from the fresh environment in the user's directory."""
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
     return subprocess.run(
-        [folder / "venv" / "bin" / program, *words],
-        cwd=folder,
+        [directory / "venv" / "bin" / program, *arguments],
+        cwd=directory,
         env=environment,
         capture_output=True,
         text=True,
@@ -107,7 +107,7 @@ def test_the_wheel_installs_seatrial_only(wheel: Path) -> None:
 
 
 def test_a_user_with_a_model_of_their_own(user: Path) -> None:
-    """`model:mine` is the user's; a fuzz of it fails as it must, and its trace replays."""
+    """Fuzzing the user's `model:mine` finds its bug, and the trace replays."""
     where = run(user, "python", "-c", "import seatrial; print(seatrial.__file__)")
     assert where.stdout.startswith(str(user)), where.stderr
 
@@ -123,8 +123,8 @@ def test_a_user_with_a_model_of_their_own(user: Path) -> None:
     assert "still there after 3 steps: it is at three" in replayed.stdout
 
 
-def test_a_system_to_start_from(user: Path) -> None:
-    """The wheel has the examples: a copy of one has a mutant."""
+def test_the_wheel_has_the_templates(user: Path) -> None:
+    """A model created from a template includes its mutant."""
     made = run(user, "seatrial", "new", "work", "--like", "work-queue")
     assert made.returncode == 0, made.stderr
     checked = run(user, "seatrial", "check", "work:work", "--mutant", "eager", "--engine", "reference")
