@@ -1,5 +1,5 @@
-"""Pure models of replicated systems: no clock, no random number, no input or output.
+"""Pure models of replicated systems. They use no clock, randomness or I/O.
 
-A model is a set of processes, each a function ``react(process, local, event) -> Outcome | None`` on frozen
-values. Everything that can happen next is an explicit action (`seatrial.core.system`).
+A model is a set of processes with one transition function on immutable values, ``react(process, local, event)
+-> Outcome | None``. Every nondeterministic choice is an explicit action (see `seatrial.core.system`).
 """

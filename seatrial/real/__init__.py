@@ -1,1 +1,1 @@
-"""Real implementations in the place of a model's processes."""
+"""Model-check real Raft implementations, such as etcd's, through a driver subprocess (docs/real-code.md)."""

@@ -1,4 +1,4 @@
-"""The command ``seatrial driver``, for drivers of one's own and for those of etcd's Raft library."""
+"""The ``seatrial driver`` commands: test a custom driver, or build the one for etcd's Raft library."""
 
 from collections.abc import Sequence
 
@@ -13,28 +13,34 @@ VIOLATED = 12
 
 @click.group()
 def driver() -> None:
-    """Drivers put real implementations in the place of a model's processes (docs/real-code.md)."""
+    """Build and test drivers for real Raft implementations.
+
+    A driver is a program that lets a search run real code instead of the model. See docs/real-code.md.
+    """
 
 
-@driver.command(short_help="Check whether a driver keeps to the protocol.")
+@driver.command(short_help="Test that a driver conforms to the protocol.")
 @click.argument("command")
 def check(command: str) -> int:
-    """Check whether the driver that COMMAND starts keeps to the protocol."""
+    """Test that the driver started by COMMAND conforms to the protocol. Exit with 12 if it does not.
+
+    Example: seatrial driver check "python my_driver.py"
+    """
     try:
-        for sentence in conformity(words_of(command)):
-            click.echo(sentence)
-    except Nonconformity as found:
-        click.echo(str(found))
+        for line in conformity(words_of(command)):
+            click.echo(line)
+    except Nonconformity as error:
+        click.echo(str(error))
         return VIOLATED
     return 0
 
 
-@driver.command(short_help="Build the driver of etcd's Raft library.")
+@driver.command(short_help="Build the driver for etcd's Raft library.")
 @click.argument("versions", nargs=-1)
 def build(versions: Sequence[str]) -> None:
-    """Build the drivers for VERSIONS of etcd's Raft library, by default the newest, and say where they are.
+    """Build drivers for VERSIONS of etcd's Raft library (default: the newest) and print their paths.
 
-    The first use of a version does the same; afterwards, neither Go nor the network is needed.
+    Drivers are also built on first use. Once built, they need neither Go nor network access.
     """
     for version in versions or (NEWEST,):
         click.echo(join_command(etcd(version)))

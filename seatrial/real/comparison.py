@@ -1,10 +1,10 @@
-"""Is it the model? Each reaction of a real node is held against what the model does in the same state.
+"""Differential testing: compare each transition of a real Raft node with the model's.
 
-The model follows the rules of etcd's library (`seatrial.model.raft.variants.etcd`), in which each known
-difference from the paper is one cited rule. What differs beyond these violates `as_the_model`.
+Known differences between etcd and the paper are rules in `seatrial.model.raft.variants.etcd`. Any other
+difference violates the `as_the_model` property.
 
-Not compared, as the paper leaves them open: next indices, which are guesses; when a leader sends entries; and
-heartbeats, which are messages of their own in etcd.
+Details that the paper leaves open are not compared: nextIndex (only an estimate), when a leader sends
+entries, and heartbeats (a separate message type in etcd).
 """
 
 from collections.abc import Iterable
@@ -28,7 +28,7 @@ from seatrial.real.server import Beat, InstallSnapshot, RealServer, TimeoutNow, 
 
 @always(Shape.ONE, RealServer, cites="")
 def as_the_model(server: RealServer) -> Finding:
-    """A real server does what the model's does."""
+    """Every transition of a real server matches the model."""
     return (
         say("{} does not do what the model does: {}", server.id, server.differs_) if server.differs_ else None
     )
@@ -37,17 +37,22 @@ def as_the_model(server: RealServer) -> Finding:
 def difference(
     rules: Raft, before: RealServer, event: Event, after: Server, sends: Iterable[Message]
 ) -> Text | None:
-    """Return in what a real server's next state, or what it sends, is not the model's; None if in nothing."""
-    # No step of the model is torn, and its members change before the commit: all that is asked is safety.
+    """Describe how a real server's next state or messages differ from the model's, or return None.
+
+    The text becomes part of the server's state, so rewording it would invalidate checkpoints.
+    """
+    # Not comparable: the model has no mid-step crashes, and applies configurations before they are committed.
     if isinstance(event, Torn) or isinstance(rules, Membership):
         return None
-    expected = _expected(rules, Server(before.id, before.durable, before.volatile, before.history), event)
+    expected = _model_outcome(
+        rules, Server(before.id, before.durable, before.volatile, before.history), event
+    )
     if expected is None:
         return say("{} is not possible in the model", type(event).__name__)
-    real, model = _compared(after), _compared(expected.local)
+    real, model = _comparable_state(after), _comparable_state(expected.local)
     if not isinstance(event, Receive) or not is_heartbeat(event.message):
-        real["answer"], model["answer"] = _answers(sends), _answers(expected.sends)
-    if rules.leader_remembered(before.id) is None:  # the paper leaves open what a server knows of its leader
+        real["answer"], model["answer"] = _comparable_messages(sends), _comparable_messages(expected.sends)
+    if rules.leader_remembered(before.id) is None:  # this variant does not track the leader
         real.pop("leader", None)
     differing = [name for name in real if real[name] != model.get(name)]
     if not differing:
@@ -61,8 +66,8 @@ def difference(
     )
 
 
-def _expected(rules: Raft, server: Server, event: Event) -> Outcome | None:  # noqa: PLR0911  # a case an event
-    """Return what the model's server does."""
+def _model_outcome(rules: Raft, server: Server, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per event type
+    """Return the model's outcome for the event, or for its closest equivalent."""
     without_lease = Etcd(rules.servers, rules.batch)
     match event:
         case Beat() | Transfer() | TransferTimeout() | Read() | SnapshotLost():
@@ -71,8 +76,8 @@ def _expected(rules: Raft, server: Server, event: Event) -> Outcome | None:  # n
             return Outcome(server)
         case Receive(Message(payload=InstallSnapshot()) as message):
             return handlers.react(rules, server, Receive(_as_entries(message, server)))
-        case Receive(Message(payload=TimeoutNow(told))):
-            if told < server.durable.current_term or server.running().role is not Role.FOLLOWER:
+        case Receive(Message(payload=TimeoutNow(term))):
+            if term < server.durable.current_term or server.running().role is not Role.FOLLOWER:
                 return Outcome(server)
             return handlers.react(without_lease, server, ElectionTimeout())
         case Receive(message) if is_forced(message):
@@ -81,7 +86,7 @@ def _expected(rules: Raft, server: Server, event: Event) -> Outcome | None:  # n
 
 
 def _as_entries(message: Message, server: Server) -> Message:
-    """Return a snapshot as the entries in it that a server does not know to be committed."""
+    """Convert a snapshot to an AppendEntries with the entries after the receiver's commit index."""
     snapshot = message.payload
     assert isinstance(snapshot, InstallSnapshot)
     last = len(snapshot.entries)
@@ -90,8 +95,8 @@ def _as_entries(message: Message, server: Server) -> Message:
     return evolve(message, payload=AppendEntries(snapshot.term, before, term, entries, last))
 
 
-def _compared(server: Server) -> dict[str, object]:
-    """Return what is compared of a server's state, by the names that readers know."""
+def _comparable_state(server: Server) -> dict[str, object]:
+    """Return the state fields to compare, keyed by display name."""
     durable, volatile = server.durable, server.volatile
     state: dict[str, object] = {
         "term": durable.current_term,
@@ -105,15 +110,18 @@ def _compared(server: Server) -> dict[str, object]:
             "votes": volatile.votes_granted,
             "refusals": volatile.votes_refused,
             "leader": volatile.leader,
-            "match indices": frozenset(say("{} {}", one.peer, one.match_index) for one in volatile.progress),
+            "match indices": frozenset(
+                say("{} {}", item.peer, item.match_index) for item in volatile.progress
+            ),
         }
     return state
 
 
-def _answers(messages: Iterable[Message]) -> frozenset[Text]:
-    """Return what is compared of the messages that are sent."""
+def _comparable_messages(messages: Iterable[Message]) -> frozenset[Text]:
+    """Return the messages to compare, as text."""
     return frozenset(
-        say("{} to {}", one.payload, one.destination)
-        for one in messages
-        if not isinstance(one.payload, AppendEntries | TimeoutNow | InstallSnapshot) and not is_heartbeat(one)
+        say("{} to {}", message.payload, message.destination)
+        for message in messages
+        if not isinstance(message.payload, AppendEntries | TimeoutNow | InstallSnapshot)
+        and not is_heartbeat(message)
     )

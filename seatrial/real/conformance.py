@@ -1,7 +1,8 @@
-"""The conformance test of a driver: ``seatrial driver check "COMMAND"``.
+"""The driver conformance test behind ``seatrial driver check``.
 
-Three nodes elect leaders and store values, at random, with crashes and with late, lost and repeated messages.
-Then all questions are asked again, of other processes too, and so that states first come about in other ways.
+It records random runs of three nodes with crashes and delayed, lost and duplicated messages. It then repeats
+every request in the same process, in a new process and in different orders. This detects nondeterminism, and
+state ids that omit part of a node's state.
 """
 
 import json
@@ -22,91 +23,91 @@ WALKS, STEPS = 40, 60
 OFTEN, RARE = ("campaign", "propose", "beat"), ("crash", "restart")
 
 
-class Nonconformity(Exception):  # noqa: N818  # it is the driver's, not the program's
-    """One sentence: what a driver does that makes no model of it."""
+class Nonconformity(Exception):  # noqa: N818
+    """The driver is nondeterministic or makes no progress, so it cannot be model-checked."""
 
 
 def conformity(command: Sequence[str]) -> Iterator[str]:
-    """Yield a sentence for all that is as it should be; raise Nonconformity for the first that is not."""
-    program = Program(command)
-    answers = _answers(program)
-    yield f"{program.about()}: {len(answers)} questions in {WALKS} random runs of {len(NODES)} nodes"
-    yield _progress(answers)
-    ask_again(program, answers, "when it is asked again", other_order(answers, 0))
-    yield "Any state comes about again: each question had the same answer a second time."
-    ask_again(Program(command), answers, "in another process", answers)
-    yield "It is deterministic: in another process, too."
+    """Yield a line for each check that passes, and raise ConformanceError at the first failure."""
+    driver = Program(command)
+    responses = _record_runs(driver)
+    yield f"{driver.about()}: {len(responses)} requests in {WALKS} random runs of {len(NODES)} nodes"
+    yield _check_progress(responses)
+    ask_again(driver, responses, "when repeated", other_order(responses, 0))
+    yield "States can be restored: every repeated request got the same response."
+    ask_again(Program(command), responses, "in another process", responses)
+    yield "The driver is deterministic: a second process gave the same responses."
     for seed in range(3):
-        when = "if its state first came about in another way, so that its name leaves something out"
-        ask_again(Program(command), answers, when, other_order(answers, seed))
-    yield f"Equal states have equal answers: {program.states} states, in whichever way they first came about."
+        when = "when its state was first reached by another path, so the state id is incomplete"
+        ask_again(Program(command), responses, when, other_order(responses, seed))
+    yield f"State ids are consistent: {driver.states} states gave the same responses in every order tried."
 
 
-def _answers(program: Program) -> dict[str, Message]:
-    """Return the questions of some random runs, as JSON, with their answers."""
-    draw = Random(1)  # noqa: S311  # runs, not secrets
-    answers: dict[str, Message] = {}
+def _record_runs(driver: Program) -> dict[str, Message]:
+    """Perform random runs and return the responses, keyed by the JSON text of each request."""
+    rng = Random(1)  # noqa: S311  # not cryptographic
+    responses: dict[str, Message] = {}
 
-    def ask(question: Message) -> Message:
-        asked = json.dumps(question)
-        answer = program.ask(question)
-        if answers.setdefault(asked, answer) != answer:
-            raise _another(asked, answers[asked], answer, "when it is asked again")
-        return answer
+    def send(request: Message) -> Message:
+        line = json.dumps(request)
+        response = driver.ask(request)
+        if responses.setdefault(line, response) != response:
+            raise _mismatch(line, responses[line], response, "when repeated")
+        return response
 
     for _ in range(WALKS):
         states = dict.fromkeys(NODES, "")
-        flight: list[Message] = []
+        in_flight: list[Message] = []
         for _ in range(STEPS):
-            event: Message = {"do": draw.choice(RARE)} if draw.random() < 0.1 else {"do": draw.choice(OFTEN)}
-            at = draw.choice(NODES)
-            if flight and draw.random() < 0.8:
-                message = draw.choice(flight)
-                if draw.random() < 0.9:  # else it arrives once more, later
-                    flight.remove(message)
-                at, event = message["to"], {"do": "receive", "message": message}
-            answer = ask({"state": states[at], "id": at, "peers": len(NODES), **event, "value": "v"})
-            if "panic" in answer:
+            event: Message = {"do": rng.choice(RARE)} if rng.random() < 0.1 else {"do": rng.choice(OFTEN)}
+            node = rng.choice(NODES)
+            if in_flight and rng.random() < 0.8:
+                message = rng.choice(in_flight)
+                if rng.random() < 0.9:  # otherwise leave a duplicate in flight
+                    in_flight.remove(message)
+                node, event = message["to"], {"do": "receive", "message": message}
+            response = send({"state": states[node], "id": node, "peers": len(NODES), **event, "value": "v"})
+            if "panic" in response:
                 break
-            states[at] = answer.get("state", states[at])
-            flight += answer.get("sends") or []
-    return answers
+            states[node] = response.get("state", states[node])
+            in_flight += response.get("sends") or []
+    return responses
 
 
-def _progress(answers: Mapping[str, Message]) -> str:
-    views = [answer["view"] for answer in answers.values() if "view" in answer]
+def _check_progress(responses: Mapping[str, Message]) -> str:
+    views = [response["view"] for response in responses.values() if "view" in response]
     commit = max(view["commit"] for view in views)
     if not any(view["role"] == "leader" for view in views):
         raise Nonconformity("No leader was ever elected.")
     if not commit:
         raise Nonconformity("Leaders were elected, but nothing was ever committed.")
-    panics = [answer["panic"] for answer in answers.values() if "panic" in answer]
+    panics = [response["panic"] for response in responses.values() if "panic" in response]
     panicked = f" The code panicked {len(panics)} times, first with: {panics[0]}" if panics else ""
     return f"Leaders are elected, and up to {commit} entries committed.{panicked}"
 
 
-def other_order(answers: Mapping[str, Message], seed: int) -> Iterator[str]:
-    """Yield the questions in a random order, each after one whose answer is its state."""
-    draw = Random(seed)  # noqa: S311  # an order, not a secret
+def other_order(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
+    """Yield the requests in random order, each after a request that produces its starting state."""
+    rng = Random(seed)  # noqa: S311  # not cryptographic
     waiting = defaultdict(list)
-    for asked in answers:
-        waiting[json.loads(asked)["state"]].append(asked)
+    for line in responses:
+        waiting[json.loads(line)["state"]].append(line)
     ready = waiting.pop("")
     while ready:
-        asked = ready.pop(draw.randrange(len(ready)))
-        yield asked
-        ready += waiting.pop(answers[asked].get("state", ""), ())
+        line = ready.pop(rng.randrange(len(ready)))
+        yield line
+        ready += waiting.pop(responses[line].get("state", ""), ())
 
 
-def ask_again(program: Program, answers: Mapping[str, Message], when: str, order: Iterable[str]) -> None:
-    """Ask questions again, and raise Nonconformity for one that has another answer."""
-    for asked in order:
-        answer = program.ask(json.loads(asked))
-        if answer != answers[asked]:
-            raise _another(asked, answers[asked], answer, when)
+def ask_again(driver: Program, responses: Mapping[str, Message], when: str, order: Iterable[str]) -> None:
+    """Resend requests in `order`, and raise ConformanceError if a response differs from the recording."""
+    for line in order:
+        response = driver.ask(json.loads(line))
+        if response != responses[line]:
+            raise _mismatch(line, responses[line], response, when)
 
 
-def _another(asked: str, before: Message, now: Message, when: str) -> Nonconformity:
+def _mismatch(line: str, before: Message, after: Message, when: str) -> Nonconformity:
     return Nonconformity(
-        f"A question has another answer {when}: {change(before, now)}; the question was {short(asked)}"
+        f"A request got a different response {when}: {change(before, after)}; the request was {short(line)}"
     )

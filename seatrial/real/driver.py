@@ -1,6 +1,6 @@
-"""A driver: a program that answers what a real node does at an event, a line of JSON for a line of JSON.
+"""The client for a driver: a subprocess that applies events to real Raft nodes.
 
-docs/real-code.md has the protocol.
+Each request and response is one line of JSON on stdin or stdout. docs/real-code.md specifies the protocol.
 """
 
 import json
@@ -22,21 +22,21 @@ from seatrial.core.errors import WrongUsage
 from seatrial.real.answer import Told, change, flaw, short
 
 PATIENCE = 60.0
-"""Seconds that a driver may think about one question: far more than any needs."""
+"""Seconds to wait for output before concluding that the driver has hung."""
 
 MAX_UNREAD_CHUNKS = 4096
-"""A driver that keeps writing while nobody reads is cut off here, before it fills the memory."""
+"""Limit on buffered output, so that a runaway driver cannot exhaust memory."""
 
 
 def words_of(command: str) -> list[str]:
-    """Return the words of a command line, without a shell; raise WrongUsage if it is none."""
+    """Split a command line without invoking a shell. Raise WrongUsage if it is empty or malformed."""
     try:
-        words = _split_windows(command) if platform.WINDOWS else shlex.split(command)
+        argv = _split_windows(command) if platform.WINDOWS else shlex.split(command)
     except ValueError as error:
-        raise WrongUsage(f"invalid command of a driver: {command} ({error})") from error
-    if not words:
-        raise WrongUsage(f"invalid command of a driver: {command!r} (expected a program)")
-    return words
+        raise WrongUsage(f"invalid driver command: {command} ({error})") from error
+    if not argv:
+        raise WrongUsage(f"invalid driver command: {command!r}. Name the program to run")
+    return argv
 
 
 def _split_windows(command: str) -> list[str]:
@@ -48,23 +48,22 @@ def _split_windows(command: str) -> list[str]:
     return list(lexer)
 
 
-def join_command(words: Sequence[str]) -> str:
+def join_command(argv: Sequence[str]) -> str:
     """Quote a command for this platform."""
-    return subprocess.list2cmdline(words) if platform.WINDOWS else shlex.join(words)
+    return subprocess.list2cmdline(argv) if platform.WINDOWS else shlex.join(argv)
 
 
 class Program:
-    """Asks a driver, which the first question starts, and which ends with this object.
+    """A connection to a driver, which starts on the first request and is killed when this is collected.
 
-    `questions` counts what was asked. A driver that fails raises WrongUsage: one sentence with the question
-    and what came back.
+    Any driver failure raises WrongUsage with the request and the offending output.
     """
 
     def __init__(self, command: Sequence[str], patience: float = PATIENCE) -> None:
         self.command = tuple(command)
         self.questions = 0
-        self._patience = patience
-        self._seen: set[str] = set()
+        self._timeout = patience
+        self._state_ids: set[str] = set()
         self._last: tuple[str, Told] = ("", {})
         self._stdin: IO[bytes] | None = None
         self._is_waiting = False
@@ -72,64 +71,64 @@ class Program:
 
     @property
     def states(self) -> int:
-        """Return how many different states of one node were answered."""
-        return len(self._seen)
+        """The number of distinct node states returned so far."""
+        return len(self._state_ids)
 
     def about(self) -> str:
-        """Return what the driver says that it drives; its command, if it does not say."""
-        question = '{"state":"","id":1,"peers":1,"do":"about"}'
-        return str(self._exchange(question).get("about") or " ".join(self.command))
+        """Return the implementation name that the driver reports, or else its command line."""
+        request = '{"state":"","id":1,"peers":1,"do":"about"}'
+        return str(self._round_trip(request).get("about") or " ".join(self.command))
 
-    def ask(self, question: Told) -> dict[str, Any]:
-        """Return the answer: the next state, or that the event cannot happen, or that the code panicked."""
-        asked = json.dumps(question, separators=(",", ":"))
+    def ask(self, body: Told) -> dict[str, Any]:
+        """Send a request and return the validated response: a new state, a disabled event or a panic."""
+        request = json.dumps(body, separators=(",", ":"))
         self.questions += 1
-        answer = self._exchange(asked)
-        if wrong := flaw(answer, question["peers"]):
-            raise self._failure(asked, f"answered {wrong}")
-        before, self._last = self._last, (asked, answer)
-        if before[0] == asked and before[1] != answer:  # the engine asks some questions twice
-            raise self._failure(asked, f"is not deterministic: {change(before[1], answer)}")
-        if "state" in answer:
-            self._seen.add(answer["state"])
-        return answer
+        response = self._round_trip(request)
+        if problem := flaw(response, body["peers"]):
+            raise self._failure(request, f"returned {problem}")
+        previous, self._last = self._last, (request, response)
+        if previous[0] == request and previous[1] != response:  # the engine repeats some calls to test purity
+            raise self._failure(request, f"is not deterministic: {change(previous[1], response)}")
+        if "state" in response:
+            self._state_ids.add(response["state"])
+        return response
 
-    def _exchange(self, asked: str) -> dict[str, Any]:
-        if self._is_waiting:  # the last exchange was cut short, and its answer may still arrive
+    def _round_trip(self, request: str) -> dict[str, Any]:
+        if self._is_waiting:  # the last request was interrupted, and its response may still arrive
             self._stdin = None
             self._stop()
         self._is_waiting = True
-        line = self._line_for(asked)
+        line = self._send_and_read(request)
         self._is_waiting = False
         try:
-            answer = json.loads(line)
+            response = json.loads(line)
         except ValueError:
-            answer = None
-        if not isinstance(answer, dict):
-            said = short(line.decode(errors="replace")) or "an empty line"
-            raise self._failure(asked, f"answered {said} (expected one line with a JSON object)")
-        return answer
+            response = None
+        if not isinstance(response, dict):
+            text = short(line.decode(errors="replace")) or "an empty line"
+            raise self._failure(request, f"returned {text}, but must return a JSON object on one line")
+        return response
 
-    def _line_for(self, asked: str) -> bytes:
+    def _send_and_read(self, request: str) -> bytes:
         if self._stdin is None:
             self._stdin = self._start()
-        elif not self._output.empty() and (early := self._read(asked)):  # else it would be the answer to this
-            said = short(early.decode(errors="replace"))
-            raise self._failure(asked, f"said {said} without a question (expected one line for each)")
+        elif not self._output.empty() and (extra := self._read(request)):
+            text = short(extra.decode(errors="replace"))
+            raise self._failure(request, f"wrote extra output {text}, but must write one line per request")
         with suppress(OSError):  # the driver has exited, which reading reports
-            self._stdin.write(asked.encode() + b"\n")
+            self._stdin.write(request.encode() + b"\n")
         line = b""
         while not line.endswith(b"\n"):
-            more = self._read(asked)
-            if not more:
-                raise self._failure(asked, f"ended without an answer{self._last_words()}")
-            line += more
+            chunk = self._read(request)
+            if not chunk:
+                raise self._failure(request, f"exited without a response{self._stderr_summary()}")
+            line += chunk
         return line
 
-    def _read(self, asked: str) -> bytes:
+    def _read(self, request: str) -> bytes:
         """Return the next chunk of output; an empty one means that the driver has closed it."""
         # Short waits let a time limit, and Ctrl-C on Windows, interrupt this thread.
-        for _ in range(ceil(self._patience / platform.POLL_SECONDS)):
+        for _ in range(ceil(self._timeout / platform.POLL_SECONDS)):
             try:
                 chunk = self._output.get(timeout=platform.POLL_SECONDS)
             except Empty:
@@ -137,36 +136,40 @@ class Program:
             if not chunk:
                 self._output.put(chunk)  # for later reads
             return chunk
-        raise self._failure(asked, f"gave no answer within {self._patience:g} s")
+        raise self._failure(request, f"did not respond within {self._timeout:g} s")
 
     def _start(self) -> IO[bytes]:
         # Unlike Popen, `which` finds .cmd and .bat files on Windows.
-        words = (shutil.which(self.command[0]) or self.command[0], *self.command[1:])
-        self._errors = TemporaryFile()  # noqa: SIM115  # _end closes it
+        argv = (shutil.which(self.command[0]) or self.command[0], *self.command[1:])
+        self._errors = TemporaryFile()  # noqa: SIM115  # closed by _terminate
         pipe = subprocess.PIPE
         try:
-            run = subprocess.Popen(words, stdin=pipe, stdout=pipe, stderr=self._errors, bufsize=0)  # noqa: S603  # the user's own
+            process = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=self._errors, bufsize=0)  # noqa: S603  # user-supplied command
         except OSError as error:
             self._errors.close()
             command = " ".join(self.command)
             raise WrongUsage(f"the driver {command!r} cannot be started: {error.strerror}") from error
-        self._stop = finalize(self, _end, run, self._errors)
-        assert run.stdin is not None
-        assert run.stdout is not None
+        self._stop = finalize(self, _terminate, process, self._errors)
+        assert process.stdin is not None
+        assert process.stdout is not None
         self._output: SimpleQueue[bytes] = SimpleQueue()
-        Thread(target=_forward, args=(run.stdout, self._output), name="seatrial-driver", daemon=True).start()
-        return run.stdin
+        Thread(
+            target=_forward, args=(process.stdout, self._output), name="seatrial-driver", daemon=True
+        ).start()
+        return process.stdin
 
-    def _last_words(self) -> str:
-        """Return why a driver has ended, as far as its first words tell, or the last ones of Python."""
+    def _stderr_summary(self) -> str:
+        """Return the first lines of the driver's stderr, or the last line if it is a Python traceback."""
         self._errors.seek(0)
         lines = self._errors.read(100_000).decode(errors="replace").strip().splitlines()
         is_python = lines[:1] == ["Traceback (most recent call last):"]
-        why = short(" ".join(lines[-1:] if is_python else lines[:2]))
-        return why and f": {why}"
+        summary = short(" ".join(lines[-1:] if is_python else lines[:2]))
+        return summary and f": {summary}"
 
-    def _failure(self, asked: str, what: str) -> WrongUsage:
-        return WrongUsage(f"the driver {' '.join(self.command)!r} {what}; the question was {short(asked)}")
+    def _failure(self, request: str, problem: str) -> WrongUsage:
+        return WrongUsage(
+            f"the driver {' '.join(self.command)!r} {problem}; the request was {short(request)}"
+        )
 
 
 def _forward(stdout: IO[bytes], output: SimpleQueue[bytes]) -> None:
@@ -177,8 +180,8 @@ def _forward(stdout: IO[bytes], output: SimpleQueue[bytes]) -> None:
     output.put(b"")
 
 
-def _end(run: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
-    run.kill()
-    assert run.stdin is not None
-    with run.stdin, errors:
-        run.wait()
+def _terminate(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
+    process.kill()
+    assert process.stdin is not None
+    with process.stdin, errors:
+        process.wait()

@@ -1,4 +1,4 @@
-"""A group of real nodes: the model's system, its faults and its bounds, with a driver behind the servers."""
+"""Build a Raft `System` whose servers run in a driver, reusing the model's network, faults and bounds."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,11 +15,10 @@ from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import About, Action, ActionKind, System
 from seatrial.core.text import say
 from seatrial.model.raft.events import ChangeRequest
-from seatrial.model.raft.group import RaftBounds, raft_group, servers_of
+from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
-from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.real.answer import short
 from seatrial.real.comparison import difference
@@ -42,16 +41,16 @@ MOMENTS = ("before", "while", "after")
 def real_group(
     driver: Program, bounds: RaftBounds, protocol: type[Raft], more: Mapping[str, int] = MappingProxyType({})
 ) -> System:
-    """Return a group of real nodes within bounds; each reaction is held against the model's protocol.
+    """Build a cluster of real nodes whose transitions are compared with `protocol`.
 
-    The parameters of `OPERATIONS` are in `more`, if they are not 0.
+    `operations` holds values for the parameters in `OPERATIONS`. Missing ones default to 0.
     """
     servers = servers_of(bounds)
     rules = protocol(servers, bounds.batch)
     settings = _settings(rules, bounds, more)
-    modelled = _modelled(bounds, protocol)
+    model = _build_model(bounds, protocol)
 
-    def ask(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
+    def send(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
         return driver.ask(
             {"state": state, "id": number_of(server.id), "peers": len(servers), **settings, **request}
         )
@@ -61,63 +60,63 @@ def real_group(
             return environment.react(local, event) or count(local, event)
         if isinstance(event, Read):
             read = come_by(local, event)
-            return take(local, read) if read.at == process else Outcome(local, passes=read)
-        return take(local, event)
+            return apply_event(local, read) if read.at == process else Outcome(local, passes=read)
+        return apply_event(local, event)
 
-    def take(local: RealServer, event: Event) -> Outcome | None:
+    def apply_event(local: RealServer, event: Event) -> Outcome | None:
         request = None if local.panic else _request(rules, local, event)
         if request is None:
             return None
-        answer = ask(local, local.state_, request)
-        if "panic" in answer:
-            return Outcome(evolve(local, panic=answer["panic"]))
-        if "not" in answer:
+        response = send(local, local.state_, request)
+        if "panic" in response:
+            return Outcome(evolve(local, panic=response["panic"]))
+        if "not" in response:
             return None
-        after = server_of(local, answer, event)
+        after = server_of(local, response, event)
         if isinstance(event, Transfer | TransferTimeout) and after.state_ == local.state_:
-            return None  # it hands over already, or does not
-        sends = tuple(message_of(wire, after.durable.log) for wire in answer.get("sends", ()))
-        differs = difference(rules, local, event, after, sends)
-        return Outcome(evolve(after, differs_=differs or ""), sends)
+            return None  # the transfer is already in progress, or there is none to abort
+        sends = tuple(message_of(wire, after.durable.log) for wire in response.get("sends", ()))
+        mismatch = difference(rules, local, event, after, sends)
+        return Outcome(evolve(after, differs_=mismatch or ""), sends)
 
     kinds = [
-        ActionKind("heartbeat", "a leader sends heartbeats to all", tuple(map(_beat, servers)))
+        ActionKind("heartbeat", "a leader sends heartbeats to all", tuple(map(_heartbeat, servers)))
         if kind.name == "send"
         else kind
-        for kind in modelled.kinds
+        for kind in model.kinds
         if kind.name != "leave"  # the library leaves a joint phase by itself
     ]
     kinds += kinds_of(servers, {**more, "losses": bounds.losses}, check_quorum=settings["checkQuorum"] == 1)
-    torn = _torn(kinds) if more.get("torn") and bounds.crashes else ()
-    first = (
-        _new(one, ask(one, "", {"do": "crash" if one.volatile is None else "look"}))
-        for one in modelled.initial_locals[:-1]
+    crash_kinds = _mid_step_crashes(kinds) if more.get("torn") and bounds.crashes else ()
+    initial_servers = (
+        _initial_server(server, send(server, "", {"do": "crash" if server.volatile is None else "look"}))
+        for server in model.initial_locals[:-1]
     )
     return evolve(
-        modelled,
+        model,
         react=react,
-        initial_locals=(*first, Requests()),
-        kinds=(*kinds, *torn),
-        bounds=(*modelled.bounds, *(environment.budget(one, more.get(one, 0)) for one in BUDGETS)),
+        initial_locals=(*initial_servers, Requests()),
+        kinds=(*kinds, *crash_kinds),
+        bounds=(*model.bounds, *(environment.budget(name, more.get(name, 0)) for name in BUDGETS)),
         symmetries=(),
     )
 
 
-def _new(server: Server, answer: Mapping[str, Any]) -> RealServer:
-    if "view" not in answer:
-        said = short(json.dumps(answer))
-        raise WrongUsage(f"the driver answered {said} about a new node (expected state and view)")
-    return server_of(server, answer)
+def _initial_server(server: Server, response: Mapping[str, Any]) -> RealServer:
+    if "view" not in response:
+        text = short(json.dumps(response))
+        raise WrongUsage(f"the driver returned {text} for a new node, but must return 'state' and 'view'")
+    return server_of(server, response)
 
 
-def _modelled(bounds: RaftBounds, protocol: type[Raft]) -> System:
+def _build_model(bounds: RaftBounds, protocol: type[Raft]) -> System:
     if isinstance(bounds, MembershipBounds) and issubclass(protocol, Membership):
         return membership_group(bounds, protocol)
     return raft_group(bounds, protocol)
 
 
-def _settings(rules: Raft, bounds: RaftBounds, more: Mapping[str, int]) -> dict[str, int]:
-    """Return how the nodes are set up."""
+def _settings(rules: Raft, bounds: RaftBounds, operations: Mapping[str, int]) -> dict[str, int]:
+    """Return the node options that accompany every request."""
     settings: dict[str, int] = {
         "preVote": isinstance(rules, PreVote),
         "checkQuorum": isinstance(rules, CheckQuorum),
@@ -125,13 +124,13 @@ def _settings(rules: Raft, bounds: RaftBounds, more: Mapping[str, int]) -> dict[
     if isinstance(bounds, MembershipBounds):
         settings["voters"] = bounds.members
     names = {"lease-reads": "leaseReads", "compactions": "snapshots", "step-down": "stepDown"}
-    return settings | {name: True for one, name in names.items() if more.get(one)}
+    return settings | {name: True for parameter, name in names.items() if operations.get(parameter)}
 
 
 def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any] | None:
-    """Return an event as the driver is asked about it; None for what no application may ask for.
+    """Encode an event for the driver, or return None if an application must not request it.
 
-    The library panics, say, as its last voter is removed.
+    For example, etcd's library panics if its last voter is removed.
     """
     members = server.members_
     if isinstance(event, ChangeRequest) and isinstance(rules, Membership):
@@ -140,32 +139,32 @@ def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any]
     return request_of(event, members)
 
 
-def _beat(server: ServerId) -> Action:
+def _heartbeat(server: ServerId) -> Action:
     return Action("heartbeat", ((server, Beat()),), sentence=say("{} sends heartbeats", server))
 
 
-def _torn(kinds: Sequence[ActionKind]) -> Iterator[ActionKind]:
-    """Yield the steps of a server in which it crashes."""
+def _mid_step_crashes(kinds: Sequence[ActionKind]) -> Iterator[ActionKind]:
+    """Yield variants of requests, timeouts and deliveries in which the server crashes mid-step."""
     steps = [step for kind in kinds if kind.name in {"request", "time-out"} for step in kind.static]
     for moment in MOMENTS:
         name, crashes = f"crash-{moment}-saving", f"a server crashes {moment} it saves"
         yield ActionKind(
-            name, f"{crashes} what came of a step", tuple(_torn_at(moment, name, step) for step in steps)
+            name, f"{crashes} the result of a step", tuple(_with_crash(moment, name, step) for step in steps)
         )
         for kind in kinds:
             if kind.name == "deliver" and kind.about is not None:
-                about = partial(_torn_message, kind.about, moment, f"{name}-message")
-                yield ActionKind(f"{name}-message", f"{crashes} what a message brought", about=about)
+                about = partial(_delivery_with_crash, kind.about, moment, f"{name}-message")
+                yield ActionKind(f"{name}-message", f"{crashes} the result of a delivery", about=about)
 
 
-def _torn_message(about: About, moment: str, name: str, message: Message) -> Action | None:
+def _delivery_with_crash(about: About, moment: str, name: str, message: Message) -> Action | None:
     step = about(message)
-    return step and _torn_at(moment, name, step)
+    return step and _with_crash(moment, name, step)
 
 
-def _torn_at(moment: str, name: str, step: Action) -> Action:
-    """Return a step, the last part of which is a server's, with a crash in it."""
+def _with_crash(moment: str, name: str, step: Action) -> Action:
+    """Add a crash to `step`, whose last event must belong to a server."""
     *others, (server, event) = step.parts
     parts = (*others, (ENVIRONMENT, Spend("crashes")), (server, Torn(event, moment)))
-    sentence = say(f"{{}}, and {{}} crashes {moment} it saves", step, server)
-    return evolve(step, kind=name, parts=parts, sentence=sentence)
+    description = say(f"{{}}, and {{}} crashes {moment} it saves", step, server)
+    return evolve(step, kind=name, parts=parts, sentence=description)

@@ -1,4 +1,7 @@
-"""What is asked of a real group, and has no event in the model: to hand over, to compact its log, to read."""
+"""Operations that real nodes support but the model lacks: leadership transfer, snapshots and reads.
+
+This module also converts membership changes to and from the notation of etcd's library.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -8,38 +11,28 @@ from seatrial.core.faults import ENVIRONMENT, Environment, Spend
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Outcome, Passed
 from seatrial.core.system import Action, ActionKind
-from seatrial.core.text import Text, say
+from seatrial.core.text import say
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 
 OPERATIONS = (
+    Parameter("torn", "1 also allows crashes within a step: before, while or after saving", 0, most=1),
+    Parameter("transfers", "leadership transfer requests", 0),
+    Parameter("compactions", "log compactions", 0),
+    Parameter("reads", "client reads", 0),
     Parameter(
-        "torn",
-        "1: a server may also crash in a step, before, while or after it saves; 0: between steps",
-        0,
-        most=1,
-    ),
-    Parameter("transfers", "times that a leader is asked to let another server lead", 0),
-    Parameter("compactions", "times that a server puts what it applied into a snapshot", 0),
-    Parameter("reads", "reads that clients make", 0),
-    Parameter(
-        "lease-reads",
-        "1: a leader answers reads without asking whether it still leads; 0: it asks",
-        0,
-        most=1,
+        "lease-reads", "1 serves reads from the leader's lease, 0 confirms leadership first", 0, most=1
     ),
 )
-"""The parameters of what a driver must know besides the protocol's first events."""
+"""Parameters that need optional parts of the driver protocol."""
 
-STEP_DOWN = Parameter(
-    "step-down", "1: a leader that is no member any more steps down; 0: it leads on", 0, most=1
-)
+STEP_DOWN = Parameter("step-down", "1 makes a removed leader step down, 0 lets it keep leading", 0, most=1)
 
 BUDGETS = ("transfers", "compactions", "reads")
 
 
 @frozen(cache_hash=True)
 class Requests(Environment):
-    """The environment, which counts these requests, too."""
+    """The environment process's state, extended with a counter for each operation."""
 
     transfers: int = 0
     compactions: int = 0
@@ -47,58 +40,59 @@ class Requests(Environment):
 
 
 class Change(Value):
-    """The value of an entry that changes the members: ``+n4 -n3``; ``~n4`` makes a learner."""
+    """The value of a configuration entry: ``+n4`` adds a voter, ``~n4`` a learner, ``-n3`` removes."""
 
     __slots__ = ()
 
 
 SIGNS = {"v": "+", "r": "-", "l": "~"}
-"""How a change says what the library calls a voter, a removal, a learner."""
+"""Display signs for the library's prefixes: voter, removal and learner."""
 
 
 def value_of(change: str) -> Change:
-    """Return a change in the library's notation, ``v4 r3``, as readers see it; ``leave`` ends a joint one."""
+    """Convert the library's ``v4 r3`` to ``+n4 -n3``. ``leave``, which ends joint consensus, is kept."""
     if change == "leave":
         return Change(change)
     return Change(" ".join(f"{SIGNS[part[0]]}n{part[1:]}" for part in change.split()))
 
 
 def change_to(target: Configuration, current: Configuration) -> str:
-    """Return in the library's notation what leads from one configuration to another."""
-    gone = (current.voters | current.learners) - target.voters - target.learners
-    steps = {"v": target.voters - current.voters, "l": target.learners - current.learners, "r": gone}
-    return " ".join(f"{kind}{one[1:]}" for kind, servers in steps.items() for one in sorted(servers))
+    """Return the change from `current` to `target` in the library's notation."""
+    removed = (current.voters | current.learners) - target.voters - target.learners
+    steps = {"v": target.voters - current.voters, "l": target.learners - current.learners, "r": removed}
+    return " ".join(f"{kind}{server[1:]}" for kind, servers in steps.items() for server in sorted(servers))
 
 
 @frozen(cache_hash=True)
 class Transfer:
-    """An administrator asks a leader to let another server lead."""
+    """An administrator requests a leadership transfer."""
 
     to: ServerId
 
 
 @frozen(cache_hash=True)
 class TransferTimeout:
-    """A leader has tried for an election time-out to hand over, and leads on."""
+    """A leader aborts a leadership transfer after an election timeout."""
 
 
 @frozen(cache_hash=True)
 class SnapshotLost:
-    """A leader hears that the snapshot that it sent did not arrive."""
+    """A leader is notified that sending a snapshot failed."""
 
     to: ServerId
 
 
 @frozen(cache_hash=True)
 class Compact:
-    """A server puts the entries that it applied into a snapshot, and drops them from its log (§7)."""
+    """A server replaces its applied entries with a snapshot (§7)."""
 
 
 @frozen(cache_hash=True)
 class Read:
-    """A client asks the server `at` to read.
+    """A client read, addressed to the server `at`.
 
-    On its way there, the event comes by all others, to learn how many entries were `committed` by then.
+    Within one step, the event passes through every server to collect the highest `committed` index. A
+    linearizable read must observe at least that index.
     """
 
     at: ServerId
@@ -108,7 +102,7 @@ class Read:
 
 @frozen(cache_hash=True)
 class Answered:
-    """The answer to a read: what was `committed` when it began, and what it has `seen`, as indices."""
+    """A completed read. Index `committed` was committed when it began, and it observed index `seen`."""
 
     number: int
     committed: int
@@ -120,7 +114,7 @@ class Answered:
 
 
 def count(environment: Environment, event: Event) -> Outcome | None:
-    """React as the environment to a read: it gets its number."""
+    """Assign the next sequence number to a read, in the environment process."""
     if not isinstance(event, Read) or not isinstance(environment, Requests):
         return None
     number = environment.reads + 1
@@ -128,38 +122,37 @@ def count(environment: Environment, event: Event) -> Outcome | None:
 
 
 def come_by(server: Server, read: Read) -> Read:
-    """Return a read that knows what this server took for committed, too."""
-    known = max((one.index for one in server.history.committed), default=0)
-    return evolve(read, committed=max(read.committed, known))
+    """Raise the read's `committed` index to the highest that `server` has ever committed."""
+    highest = max((commit.index for commit in server.history.committed), default=0)
+    return evolve(read, committed=max(read.committed, highest))
 
 
 def kinds_of(
     servers: Sequence[ServerId], parameters: Mapping[str, int], *, check_quorum: bool
 ) -> Iterator[ActionKind]:
-    """Yield the kinds of action that there is a budget for."""
+    """Yield the action kinds of the operations that have a nonzero budget."""
     if parameters.get("transfers"):
         pairs = tuple(_transfer(leader, to) for leader in servers for to in servers if leader != to)
-        yield ActionKind("transfer", "an administrator asks a leader to let another server lead", pairs)
-        if not check_quorum:  # there, the time-out is one of the model's
-            late = tuple(
-                _at(server, "transfer-time-out", say("{} does not hand over in time, and leads on", server))
-                for server in servers
-            )
-            yield ActionKind("transfer-time-out", "a leader does not hand over in time, and leads on", late)
+        yield ActionKind("transfer", "an administrator requests a leadership transfer", pairs)
+        if not check_quorum:  # otherwise the quorum check also aborts transfers
+            timeouts = tuple(map(_transfer_timeout, servers))
+            yield ActionKind("transfer-time-out", "a leadership transfer times out", timeouts)
     if parameters.get("compactions"):
-        sentence = "a server puts what it applied into a snapshot"
-        yield ActionKind("compact", sentence, tuple(map(_compact, servers)))
+        yield ActionKind(
+            "compact", "a server compacts its log into a snapshot", tuple(map(_compact, servers))
+        )
         if parameters["losses"]:
-            pairs = tuple(_lost(leader, to) for leader in servers for to in servers if leader != to)
+            pairs = tuple(_snapshot_lost(leader, to) for leader in servers for to in servers if leader != to)
             yield ActionKind("snapshot-lost", "a leader hears that its snapshot did not arrive", pairs)
     if parameters.get("reads"):
         yield ActionKind(
-            "read", "a client asks a leader to read", tuple(_read(one, servers) for one in servers)
+            "read", "a client asks a leader to read", tuple(_read(server, servers) for server in servers)
         )
 
 
-def _at(server: ServerId, kind: str, sentence: Text) -> Action:
-    return Action(kind, ((server, TransferTimeout()),), sentence=sentence)
+def _transfer_timeout(server: ServerId) -> Action:
+    description = say("{} aborts its leadership transfer after a timeout", server)
+    return Action("transfer-time-out", ((server, TransferTimeout()),), sentence=description)
 
 
 def _transfer(leader: ServerId, to: ServerId) -> Action:
@@ -169,15 +162,15 @@ def _transfer(leader: ServerId, to: ServerId) -> Action:
 
 def _compact(server: ServerId) -> Action:
     parts = ((server, Compact()), (ENVIRONMENT, Spend("compactions")))
-    return Action("compact", parts, sentence=say("{} puts what it applied into a snapshot", server))
+    return Action("compact", parts, sentence=say("{} compacts its log into a snapshot", server))
 
 
-def _lost(leader: ServerId, to: ServerId) -> Action:
-    sentence = say("{} hears that its snapshot did not reach {}", leader, to)
-    return Action("snapshot-lost", ((leader, SnapshotLost(to)),), sentence=sentence)
+def _snapshot_lost(leader: ServerId, to: ServerId) -> Action:
+    description = say("{} hears that its snapshot did not reach {}", leader, to)
+    return Action("snapshot-lost", ((leader, SnapshotLost(to)),), sentence=description)
 
 
-def _read(at: ServerId, servers: Sequence[ServerId]) -> Action:
-    others = tuple((one, Passed()) for one in servers if one != at)
-    parts = ((ENVIRONMENT, Read(at)), *others, (at, Passed()))
-    return Action("read", parts, sentence=say("a client asks {} to read", at))
+def _read(leader: ServerId, servers: Sequence[ServerId]) -> Action:
+    others = tuple((server, Passed()) for server in servers if server != leader)
+    parts = ((ENVIRONMENT, Read(leader)), *others, (leader, Passed()))
+    return Action("read", parts, sentence=say("a client asks {} to read", leader))

@@ -1,4 +1,4 @@
-"""Scenarios on real code: those of the catalogue, with real nodes in the place of the model's servers."""
+"""Derive scenarios such as ``raft@etcd``, which replace the model's servers with real nodes."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache
@@ -29,21 +29,21 @@ from seatrial.real.server import InstallSnapshot, RealServer
 
 @always(Shape.ONE, RealServer, cites="")
 def no_panic(server: RealServer) -> Finding:
-    """A real server never gives up."""
+    """A real server never panics."""
     return say("{} gave up: {}", server.id, server.panic) if server.panic else None
 
 
 @always(Shape.ONE, RealServer, cites="dissertation §6.4")
 def linearizable_reads(server: RealServer) -> Finding:
     """A read sees every entry that was committed before it began."""
-    stale = (answer for answer in server.answered if answer.seen < answer.committed)
-    return next((say("{} answers too early: {}", server.id, answer) for answer in stale), None)
+    stale = (read for read in server.answered if read.seen < read.committed)
+    return next((say("{} answers too early: {}", server.id, read) for read in stale), None)
 
 
 @sometimes(Shape.ONE, RealServer)
 def read_answered(server: RealServer) -> Finding:
     """A read is answered."""
-    return next((say("{} answers: {}", server.id, answer) for answer in server.answered), None)
+    return next((say("{} answers: {}", server.id, read) for read in server.answered), None)
 
 
 @sometimes(Shape.MESSAGE, InstallSnapshot)
@@ -54,48 +54,48 @@ def snapshot_sent(message: Message) -> Finding:
 
 @sometimes(Shape.ONE, RealServer)
 def members_changed(server: RealServer) -> Finding:
-    """A change of the members is committed."""
-    changes = (one for one in server.history.committed if isinstance(one.entry.value, Change))
+    """A membership change is committed."""
+    changes = (commit for commit in server.history.committed if isinstance(commit.entry.value, Change))
     return next((say("{} knows of {}", server.id, change) for change in changes), None)
 
 
 TRIALS = ("crashes", "losses", "duplicates", "cuts", "torn", *BUDGETS)
-"""The parameters without which a group has an easy time."""
+"""Fault and operation parameters that the report lists as not tried when they are 0."""
 
 
 @frozen
 class RealScenario(Scenario):
-    """A scenario on real code, which `driver` returns; the first question starts it."""
+    """A scenario that runs real code. `driver` returns the client, which is created on first use."""
 
     driver: Callable[[], Program] = field(kw_only=True, eq=False)
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        """Say what the answers are not about, which code was asked, and how much."""
-        most = parameters["in-flight"]
-        crowded = [] if most is None else [f"more than {most} messages at once"]
-        untried = ", ".join(crowded + [name for name in TRIALS if parameters.get(name) == 0])
+        """Return report notes on coverage gaps, the implementation and the number of driver requests."""
+        capacity = parameters["in-flight"]
+        over_capacity = [] if capacity is None else [f"more than {capacity} messages at once"]
+        untried = ", ".join(over_capacity + [name for name in TRIALS if parameters.get(name) == 0])
         uncompared = "next indices, when entries are sent, heartbeats" if self.apart else ""
         if uncompared and parameters.get("torn") and parameters["crashes"]:
             uncompared += ", steps in which a server crashes"
         driver = self.driver()
-        states, questions = f"{driver.states:,} states of one node", f"{driver.questions:,} questions"
+        states, requests = f"{driver.states:,} node states", f"{driver.questions:,} requests"
         return (
             *([f"not tried: {untried}"] if untried else []),
             *([f"not compared: {uncompared}"] if uncompared else []),
-            f"real code: {driver.about()}; {states}, {questions}",
+            f"real code: {driver.about()}; {states}, {requests}",
         )
 
 
 def on_command(scenario: Scenario, command: str) -> Scenario:
-    """Return a scenario on Raft with the nodes of the driver that a command starts (docs/real-code.md).
+    """Return `scenario` running on the driver that `command` starts (docs/real-code.md).
 
-    They are held against the scenario's own protocol.
+    The nodes are compared with the scenario's own protocol.
     """
     rules = scenario.protocol
     if rules is None or not issubclass(rules, Raft) or issubclass(rules, Membership):
-        raise WrongUsage(f"{scenario.name} takes no driver (expected raft, raft-etcd or raft-prevote)")
-    words = words_of(command)
-    return _on(scenario, f"{scenario.name}@{command}", cache(lambda: Program(words)), rules)
+        raise WrongUsage(f"{scenario.name} does not support a driver. Use raft, raft-etcd or raft-prevote")
+    argv = words_of(command)
+    return _with_driver(scenario, f"{scenario.name}@{command}", cache(lambda: Program(argv)), rules)
 
 
 RULES: dict[str, type[Raft]] = {
@@ -104,65 +104,65 @@ RULES: dict[str, type[Raft]] = {
     "raft-single-change": SingleChange,
     "raft-joint": JointConsensus,
 }
-"""The scenarios that run on etcd's library, each with the rules that it is held against.
+"""The scenarios that can run on etcd's library, and the rules to compare it with.
 
-Where members change, the rules only say what an administrator may ask for.
+In membership scenarios, the rules only restrict which changes can be requested.
 """
 
 ONE_TERM = ("leader-replaced", "leader-unseated")
-"""The witnesses of which PreVote's default bounds, which are searched in seconds, have none."""
+"""Witnesses that are unreachable with PreVote's default of one term, which keeps that search small."""
 
 
 def on_etcd(scenario: Scenario, version: str | None) -> Scenario:
-    """Return a scenario on Raft with nodes of etcd's library in the place of the model's servers."""
+    """Return `scenario` running on the given version of etcd's library, by default the newest."""
     if scenario.name not in RULES:
-        raise WrongUsage(f"{scenario.name} has no real code (expected one of: {', '.join(RULES)})")
+        raise WrongUsage(f"{scenario.name} cannot run on etcd. Use one of: {', '.join(RULES)}")
     name = f"{scenario.name}@etcd{f'-{version}' if version else ''}"
     rules = RULES[scenario.name]
     operations = (*OPERATIONS, STEP_DOWN) if issubclass(rules, Membership) else OPERATIONS
-    found = _on(scenario, name, cache(lambda: Program(etcd(version))), rules, operations)
+    base = _with_driver(scenario, name, cache(lambda: Program(etcd(version))), rules, operations)
     witnesses = (read_answered, snapshot_sent)
-    properties = (*found.properties, linearizable_reads, *witnesses)
-    return evolve(found, properties=properties, never=(*found.never, *(one.name for one in witnesses)))
+    properties = (*base.properties, linearizable_reads, *witnesses)
+    return evolve(base, properties=properties, never=(*base.never, *(prop.name for prop in witnesses)))
 
 
-def _on(
+def _with_driver(
     scenario: Scenario,
     name: str,
     driver: Callable[[], Program],
     rules: type[Raft],
     operations: Sequence[Parameter] = (),
 ) -> Scenario:
-    """Return a scenario on the nodes of a driver; a mutant is one of the rules that they are held against."""
+    """Return `scenario` running on a driver. A mutant alters the reference model, not the real code."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        more = {one.name: parameters[one.name] for one in operations}
-        bounds = (membership_bounds_of if changes else bounds_of)(
-            {name: value for name, value in parameters.items() if name not in more}
+        operation_values = {parameter.name: parameters[parameter.name] for parameter in operations}
+        bounds = (membership_bounds_of if has_membership else bounds_of)(
+            {name: value for name, value in parameters.items() if name not in operation_values}
         )
-        return real_group(driver(), bounds, protocol or rules, more)
+        return real_group(driver(), bounds, protocol or rules, operation_values)
 
-    is_large, changes = issubclass(rules, PreVote), issubclass(rules, Membership)
-    bounds = {"terms": 1, "entries": 1, "requests": 0} if is_large else {"entries": 2, "requests": 1}
+    has_prevote, has_membership = issubclass(rules, PreVote), issubclass(rules, Membership)
+    bounds = {"terms": 1, "entries": 1, "requests": 0} if has_prevote else {"entries": 2, "requests": 1}
     if issubclass(rules, JointConsensus):  # the end of the joint phase is an entry, too
         bounds = {"entries": 3, "requests": 0}
-    stated = (members_changed if one is configuration_changed else one for one in scenario.properties)
+    properties = (members_changed if prop is configuration_changed else prop for prop in scenario.properties)
     parameters = (
-        evolve(one, most=1, sentence="entries in one message: real nodes send them one by one")
-        if one.name == "batch"
-        else one
-        for one in with_defaults(scenario.parameters, in_flight=3, **bounds)
+        evolve(parameter, most=1, sentence="entries in one message; always 1 for real nodes")
+        if parameter.name == "batch"
+        else parameter
+        for parameter in with_defaults(scenario.parameters, in_flight=3, **bounds)
     )
     return RealScenario(
         name=name,
         sentence=scenario.sentence,
         parameters=(*parameters, *operations),
         build=build,
-        properties=(*stated, no_panic, *(() if changes else (as_the_model,))),
-        apart={} if changes else {as_the_model.name: "is it the model?"},
-        protocol=None if changes else rules,
+        properties=(*properties, no_panic, *(() if has_membership else (as_the_model,))),
+        apart={} if has_membership else {as_the_model.name: "is it the model?"},
+        protocol=None if has_membership else rules,
         objection=scenario.objection,
         description=scenario.description,
-        never=(*scenario.never, *ONE_TERM) if is_large else scenario.never,
+        never=(*scenario.never, *ONE_TERM) if has_prevote else scenario.never,
         driver=driver,
     )

@@ -1,7 +1,7 @@
-"""A real node told as the model's `Server`: its state, its messages and its events, in the model's words.
+"""Convert between the driver's JSON and the model's states, messages and events.
 
-So every property, trace and page about Raft works on real code as it is. What the driver needs to go on from
-there is beside it, in fields whose names end in an underscore: readers do not see them.
+Real nodes appear as `Server` values, so Raft's properties and trace renderers work on them unchanged. Data
+that only the driver needs is kept in fields with a trailing underscore, which traces hide.
 """
 
 import json
@@ -62,11 +62,15 @@ NOBODY = Configuration(frozenset())
 
 @frozen(cache_hash=True)
 class RealServer(Server):
-    """A real node, as it is seen; `state_` names all that it holds.
+    """The observable state of a real node.
 
-    `panic` is what it said as it gave up, `differs_` in what its last step was not the model's.
-    `members_` are those in force, while it is up. `answered` are the reads that its last step answered.
-    The log is whole, though up to the index `compacted` it is only in a snapshot.
+    Attributes:
+        panic: The panic message, if the node panicked.
+        differs_: How its last transition differed from the model, if at all.
+        state_: The driver's id for the node's complete internal state.
+        members_: The active configuration while the node is up.
+        answered: The reads completed in its last step.
+        compacted: The last index in its snapshot. `durable.log` still includes those entries.
     """
 
     panic: str = ""
@@ -79,7 +83,7 @@ class RealServer(Server):
 
 @frozen(cache_hash=True)
 class RealMessage(Message):
-    """A real message; `wire_` is the JSON of what was sent, which the driver gets back when it arrives."""
+    """A message from a real node. `wire_` is its JSON, which is passed to the driver on delivery."""
 
     wire_: str = ""
 
@@ -88,7 +92,7 @@ class RealMessage(Message):
 
 @frozen(cache_hash=True)
 class TimeoutNow:
-    """A leader asks the server that is to lead to stand at once (dissertation §3.10)."""
+    """Makes the target of a leadership transfer start an election (dissertation §3.10)."""
 
     term: int
 
@@ -98,7 +102,7 @@ class TimeoutNow:
 
 @frozen(cache_hash=True)
 class InstallSnapshot:
-    """A leader sends its snapshot to a follower that lacks entries which are only there (§7)."""
+    """A snapshot for a follower that needs entries the leader has compacted (§7)."""
 
     term: int
     entries: Log
@@ -110,12 +114,12 @@ class InstallSnapshot:
 
 @frozen(cache_hash=True)
 class Beat:
-    """It is time for a leader to send its heartbeats: a real one sends them to all."""
+    """The leader's heartbeat timer fires. Unlike the model, a real leader sends to all peers at once."""
 
 
 @frozen(cache_hash=True)
 class Torn:
-    """An event in which the server crashes: ``before``, ``while`` or ``after`` it saves what came of it."""
+    """An event interrupted by a crash ``before``, ``while`` or ``after`` its result is persisted."""
 
     event: Event
     moment: str
@@ -130,12 +134,12 @@ ROLES = {
 
 
 def number_of(server: str) -> int:
-    """Return the number by which a driver knows a server: 1 of ``n1``."""
+    """Convert a server name such as ``n1`` to the driver's numeric id."""
     return int(server[1:])
 
 
 def name_of(number: int) -> ServerId | None:
-    """Return the name of the server of that number; None of 0, which is nobody."""
+    """Convert the driver's numeric id to a server name. Id 0 means no server."""
     return ServerId(f"n{number}") if number else None
 
 
@@ -148,13 +152,13 @@ PLAIN: Mapping[type, str] = {
     Crash: "crash",
     Restart: "restart",
 }
-"""What the driver calls the events that have no more to say."""
+"""Protocol names of the events that take no arguments."""
 
 
-def request_of(event: Event, members: Configuration) -> Told | None:  # noqa: PLR0911  # a case an event
-    """Return an event as the driver is asked about it; None for one that is nothing to a real node.
+def request_of(event: Event, members: Configuration) -> Told | None:  # noqa: PLR0911  # one return per event type
+    """Encode an event as request fields, or return None if the protocol has no equivalent.
 
-    The `members` are those in force there.
+    `members` is the node's active configuration.
     """
     if type(event) in PLAIN:
         return {"do": PLAIN[type(event)]}
@@ -173,38 +177,38 @@ def request_of(event: Event, members: Configuration) -> Told | None:  # noqa: PL
             return {"do": "read", "value": f"{number} {committed}"}
         case Receive(RealMessage(wire_=wire)):
             return {"do": "receive", "message": json.loads(wire)}
-        case Torn(torn, moment):
-            request = request_of(torn, members)
+        case Torn(inner, moment):
+            request = request_of(inner, members)
             return None if request is None else {**request, "crash": moment}
     return None
 
 
 def message_of(wire: Told, log: Log) -> Message:
-    """Return a real message in the model's words; `log` is its sender's."""
+    """Decode a message. `log` is the sender's log."""
     source, destination = name_of(wire["from"]), name_of(wire["to"])
     assert source is not None
     assert destination is not None
     text = json.dumps(wire, sort_keys=True, separators=(",", ":"))
-    return RealMessage(source, destination, _payload_of(wire, log), text)
+    return RealMessage(source, destination, _decode_payload(wire, log), text)
 
 
-def _payload_of(wire: Told, log: Log) -> Payload | TimeoutNow | InstallSnapshot:  # noqa: C901, PLR0911  # a case a message
-    term, index, term_there = wire["term"], wire.get("index", 0), wire.get("logTerm", 0)
+def _decode_payload(wire: Told, log: Log) -> Payload | TimeoutNow | InstallSnapshot:  # noqa: C901, PLR0911  # one return per message type
+    term, index, log_term = wire["term"], wire.get("index", 0), wire.get("logTerm", 0)
     granted, commit = not wire.get("reject", False), wire.get("commit", 0)
     match wire["type"]:
         case "MsgVote":
-            return RequestVote(term, index, term_there)
+            return RequestVote(term, index, log_term)
         case "MsgVoteResp":
             return RequestVoteResponse(term, granted)
         case "MsgPreVote":
-            return RequestPreVote(term, index, term_there)
+            return RequestPreVote(term, index, log_term)
         case "MsgPreVoteResp":
             return PreVoteResponse(term, granted)
         case "MsgApp":
-            return AppendEntries(term, index, term_there, log_of(wire.get("entries", ())), commit)
+            return AppendEntries(term, index, log_term, log_of(wire.get("entries", ())), commit)
         case "MsgAppResp":
             return AppendEntriesResponse(term, granted, index if granted else 0)
-        case "MsgHeartbeat":  # it tells the commit index up to what the follower is known to have
+        case "MsgHeartbeat":  # its commit index is capped at the follower's match index
             return AppendEntries(term, commit, term_at(log, commit) or 0, (), commit)
         case "MsgHeartbeatResp":
             return AppendEntriesResponse(term, success=True, match_index=0)
@@ -212,46 +216,49 @@ def _payload_of(wire: Told, log: Log) -> Payload | TimeoutNow | InstallSnapshot:
             return TimeoutNow(term)
         case "MsgSnap":
             return InstallSnapshot(term, log_of(wire["snapshot"]))
-    raise ValueError(f"a message of the type {wire['type']} (expected one that the model knows)")
+    raise ValueError(f"unsupported message type {wire['type']}")
 
 
 def is_heartbeat(message: Message) -> bool:
-    """Return whether a real message is a heartbeat or its answer, which the model has no message for."""
+    """Return whether this is an etcd heartbeat or heartbeat response, which the model lacks."""
     return isinstance(message, RealMessage) and '"type":"MsgHeartbeat' in message.wire_
 
 
 def is_forced(message: Message) -> bool:
-    """Return whether a vote is asked for at the request of the leader, so that no lease prevents it."""
+    """Return whether this vote request is part of a leadership transfer, and so overrides leases."""
     return isinstance(message, RealMessage) and '"force":true' in message.wire_
 
 
 def log_of(entries: Iterable[Told]) -> Log:
-    """Return entries in the model's words: an empty one is a leader's no-op."""
+    """Decode log entries. An empty value is a leader's no-op."""
     return tuple(
-        Entry(one["term"], value_of(one["change"]) if one.get("change") else Value(one["value"]) or NO_OP)
-        for one in entries
+        Entry(
+            entry["term"],
+            value_of(entry["change"]) if entry.get("change") else Value(entry["value"]) or NO_OP,
+        )
+        for entry in entries
     )
 
 
-def server_of(before: Server, answer: Told, event: Event = None) -> RealServer:
-    """Return a real node after an event, and let the observer note what is new."""
-    view = answer["view"]
+def server_of(before: Server, response: Told, event: Event = None) -> RealServer:
+    """Decode a node's state after `event` and update its history variables."""
+    view = response["view"]
     log, term = log_of(view["log"]), view["term"]
-    volatile = _memory_of(view) if view["up"] else None
+    volatile = _decode_volatile(view) if view["up"] else None
     durable = Durable(term, name_of(view["vote"]), log, 0 if view["up"] else view["commit"])
     history = before.history
-    led = before.leads() and before.durable.current_term == term
-    if volatile is not None and volatile.role is Role.LEADER and not led:
+    was_leader = before.leads() and before.durable.current_term == term
+    if volatile is not None and volatile.role is Role.LEADER and not was_leader:
         history = evolve(history, elected=(*history.elected, term))
     if volatile is not None:
-        new = _new(history, term, enumerate(log[: volatile.commit_index], start=1))
+        new = _new_commits(history, term, enumerate(log[: volatile.commit_index], start=1))
     elif isinstance(event, Torn):
-        # What the application was given counts, saved or not. The node learned the newer term of a message.
-        applied = log_of(answer.get("applied", ()))
+        # Applied entries count as committed even if nothing was saved. The saved term may be stale, too.
+        applied = log_of(response.get("applied", ()))
         message = event.event.message if isinstance(event.event, Receive) else None
-        heard = getattr(message and message.payload, "term", 0)
-        term = max(term, heard, *(entry.term for entry in applied))
-        new = _new(history, term, enumerate(applied, start=before.running().commit_index + 1))
+        message_term = getattr(message and message.payload, "term", 0)
+        term = max(term, message_term, *(entry.term for entry in applied))
+        new = _new_commits(history, term, enumerate(applied, start=before.running().commit_index + 1))
     else:
         new = ()
     if new:
@@ -261,37 +268,40 @@ def server_of(before: Server, answer: Told, event: Event = None) -> RealServer:
         durable,
         volatile,
         history,
-        state_=answer["state"],
-        members_=_members_of(view.get("members", {})),
+        state_=response["state"],
+        members_=_decode_members(view.get("members", {})),
         compacted=view.get("compact", 0),
-        answered=tuple(_answered(one, view["commit"]) for one in answer.get("reads", ())),
+        answered=tuple(_decode_read(read, view["commit"]) for read in response.get("reads", ())),
     )
 
 
-def _members_of(told: Told) -> Configuration:
+def _decode_members(members: Told) -> Configuration:
     names = ("voters", "outgoing", "learners")
-    return Configuration(*(frozenset(ServerId(f"n{one}") for one in told.get(name) or ()) for name in names))
+    return Configuration(
+        *(frozenset(ServerId(f"n{node}") for node in members.get(name) or ()) for name in names)
+    )
 
 
-def _answered(read: Told, applied: int) -> Answered:
-    """Return the answer to a read, which waits until its index is applied."""
+def _decode_read(read: Told, applied: int) -> Answered:
+    """Decode a read, which the application serves once its index has been applied."""
     number, committed = map(int, read["value"].split())
     return Answered(number, committed, max(read["index"], applied))
 
 
-def _new(history: History, term: int, entries: Iterable[tuple[int, Entry]]) -> tuple[Committed, ...]:
-    """Return which entries, by index, a server takes for committed that it did not before."""
-    seen = {(one.index, one.entry) for one in history.committed}
-    return tuple(Committed(index, entry, term) for index, entry in entries if (index, entry) not in seen)
+def _new_commits(history: History, term: int, entries: Iterable[tuple[int, Entry]]) -> tuple[Committed, ...]:
+    """Return commit records for the (index, entry) pairs that are not yet in `history`."""
+    recorded = {(commit.index, commit.entry) for commit in history.committed}
+    return tuple(Committed(index, entry, term) for index, entry in entries if (index, entry) not in recorded)
 
 
-def _memory_of(view: Told) -> Volatile:
+def _decode_volatile(view: Told) -> Volatile:
     role = ROLES[view["role"]]
     votes = view["votes"] if role in {Role.CANDIDATE, Role.PRE_CANDIDATE} else {}
     granted, refused = (
-        frozenset(ServerId(f"n{one}") for one, yes in votes.items() if yes is said) for said in (True, False)
+        frozenset(ServerId(f"n{peer}") for peer, vote in votes.items() if vote is outcome)
+        for outcome in (True, False)
     )
-    known = (Progress(ServerId(f"n{one['id']}"), one["next"], one["match"]) for one in view["peers"])
+    progress = (Progress(ServerId(f"n{peer['id']}"), peer["next"], peer["match"]) for peer in view["peers"])
     leader = name_of(view["lead"]) if role is Role.FOLLOWER else None
-    heard, silent = (leader, None) if view.get("lease", True) else (None, leader)
-    return Volatile(role, view["commit"], granted, refused, frozenset(known), heard, silent)
+    active, expired = (leader, None) if view.get("lease", True) else (None, leader)
+    return Volatile(role, view["commit"], granted, refused, frozenset(progress), active, expired)

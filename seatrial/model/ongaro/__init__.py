@@ -1,33 +1,25 @@
-"""Diego Ongaro's own specification of Raft, in TLA+, transition for transition.
+"""A transition-for-transition port of Diego Ongaro's TLA+ specification of Raft.
 
-The source is `raft.tla` in the repository ``ongardie/raft.tla``: the specification of appendix B of
-his dissertation (Stanford, 2014), with the corrections made since. It is here for comparison: TLC can
-count the states of that file, and an engine that explores this package must count the same.
-`seatrial.model.raft` follows the paper, and is the one to learn from.
+The source is ``raft.tla`` in ``ongardie/raft.tla``: appendix B of his dissertation (Stanford, 2014) with
+later corrections. The port exists to cross-check the search engines, which must count the same states as TLC.
+To learn Raft, read `seatrial.model.raft`, which follows the paper.
 
-Each action of the TLA+ is one kind of action here (`group`), except that receiving a message is
-several: what takes the message out of the network is one kind, and each step that leaves it there is
-another. All that is peculiar to the specification is kept:
+`transitions` has the spontaneous actions, `handlers` the message handlers, and `group` assembles the system.
+Each TLA+ action is one action kind, except ``Receive``: every branch that leaves the message in flight has a
+kind of its own. The specification's quirks are preserved:
 
-- a candidate asks for its own vote, too, by a message, and has no vote before the answer arrives; each
-  request for a vote is an action of its own, and so is becoming the leader;
-- a message of a newer term makes its receiver adopt the term, and stays in flight to be handled;
-- so it does when a candidate recognises the leader of its term, when an entry is removed that
-  conflicts (one at a time), and when an entry is appended: only the answer consumes the request;
-- a follower takes the commit index that the message has, even if it is less than its own; a leader
-  computes its own anew, from match indexes that a late answer takes back, and it may fall, too;
-- votes, next and match indexes survive a step-down (nobody reads them then, but states differ in
-  them); there is a next and a match index for the server itself; a restart resets them all;
-- votes and acknowledgements of the current term are counted whatever the role.
+- A candidate obtains its own vote by message. Each RequestVote is a separate action, as is becoming leader.
+- A message stays in flight while its receiver adopts a newer term, reverts to follower, removes one
+  conflicting entry or appends an entry. Only the response consumes the request.
+- The commit index can decrease: a follower copies it from any accepted message, and a leader recomputes it
+  from match indexes that a delayed response can lower.
+- Votes, next indexes and match indexes survive stepping down, where they are unused but still distinguish
+  states. A server also has indexes for itself. A restart resets them all.
+- Votes and acknowledgements from the current term are counted in any role.
 
-Messages are a bag, counted copy by copy, and a message of which no copy is left is gone, as since the
-correction of 2024 (``ongardie/raft.tla`` number 15). In the specification before it, the count
-fell to zero and below, and what was dropped could still be received.
+The network is a multiset, and a message disappears with its last copy. This follows the 2024 correction
+(``ongardie/raft.tla`` #15); before it, counts fell to zero and below, and dropped messages were receivable.
 
-Read `transitions`, what servers do of their own accord, then `handlers`, what they do at a message;
-`events` and `state` are what these speak of, `group` the whole system. The messages are
-`seatrial.model.raft`'s.
-
-Left out are the variables that only the proof reads: ``elections``, ``allLogs``, ``voterLog``, and
-``mlog`` in messages. Terms begin at 1, as there. What would be TLC's CONSTRAINT is `group.OngaroBounds`.
+The proof's history variables (``elections``, ``allLogs``, ``voterLog``, ``mlog``) are omitted. Terms start at
+1. `group.OngaroBounds` corresponds to TLC's CONSTRAINT.
 """

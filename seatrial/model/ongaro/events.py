@@ -1,7 +1,7 @@
-"""What a server can be asked to do: each event is one action of the TLA+, or one branch of a handler.
+"""Server events, one for each TLA+ action or handler branch.
 
-The event of the handlers' other branches, those that consume the message, is `seatrial.core.process.Receive`.
-An event has what the server looks at, and no more: a search asks once for all messages that are alike in it.
+Branches that consume a message share `seatrial.core.process.Receive`. An event carries only the fields that
+its handler reads, so messages that agree on those fields share one memoized transition.
 """
 
 from attrs import frozen
@@ -12,17 +12,17 @@ from seatrial.model.raft.state import ServerId, Value
 
 @frozen(cache_hash=True)
 class Restart:
-    """``Restart``: the server forgets all but its term, its vote and its log."""
+    """``Restart``: the server loses everything except its term, vote and log."""
 
 
 @frozen(cache_hash=True)
 class ElectionTimeout:
-    """``Timeout``: the server stands for election, in the next term."""
+    """``Timeout``: the server starts an election in the next term."""
 
 
 @frozen(cache_hash=True)
 class SendRequestVote:
-    """``RequestVote``: a candidate asks a server for its vote, perhaps itself."""
+    """``RequestVote``: a candidate requests a vote, possibly its own."""
 
     peer: ServerId
 
@@ -53,46 +53,46 @@ class AdvanceCommitIndex:
 
 @frozen(cache_hash=True)
 class UpdateTerm:
-    """``UpdateTerm``: a message is of a newer term."""
+    """``UpdateTerm``: a message carries a newer term."""
 
     term: int
 
 
 @frozen(cache_hash=True)
 class DropStaleResponse:
-    """``DropStaleResponse``: an answer is of an older term."""
+    """``DropStaleResponse``: a response carries an older term."""
 
     term: int
 
 
 @frozen(cache_hash=True)
 class ReturnToFollower:
-    """``HandleAppendEntriesRequest``, second branch: a candidate hears of the leader of its term."""
+    """``HandleAppendEntriesRequest``: a candidate discovers the leader of its term."""
 
     term: int
 
 
 @frozen(cache_hash=True)
 class RemoveConflict:
-    """``HandleAppendEntriesRequest``: the log has another entry where the message's belongs."""
+    """``HandleAppendEntriesRequest``: an existing entry conflicts with the new one."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class AppendEntry:
-    """``HandleAppendEntriesRequest``: the message's entry is the next one for the log."""
+    """``HandleAppendEntriesRequest``: the new entry extends the log."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class Duplicate:
-    """``DuplicateMessage``: the network puts another copy in flight; the receiver does not notice."""
+    """``DuplicateMessage``: the network adds a copy of a message."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class Drop:
-    """``DropMessage``: the network loses a copy; the receiver does not notice."""
+    """``DropMessage``: the network loses a copy of a message."""

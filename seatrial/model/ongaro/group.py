@@ -1,4 +1,4 @@
-"""The group, its clients and its network: every action of the specification's ``Next``, and the bounds."""
+"""Assemble the actions of the specification's ``Next`` relation into a bounded `System`."""
 
 from collections.abc import Callable, Iterator
 
@@ -36,11 +36,16 @@ REACTIONS = {**TRANSITIONS, **HANDLERS}
 
 @frozen
 class OngaroBounds:
-    """How large a group, and TLC's CONSTRAINT: a step whose result is beyond it is not taken.
+    """The cluster size and the equivalent of TLC's CONSTRAINT. Steps beyond a bound are pruned.
 
-    `servers` 1 to 7; `terms` is the highest term, the first being 1; `entries` the longest log;
-    `values` how many values clients may ask for, as often as they like; `in_flight` the messages in flight at
-    once, copies counted; `copies` those of one message; `restarts` 1 if servers may restart, else 0.
+    Attributes:
+        servers: Cluster size.
+        terms: Highest term. Terms start at 1.
+        entries: Maximum log length.
+        values: Number of distinct client values. Each can be submitted repeatedly.
+        in_flight: Maximum number of messages in flight, including copies.
+        copies: Maximum number of copies of one message.
+        restarts: 1 to allow restarts, 0 to forbid them.
     """
 
     servers: int = field(default=3, validator=[ge(1), le(7)])
@@ -53,7 +58,7 @@ class OngaroBounds:
 
 
 def ongaro_group(bounds: OngaroBounds) -> System:
-    """Return the system of the specification within bounds."""
+    """Build the specification's system with the given bounds."""
     servers = tuple(ServerId(f"n{number}") for number in range(1, bounds.servers + 1))
     values = tuple(Value(f"v{number}") for number in range(1, bounds.values + 1))
 
@@ -72,14 +77,14 @@ def ongaro_group(bounds: OngaroBounds) -> System:
     )
 
 
-def _react(process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: ARG001  # a server knows its id
+def _react(process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: ARG001
     return REACTIONS[type(event)](local, event)
 
 
 def _kinds(
     servers: tuple[ServerId, ...], values: tuple[Value, ...], bounds: OngaroBounds
 ) -> Iterator[ActionKind]:
-    """Yield the kinds of action, mild first. Copies are not made where no copy may be in flight."""
+    """Yield the action kinds, faults last. Duplication is omitted if the bounds allow no second copy."""
     yield ActionKind("receive", "a message is handled, and leaves the network", about=_receive)
     yield ActionKind("update-term", "a server adopts a newer term; the message stays", about=_update_term)
     yield ActionKind(
@@ -91,7 +96,7 @@ def _kinds(
         "remove-conflict", "a follower removes its last entry; the message stays", about=_remove_conflict
     )
     yield ActionKind("append-entry", "a follower appends an entry; the message stays", about=_append_entry)
-    yield ActionKind("drop-stale", "an answer of an older term is ignored", about=_drop_stale)
+    yield ActionKind("drop-stale", "a response from an older term is ignored", about=_drop_stale)
     yield ActionKind("become-leader", "a candidate becomes the leader", tuple(map(_become_leader, servers)))
     yield ActionKind(
         "advance-commit", "a leader computes its commit index", tuple(map(_advance_commit, servers))
@@ -119,99 +124,107 @@ def _kinds(
     yield ActionKind("drop", "the network drops a message", about=_drop, fault=True)
 
 
-def _at(server: ServerId, kind: str, event: Event, sentence: str) -> Action:
-    return Action(kind, ((server, event),), sentence=sentence)
+def _local_action(server: ServerId, kind: str, event: Event, description: str) -> Action:
+    return Action(kind, ((server, event),), sentence=description)
 
 
 def _become_leader(server: ServerId) -> Action:
-    return _at(server, "become-leader", BecomeLeader(), say("{} becomes the leader", server))
+    return _local_action(server, "become-leader", BecomeLeader(), say("{} becomes the leader", server))
 
 
 def _advance_commit(server: ServerId) -> Action:
-    return _at(server, "advance-commit", AdvanceCommitIndex(), say("{} computes its commit index", server))
+    return _local_action(
+        server, "advance-commit", AdvanceCommitIndex(), say("{} computes its commit index", server)
+    )
 
 
 def _send(leader: ServerId, peer: ServerId) -> Action:
-    return _at(leader, "send", SendAppendEntries(peer), say("{} sends AppendEntries to {}", leader, peer))
+    return _local_action(
+        leader, "send", SendAppendEntries(peer), say("{} sends AppendEntries to {}", leader, peer)
+    )
 
 
 def _ask_vote(candidate: ServerId, peer: ServerId) -> Action:
-    whom = "itself" if peer == candidate else peer
-    return _at(
-        candidate, "ask-vote", SendRequestVote(peer), say("{} sends RequestVote to {}", candidate, whom)
+    recipient = "itself" if peer == candidate else peer
+    return _local_action(
+        candidate, "ask-vote", SendRequestVote(peer), say("{} sends RequestVote to {}", candidate, recipient)
     )
 
 
 def _request(server: ServerId, value: Value) -> Action:
-    return _at(server, "request", ClientRequest(value), say("a client asks {} to store {}", server, value))
+    return _local_action(
+        server, "request", ClientRequest(value), say("a client asks {} to store {}", server, value)
+    )
 
 
 def _time_out(server: ServerId) -> Action:
-    return _at(server, "time-out", ElectionTimeout(), say("{} times out and becomes a candidate", server))
+    return _local_action(
+        server, "time-out", ElectionTimeout(), say("{} times out and becomes a candidate", server)
+    )
 
 
 def _restart(server: ServerId) -> Action:
-    return _at(server, "restart", Restart(), say("{} restarts", server))
+    return _local_action(server, "restart", Restart(), say("{} restarts", server))
 
 
-def _about(
+def _message_action(
     kind: str,
     event: Callable[[Message], Event],
-    sentence: str,
+    template: str,
     *,
     payloads: tuple[type, ...] = (object,),
     consumes: bool = True,
 ) -> About:
-    """Make the actions of one kind: the receiver's event, about a message with one of these payloads."""
+    """Return a function that maps a message with one of these payload types to an action at its receiver."""
 
-    def about(message: Message) -> Action | None:
+    def make_action(message: Message) -> Action | None:
         if not isinstance(message.payload, payloads):
             return None
         parts = ((message.destination, event(message)),)
-        said = say(sentence, message.destination, message.payload, message.source, message)
-        return Action(kind, parts, message, consumes, said)
+        description = say(template, message.destination, message.payload, message.source, message)
+        return Action(kind, parts, message, consumes, description)
 
-    return about
+    return make_action
 
 
-def _term_of(message: Message) -> int:
-    payload: Payload = message.payload  # type: ignore[assignment]  # what servers send each other
+def _message_term(message: Message) -> int:
+    payload: Payload = message.payload  # type: ignore[assignment]  # always a Raft RPC
     return payload.term
 
 
-_receive = _about("receive", Receive, "{} receives {} from {}")
-_update_term = _about(
+_receive = _message_action("receive", Receive, "{} receives {} from {}")
+_update_term = _message_action(
     "update-term",
-    lambda message: UpdateTerm(_term_of(message)),
+    lambda message: UpdateTerm(_message_term(message)),
     "{} adopts the term of {} from {}",
     consumes=False,
 )
-_return_to_follower = _about(
+_return_to_follower = _message_action(
     "return-to-follower",
-    lambda message: ReturnToFollower(_term_of(message)),
+    lambda message: ReturnToFollower(_message_term(message)),
     "{} becomes a follower at {} from {}",
     payloads=(AppendEntries,),
     consumes=False,
 )
-_remove_conflict = _about(
+_remove_conflict = _message_action(
     "remove-conflict",
     RemoveConflict,
     "{} removes its last entry at {} from {}",
     payloads=(AppendEntries,),
     consumes=False,
 )
-_append_entry = _about(
+_append_entry = _message_action(
     "append-entry",
     AppendEntry,
     "{} appends the entry of {} from {}",
     payloads=(AppendEntries,),
     consumes=False,
 )
-_drop_stale = _about(
+_drop_stale = _message_action(
     "drop-stale",
-    lambda message: DropStaleResponse(_term_of(message)),
+    lambda message: DropStaleResponse(_message_term(message)),
     "{} ignores the late {} from {}",
     payloads=(RequestVoteResponse, AppendEntriesResponse),
 )
-_duplicate = _about("duplicate", Duplicate, "duplicated: {3}", consumes=False)
-_drop = _about("drop", lambda _: Drop(), "lost: {3}")
+_duplicate = _message_action("duplicate", Duplicate, "duplicated: {3}", consumes=False)
+_drop = _message_action("drop", lambda _: Drop(), "lost: {3}")

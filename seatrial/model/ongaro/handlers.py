@@ -1,6 +1,6 @@
-"""What a server does at a message: the TLA+'s message handlers, the table at the foot.
+"""The message handlers of the TLA+ specification.
 
-A function returns None where the handler's guard does not hold, or the branch is another's.
+A handler returns None if its guard is false or a different branch applies.
 """
 
 from collections.abc import Callable
@@ -26,7 +26,7 @@ from seatrial.model.raft.messages import (
 )
 from seatrial.model.raft.state import Durable, Log, Progress, Role, ServerId, last_index, term_at
 
-# What leaves the message in flight
+# Branches that leave the message in flight
 
 
 def update_term(server: Server, event: UpdateTerm) -> Outcome | None:
@@ -43,8 +43,8 @@ def return_to_follower(server: Server, event: ReturnToFollower) -> Outcome | Non
 
 
 def remove_conflict(server: Server, event: RemoveConflict) -> Outcome | None:
-    append: AppendEntries = event.message.payload  # type: ignore[assignment]  # what the event is about
-    if not _follows(server, append) or not append.entries:
+    append: AppendEntries = event.message.payload  # type: ignore[assignment]  # the action filters by type
+    if not _accepts(server, append) or not append.entries:
         return None
     if term_at(server.durable.log, append.prev_log_index + 1) in {None, append.entries[0].term}:
         return None
@@ -52,19 +52,19 @@ def remove_conflict(server: Server, event: RemoveConflict) -> Outcome | None:
 
 
 def append_entry(server: Server, event: AppendEntry) -> Outcome | None:
-    append: AppendEntries = event.message.payload  # type: ignore[assignment]  # what the event is about
-    if not _follows(server, append) or not append.entries:
+    append: AppendEntries = event.message.payload  # type: ignore[assignment]  # the action filters by type
+    if not _accepts(server, append) or not append.entries:
         return None
     if last_index(server.durable.log) != append.prev_log_index:
         return None
     return _with_log(server, (*server.durable.log, append.entries[0]))
 
 
-# What consumes the message
+# Branches that consume the message
 
 
 def receive(server: Server, event: Receive) -> Outcome | None:
-    payload: Payload = event.message.payload  # type: ignore[assignment]  # what servers send each other
+    payload: Payload = event.message.payload  # type: ignore[assignment]  # always a Raft RPC
     if payload.term > server.durable.current_term:
         return None
     return RECEIVERS[type(payload)](server, ServerId(event.message.source), payload)
@@ -72,16 +72,16 @@ def receive(server: Server, event: Receive) -> Outcome | None:
 
 def answer_request_vote(server: Server, candidate: ServerId, request: RequestVote) -> Outcome | None:
     durable = server.durable
-    mine = (last_term(durable.log), last_index(durable.log))
+    own_log = (last_term(durable.log), last_index(durable.log))
     granted = (
         request.term == durable.current_term
-        and (request.last_log_term, request.last_log_index) >= mine
+        and (request.last_log_term, request.last_log_index) >= own_log
         and durable.voted_for in {None, candidate}
     )
-    answer = RequestVoteResponse(durable.current_term, granted)
+    response = RequestVoteResponse(durable.current_term, granted)
     if granted:
         server = evolve(server, durable=evolve(durable, voted_for=candidate))
-    return Outcome(server, (Message(server.id, candidate, answer),))
+    return Outcome(server, (Message(server.id, candidate, response),))
 
 
 def count_vote(server: Server, voter: ServerId, response: RequestVoteResponse) -> Outcome | None:
@@ -96,17 +96,17 @@ def count_vote(server: Server, voter: ServerId, response: RequestVoteResponse) -
 def answer_append_entries(server: Server, leader: ServerId, append: AppendEntries) -> Outcome | None:
     durable, volatile = server.durable, server.volatile
     if append.term < durable.current_term:
-        return _refuse(server, leader)
+        return _reject(server, leader)
     if volatile.role is not Role.FOLLOWER:
         return None
-    if not _log_has(durable.log, append):
-        return _refuse(server, leader)
+    if not _log_matches(durable.log, append):
+        return _reject(server, leader)
     if append.entries and term_at(durable.log, append.prev_log_index + 1) != append.entries[0].term:
         return None
     match_index = append.prev_log_index + len(append.entries)
-    answer = AppendEntriesResponse(durable.current_term, success=True, match_index=match_index)
+    response = AppendEntriesResponse(durable.current_term, success=True, match_index=match_index)
     volatile = evolve(volatile, commit_index=append.leader_commit)
-    return Outcome(evolve(server, volatile=volatile), (Message(server.id, leader, answer),))
+    return Outcome(evolve(server, volatile=volatile), (Message(server.id, leader, response),))
 
 
 def count_append(server: Server, follower: ServerId, response: AppendEntriesResponse) -> Outcome | None:
@@ -126,14 +126,14 @@ def drop_stale_response(server: Server, event: DropStaleResponse) -> Outcome | N
     return Outcome(server) if event.term < server.durable.current_term else None
 
 
-# The network
+# Network faults
 
 
 def duplicate(server: Server, event: Duplicate) -> Outcome | None:
     return Outcome(server, (event.message,))
 
 
-def drop(server: Server, event: Drop) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def drop(server: Server, event: Drop) -> Outcome | None:  # noqa: ARG001
     return Outcome(server)
 
 
@@ -141,22 +141,22 @@ def _with_log(server: Server, log: Log) -> Outcome:
     return Outcome(evolve(server, durable=evolve(server.durable, log=log)))
 
 
-def _log_has(log: Log, append: AppendEntries) -> bool:
+def _log_matches(log: Log, append: AppendEntries) -> bool:
     return term_at(log, append.prev_log_index) == append.prev_log_term
 
 
-def _follows(server: Server, append: AppendEntries) -> bool:
-    """Return whether a follower accepts the message of its term's leader (``accept request``)."""
+def _accepts(server: Server, append: AppendEntries) -> bool:
+    """Return whether the specification's ``accept request`` branch applies."""
     return (
         append.term == server.durable.current_term
         and server.volatile.role is Role.FOLLOWER
-        and _log_has(server.durable.log, append)
+        and _log_matches(server.durable.log, append)
     )
 
 
-def _refuse(server: Server, leader: ServerId) -> Outcome:
-    answer = AppendEntriesResponse(server.durable.current_term, success=False)
-    return Outcome(server, (Message(server.id, leader, answer),))
+def _reject(server: Server, leader: ServerId) -> Outcome:
+    response = AppendEntriesResponse(server.durable.current_term, success=False)
+    return Outcome(server, (Message(server.id, leader, response),))
 
 
 HANDLERS: dict[type[Event], Callable[[Server, Any], Outcome | None]] = {

@@ -1,7 +1,6 @@
-"""What a server remembers, named as in `seatrial.model.raft`; each field is one variable of the TLA+.
+"""Server state. Each field is one TLA+ variable, named as in `seatrial.model.raft`.
 
-Server ids and values are only compared, never ordered or computed with: any two servers can be
-exchanged throughout a world, and so can any two values.
+Server ids and values are only compared for equality, so both are symmetry sets.
 """
 
 from collections.abc import Iterable
@@ -17,10 +16,9 @@ FIRST_TERM = 1
 
 @frozen(cache_hash=True)
 class Volatile:
-    """What a restart loses: ``state``, ``commitIndex``, the votes and, for every server, the indexes.
+    """State lost on restart.
 
-    `votes_responded` and `votes_granted` are ``votesResponded`` and ``votesGranted``; `progress` is
-    ``nextIndex`` and ``matchIndex``.
+    `role` is the specification's ``state``, and `progress` holds ``nextIndex`` and ``matchIndex``.
     """
 
     progress: frozenset[Progress]
@@ -33,11 +31,11 @@ class Volatile:
         return say("{}, commit index {}", self.role, self.commit_index)
 
     def servers(self) -> frozenset[ServerId]:
-        """Return all servers of the group: indexes are kept for each, the server itself included."""
+        """Return every server in the cluster, including this one."""
         return frozenset(progress.peer for progress in self.progress)
 
     def progress_of(self, peer: ServerId) -> Progress:
-        """Return the indexes kept for a server; raises KeyError if it is not of the group."""
+        """Return the indexes for `peer`, or raise KeyError if it is not in the cluster."""
         for progress in self.progress:
             if progress.peer == peer:
                 return progress
@@ -46,7 +44,7 @@ class Volatile:
 
 @frozen(cache_hash=True)
 class Server:
-    """One server; `durable` is ``currentTerm``, ``votedFor`` and ``log``. It is never down."""
+    """One server. `durable` holds ``currentTerm``, ``votedFor`` and ``log``. Restarts are atomic."""
 
     id: ServerId
     durable: Durable
@@ -57,7 +55,7 @@ class Server:
 
 
 def all_from(servers: Iterable[ServerId], next_index: int) -> frozenset[Progress]:
-    """Return the indexes with the same next index for every server, and nothing known to match."""
+    """Return progress records with the given next index and a match index of 0."""
     return frozenset(Progress(server, next_index) for server in servers)
 
 
@@ -68,7 +66,7 @@ def started(servers: frozenset[ServerId]) -> Volatile:
 
 
 def new_server(server: ServerId, servers: Iterable[ServerId]) -> Server:
-    """Return a server as it is in the beginning."""
+    """Return a server in its initial state."""
     return Server(server, Durable(current_term=FIRST_TERM), started(frozenset(servers)))
 
 

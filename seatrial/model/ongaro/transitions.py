@@ -1,6 +1,6 @@
-"""What a server does of its own accord: the TLA+'s state transitions, the table at the foot.
+"""The actions of the TLA+ specification that are not triggered by a message.
 
-A function returns None where the action's guard does not hold.
+Each function returns None if the action's guard is false.
 """
 
 from collections.abc import Callable
@@ -22,16 +22,16 @@ from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Durable, Entry, Role, ServerId, last_index, term_at
 
 
-def restart(server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def restart(server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001
     return Outcome(evolve(server, volatile=started(server.volatile.servers())))
 
 
-def time_out(server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def time_out(server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001
     if server.leads():
         return None
     durable = Durable(current_term=server.durable.current_term + 1, log=server.durable.log)
-    none: frozenset[ServerId] = frozenset()
-    volatile = evolve(server.volatile, role=Role.CANDIDATE, votes_responded=none, votes_granted=none)
+    no_votes: frozenset[ServerId] = frozenset()
+    volatile = evolve(server.volatile, role=Role.CANDIDATE, votes_responded=no_votes, votes_granted=no_votes)
     return Outcome(evolve(server, durable=durable, volatile=volatile))
 
 
@@ -49,7 +49,7 @@ def send_append_entries(server: Server, event: SendAppendEntries) -> Outcome | N
     log = server.durable.log
     next_index = server.volatile.progress_of(event.peer).next_index
     prev_log_term = term_at(log, next_index - 1)
-    assert prev_log_term is not None, "a leader's next index is at most one behind the end of its log"
+    assert prev_log_term is not None, "a leader's next index is at most one past the end of its log"
     last_entry = min(last_index(log), next_index)
     append = AppendEntries(
         term=server.durable.current_term,
@@ -61,9 +61,9 @@ def send_append_entries(server: Server, event: SendAppendEntries) -> Outcome | N
     return Outcome(server, (Message(server.id, event.peer, append),))
 
 
-def become_leader(server: Server, event: BecomeLeader) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def become_leader(server: Server, event: BecomeLeader) -> Outcome | None:  # noqa: ARG001
     volatile = server.volatile
-    if volatile.role is not Role.CANDIDATE or not _is_quorum_of(volatile, len(volatile.votes_granted)):
+    if volatile.role is not Role.CANDIDATE or not _has_quorum(volatile, len(volatile.votes_granted)):
         return None
     progress = all_from(volatile.servers(), last_index(server.durable.log) + 1)
     return Outcome(evolve(server, volatile=evolve(volatile, role=Role.LEADER, progress=progress)))
@@ -76,24 +76,26 @@ def client_request(server: Server, event: ClientRequest) -> Outcome | None:
     return Outcome(evolve(server, durable=evolve(server.durable, log=(*server.durable.log, entry))))
 
 
-def advance_commit_index(server: Server, event: AdvanceCommitIndex) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def advance_commit_index(server: Server, event: AdvanceCommitIndex) -> Outcome | None:  # noqa: ARG001
     durable, volatile = server.durable, server.volatile
     if not server.leads():
         return None
     indexes = range(1, last_index(durable.log) + 1)
-    agreed = max((index for index in indexes if _is_quorum_of(volatile, _agreeing(server, index))), default=0)
-    # The first term is 1: an index of 0, before the log, is of term 0 and is never taken.
+    agreed = max(
+        (index for index in indexes if _has_quorum(volatile, _count_replicas(server, index))), default=0
+    )
+    # Index 0 has term 0, and terms start at 1, so this also covers the case of no agreed entry.
     if term_at(durable.log, agreed) != durable.current_term:
         return Outcome(server)
     return Outcome(evolve(server, volatile=evolve(volatile, commit_index=agreed)))
 
 
-def _is_quorum_of(volatile: Volatile, count: int) -> bool:
+def _has_quorum(volatile: Volatile, count: int) -> bool:
     return is_quorum(count, len(volatile.servers()))
 
 
-def _agreeing(server: Server, index: int) -> int:
-    """Count the servers that agree up to an index: the leader, and those that match so far."""
+def _count_replicas(server: Server, index: int) -> int:
+    """Count the servers whose logs match up to `index`, including the leader."""
     matching = {progress.peer for progress in server.volatile.progress if progress.match_index >= index}
     return len(matching | {server.id})
 

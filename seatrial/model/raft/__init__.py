@@ -1,15 +1,16 @@
-"""Raft, as in "In Search of an Understandable Consensus Algorithm (Extended Version)", Ongaro and Ousterhout,
-2014 ("the paper"; § and Figure mean its sections and figures unless said otherwise).
+"""A model of the Raft consensus algorithm.
 
-Read `rules` first: every decision, cited. Then `elections` and `replication`: what happens at each event.
-`state`, `events` and `messages` are their values, `quorum` is the arithmetic, `group` the whole system,
-`timing` the assumptions on time. `variants` has PreVote, CheckQuorum, no-ops and membership changes.
+It follows Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)",
+2014. Section and figure numbers refer to that paper unless stated otherwise.
 
-Departures from the paper, each stated where it is made:
+Start with `rules`, which has one cited method for each protocol decision. `elections` and `replication` apply
+the rules to events, and `group` assembles a cluster. `variants` adds PreVote, CheckQuorum, no-op entries and
+membership changes.
 
-- a candidate that a majority refused becomes a follower at once, as in etcd (`rules.Raft.vote_result`);
-- the leader backs off one index for each refusal, and never below the last matching entry
-  (`rules.Raft.next_index_after_refusal`);
-- a server keeps a `History` that no rule reads, for properties about the past (`state`);
-- clients talk to a leader only: nobody is redirected, and nothing is read (`replication`).
+Differences from the paper:
+
+- A candidate rejected by a majority reverts to follower immediately, as in etcd (`Raft.vote_result`).
+- A rejection decrements nextIndex by one, but never below matchIndex + 1 (`Raft.next_index_after_refusal`).
+- Each server has history variables, which only properties read (`state.History`).
+- Clients contact the leader directly. Redirects and reads are not modelled.
 """

@@ -1,22 +1,22 @@
-"""How a server becomes a candidate, votes, and counts votes (§5.2).
+"""Event handlers for leader election (§5.2), including PreVote and CheckQuorum.
 
-The rules decide; the handlers only apply their answers.
+Handlers delegate every decision to `rules`, so that a subclass can override it.
 """
 
 from collections.abc import Callable
 from typing import Any
 
 from seatrial.core.process import Message, Outcome, evolve
-from seatrial.model.raft.events import ElectionTimeout
-from seatrial.model.raft.messages import RequestPreVote, RequestVote, RequestVoteResponse
+from seatrial.model.raft.events import ElectionTimeout, LeaderTimeout, QuorumTimeout
+from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.replication import advance_commit, announce
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
-from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
-def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001
     volatile = server.volatile
     if volatile is None or not rules.may_stand(server.id, volatile.role):
         return None
@@ -24,48 +24,48 @@ def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> 
 
 
 def stand(rules: Raft, server: Server) -> Outcome:
-    """Become a candidate in a new term, with one's own vote."""
+    """Start an election: increment the term, vote for self and send RequestVote."""
     durable = server.durable
     term = rules.term_to_stand_in(durable.current_term)
     durable = evolve(durable, current_term=term, voted_for=rules.vote_of_candidate(server.id))
-    server = evolve(server, durable=durable, volatile=_standing(rules, server, Role.CANDIDATE))
-    return _ask(rules, server, RequestVote(term, *rules.log_told(durable.log)))
+    server = evolve(server, durable=durable, volatile=_candidate_state(rules, server, Role.CANDIDATE))
+    return _request_votes(rules, server, RequestVote(term, *rules.log_told(durable.log)))
 
 
 def ask_first(rules: PreVote, server: Server) -> Outcome:
-    """Become a pre-candidate, and ask for pre-votes."""
+    """Become a pre-candidate and request pre-votes."""
     durable = server.durable
     request = RequestPreVote(rules.term_to_stand_in(durable.current_term), *rules.log_told(durable.log))
     durable = evolve(durable, current_term=rules.term_while_asking(durable.current_term))
-    volatile = _standing(rules, server, Role.PRE_CANDIDATE)
-    return _ask(rules, evolve(server, durable=durable, volatile=volatile), request)
+    volatile = _candidate_state(rules, server, Role.PRE_CANDIDATE)
+    return _request_votes(rules, evolve(server, durable=durable, volatile=volatile), request)
 
 
 def lead(rules: Raft, server: Server) -> Outcome:
-    """Become the leader of one's term."""
+    """Become leader of the current term and initialize nextIndex and matchIndex."""
     durable, volatile = server.durable, server.running()
-    known = rules.first_next_index(durable.log), rules.first_match_index(durable.log)
-    progress = frozenset(Progress(peer, *known) for peer in rules.followed_up(server.id))
+    indexes = rules.first_next_index(durable.log), rules.first_match_index(durable.log)
+    progress = frozenset(Progress(peer, *indexes) for peer in rules.followed_up(server.id))
     log = durable.log + rules.entries_on_election(durable.current_term)
     elected = (*server.history.elected, durable.current_term)
-    leading = evolve(
+    leader = evolve(
         server,
         durable=evolve(durable, log=log),
         volatile=evolve(volatile.as_role(Role.LEADER), progress=progress),
         history=evolve(server.history, elected=elected),
     )
-    leading = advance_commit(rules, leading) if log != durable.log else leading
-    return Outcome(leading, announce(rules, leading))
+    leader = advance_commit(rules, leader) if log != durable.log else leader
+    return Outcome(leader, announce(rules, leader))
 
 
 def on_request_vote(rules: Raft, server: Server, candidate: ServerId, request: RequestVote) -> Outcome:
     durable, volatile = server.durable, server.running()
-    chooses = rules.may_choose(durable.voted_for, volatile.leader or volatile.silent_leader_)
-    granted = rules.may_vote(server.id) and chooses and rules.grants_vote(request, candidate, durable)
+    can_vote = rules.may_choose(durable.voted_for, volatile.leader or volatile.silent_leader_)
+    granted = rules.may_vote(server.id) and can_vote and rules.grants_vote(request, candidate, durable)
     if granted:
         durable = evolve(durable, voted_for=rules.vote_recorded(durable.voted_for, candidate))
-    answer = RequestVoteResponse(durable.current_term, granted)
-    return Outcome(evolve(server, durable=durable), (Message(server.id, candidate, answer),))
+    response = RequestVoteResponse(durable.current_term, granted)
+    return Outcome(evolve(server, durable=durable), (Message(server.id, candidate, response),))
 
 
 def on_request_vote_response(
@@ -85,7 +85,7 @@ def count_vote(rules: Raft, server: Server, voter: ServerId, *, granted: bool) -
         volatile = evolve(volatile, votes_granted=rules.with_vote(volatile.votes_granted, voter))
     else:
         volatile = evolve(volatile, votes_refused=rules.with_vote(volatile.votes_refused, voter))
-    return _count_votes(rules, evolve(server, volatile=volatile))
+    return _resolve_election(rules, evolve(server, volatile=volatile))
 
 
 def adopt_newer_term(rules: Raft, server: Server, term: int) -> Server:
@@ -102,7 +102,7 @@ def adopt_newer_term(rules: Raft, server: Server, term: int) -> Server:
     )
 
 
-def _count_votes(rules: Raft, server: Server) -> Outcome:
+def _resolve_election(rules: Raft, server: Server) -> Outcome:
     volatile = server.running()
     match rules.vote_result(volatile.votes_granted, volatile.votes_refused):
         case VoteResult.WON:
@@ -113,22 +113,69 @@ def _count_votes(rules: Raft, server: Server) -> Outcome:
             return Outcome(server)
 
 
-def _standing(rules: Raft, server: Server, role: Role) -> Volatile:
+def _candidate_state(rules: Raft, server: Server, role: Role) -> Volatile:
     volatile = server.running()
-    own = rules.votes_to_begin_with(server.id, volatile.votes_granted)
-    return Volatile(role=role, commit_index=volatile.commit_index, votes_granted=own)
+    votes = rules.votes_to_begin_with(server.id, volatile.votes_granted)
+    return Volatile(role=role, commit_index=volatile.commit_index, votes_granted=votes)
 
 
-def _ask(rules: Raft, server: Server, request: RequestVote | RequestPreVote) -> Outcome:
-    counted = _count_votes(rules, server)
-    asked = tuple(Message(server.id, peer, request) for peer in rules.asked_for_votes(server.id))
-    return Outcome(counted.local, asked + counted.sends)
+def _request_votes(rules: Raft, server: Server, request: RequestVote | RequestPreVote) -> Outcome:
+    outcome = _resolve_election(rules, server)
+    requests = tuple(Message(server.id, peer, request) for peer in rules.asked_for_votes(server.id))
+    return Outcome(outcome.local, requests + outcome.sends)
+
+
+# PreVote and CheckQuorum
+
+
+def on_leader_timeout(rules: CheckQuorum, server: Server, event: LeaderTimeout) -> Outcome | None:  # noqa: ARG001
+    volatile = server.volatile
+    if volatile is None or volatile.leader is None:
+        return None
+    last_leader = rules.leader_after_timeout(volatile.leader)
+    return Outcome(evolve(server, volatile=evolve(volatile, leader=None, silent_leader_=last_leader)))
+
+
+def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) -> Outcome | None:
+    if not server.leads():
+        return None
+    if rules.leads_on(server.id, event.heard):
+        return Outcome(server)
+    return Outcome(evolve(server, volatile=server.running().as_role(Role.FOLLOWER)))
+
+
+def on_request_pre_vote(
+    rules: PreVote, server: Server, candidate: ServerId, request: RequestPreVote
+) -> Outcome:
+    durable, history = server.durable, server.history
+    if not rules.answers_pre_vote(request, durable.current_term):
+        return Outcome(server)
+    leader = server.running().leader or server.running().silent_leader_
+    can_vote = request.term > durable.current_term or rules.may_choose(durable.voted_for, leader)
+    granted = rules.may_vote(server.id) and can_vote and rules.grants_pre_vote(request, candidate, durable)
+    if granted:
+        voted_for = rules.vote_after_pre_vote(durable.voted_for, candidate)
+        server = evolve(server, durable=evolve(durable, voted_for=voted_for))
+        if server.leads():
+            terms = (*history.pre_votes_as_leader, durable.current_term)
+            server = evolve(server, history=evolve(history, pre_votes_as_leader=terms))
+    term = rules.term_of_answer(request.term, durable.current_term, granted=granted)
+    response = PreVoteResponse(term, granted)
+    return Outcome(server, (Message(server.id, candidate, response),))
+
+
+def on_pre_vote_response(
+    rules: PreVote, server: Server, voter: ServerId, response: PreVoteResponse
+) -> Outcome:
+    if not rules.counts_pre_vote(response, server.running().role, server.durable.current_term):
+        return Outcome(server)
+    return count_vote(rules, server, voter, granted=response.vote_granted)
 
 
 Step = Callable[[Any, Server], Outcome]
 
 STANDING: dict[Role, Step] = {Role.CANDIDATE: stand, Role.PRE_CANDIDATE: ask_first}
-"""What a server does whose election time-out elapses, by the role that the rules tell it to take."""
+"""The transition after an election timeout, keyed by the role to enter."""
 
 WINNING: dict[Role, Step] = {Role.CANDIDATE: lead, Role.PRE_CANDIDATE: stand}
-"""What it does when it has won."""
+"""The transition after winning a round of votes, keyed by the current role."""

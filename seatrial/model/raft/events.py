@@ -1,4 +1,4 @@
-"""The events of a server: what it can be asked to do, besides receiving a message."""
+"""Events that a Raft server handles, other than receiving a message."""
 
 from attrs import frozen
 
@@ -7,74 +7,74 @@ from seatrial.model.raft.state import Configuration, ServerId, Value
 
 @frozen(cache_hash=True)
 class ElectionTimeout:
-    """The server has not heard from a leader for too long."""
+    """The election timeout elapses."""
 
 
 @frozen(cache_hash=True)
 class ClientRequest:
-    """A client asks for a value to be stored."""
+    """A client submits a value."""
 
     value: Value
 
 
 @frozen(cache_hash=True)
 class ChangeRequest:
-    """An administrator asks for another configuration."""
+    """An administrator requests a configuration change."""
 
     target: Configuration
 
 
 @frozen(cache_hash=True)
 class LeaveJoint:
-    """It is time for a leader to leave the joint phase."""
+    """The leader ends joint consensus by appending the new configuration."""
 
 
 @frozen(cache_hash=True)
 class SendAppendEntries:
-    """It is time to send a peer entries, or a heartbeat."""
+    """The leader sends a peer its next entries, or a heartbeat if there are none."""
 
     peer: ServerId
 
 
 @frozen(cache_hash=True)
 class SendHeartbeat:
-    """It is time to send a peer a heartbeat without entries."""
+    """The leader sends a peer an empty AppendEntries."""
 
     peer: ServerId
 
 
 @frozen(cache_hash=True)
 class LeaderTimeout:
-    """The minimum election time-out passed without a message from the leader."""
+    """The minimum election timeout elapses without a message from the leader."""
 
 
 @frozen(cache_hash=True)
 class QuorumTimeout:
-    """An election time-out passed at a leader, in which it heard from these peers."""
+    """The leader runs CheckQuorum. `heard` holds the peers active during the last election timeout."""
 
     heard: frozenset[ServerId]
 
 
 @frozen(cache_hash=True)
 class DoesNotLead:
-    """The server is down, or does not lead: a condition of another's time-out."""
+    """A guard on another server's timeout, enabled unless this server is a running leader."""
 
 
 @frozen(cache_hash=True)
 class IsDown:
-    """The server is down: a condition of another's time-out."""
+    """A guard on another server's timeout, enabled if this server is down."""
 
 
 @frozen(cache_hash=True)
 class SharedTimeout:
-    """The election time-outs of all servers that are up end at once, this one's among them."""
+    """The election timeouts of all running servers elapse simultaneously."""
 
 
 @frozen(cache_hash=True)
 class Crash:
-    """The server stops, and forgets what is in memory."""
+    """The server stops and loses its volatile state."""
 
 
 @frozen(cache_hash=True)
 class Restart:
-    """A crashed server starts again, from its disk."""
+    """A crashed server restarts from its persistent state."""

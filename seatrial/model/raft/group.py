@@ -1,4 +1,4 @@
-"""A group of Raft servers, their clients, their network and what can go wrong: the whole system."""
+"""Assemble Raft servers, clients, the network and faults into a `System`."""
 
 from collections.abc import Iterator
 from itertools import combinations
@@ -9,28 +9,42 @@ from attrs.validators import ge, le, optional
 from seatrial.core import faults as environment
 from seatrial.core.faults import ENVIRONMENT, Ask, Carry, Cut, Environment, Heal, Link, Spend
 from seatrial.core.network import Network
-from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive
+from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive, evolve
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.core.text import say
 from seatrial.model.raft import handlers
-from seatrial.model.raft.events import ClientRequest, Crash, Restart, SendAppendEntries, SendHeartbeat
+from seatrial.model.raft.events import (
+    ChangeRequest,
+    ClientRequest,
+    Crash,
+    LeaveJoint,
+    Restart,
+    SendAppendEntries,
+    SendHeartbeat,
+)
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Server, ServerId, Value
-from seatrial.model.raft.timing import Clockwork, Timing
+from seatrial.model.raft.state import Configuration, Server, ServerId, Value
+from seatrial.model.raft.timing import Clockwork, Timing, subsets
+from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 
 @frozen
 class RaftBounds:
-    """The size of a group, and the bounds on what may happen to it.
+    """The size of a Raft cluster and the bounds that keep its state space finite.
 
-    `servers` 1 to 7; `down` of them (the last ones) have crashed before the run begins; `terms` is the
-    highest term; `entries` the longest log; `batch` the entries in one message; `in_flight` the messages
-    in flight at once; `copies` those of one message: with 1 the network is a set, with more or None (no
-    limit) a bag. The others are budgets for a whole run.
-
-    `timing` says when time may run out. `severed` are links cut for ever: nothing sent over one arrives.
-    `frail` are those that can be cut in the run, None means all. With `heartbeats`, a leader may send one
-    that carries no entry, whatever the peer lacks.
+    Attributes:
+        servers: Cluster size.
+        terms: Highest term.
+        entries: Maximum log length.
+        batch: Maximum number of entries in one AppendEntries.
+        down: Number of servers, counted from the last, that start crashed.
+        requests, crashes, losses, duplicates, cuts: How often each can occur in one run.
+        in_flight: Maximum number of messages in flight, or None for no limit.
+        copies: Maximum copies of one message, or None for no limit. With 1 the network is a set.
+        timing: When timeouts can fire.
+        severed: Links that are permanently down.
+        frail: Links that can be cut during a run, or None for all links.
+        heartbeats: Whether a leader can send an empty AppendEntries to a peer that lacks entries.
     """
 
     servers: int = field(default=3, validator=[ge(1), le(7)])
@@ -44,7 +58,7 @@ class RaftBounds:
     duplicates: int = field(default=0, validator=ge(0))
     cuts: int = field(default=0, validator=ge(0))
     in_flight: int | None = field(default=None, validator=optional(ge(1)))
-    copies: int | None = field(default=1, validator=optional(ge(1)))  # type: ignore[arg-type]  # mypy goes by the default
+    copies: int | None = field(default=1, validator=optional(ge(1)))  # type: ignore[arg-type]  # mypy infers int from the default
 
     timing: Timing = Timing.ANY
     severed: tuple[Link, ...] = ()
@@ -52,42 +66,42 @@ class RaftBounds:
     heartbeats: bool = False
 
     @down.validator
-    def _are_in_the_group(self, _: object, down: int) -> None:
+    def _validate_down(self, _: object, down: int) -> None:
         if down > self.servers:
             raise ValueError(f"'down' must be <= 'servers' ({self.servers}): {down}")
 
 
 def servers_of(bounds: RaftBounds) -> tuple[ServerId, ...]:
-    """Return the names of a group's servers."""
+    """Return the server ids ``n1``, ``n2``, and so on."""
     return tuple(ServerId(f"n{number}") for number in range(1, bounds.servers + 1))
 
 
 def raft_group(bounds: RaftBounds, protocol: type[Raft] = Raft) -> System:
-    """Return the system of a group that follows a protocol within bounds."""
+    """Build a cluster that runs `protocol`, for example ``raft_group(RaftBounds(servers=5), PreVote)``."""
     return group_under(protocol(servers_of(bounds), bounds.batch), bounds)
 
 
 def group_under(rules: Raft, bounds: RaftBounds) -> System:
-    """Return the system of a group that follows these rules within bounds."""
+    """Build a cluster from an instance of a protocol class."""
     servers = servers_of(bounds)
     severed = frozenset(bounds.severed)
     links = tuple(frozenset(pair) for pair in combinations(servers, 2))
-    frail = () if not bounds.cuts else links if bounds.frail is None else bounds.frail
+    cuttable = () if not bounds.cuts else links if bounds.frail is None else bounds.frail
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == ENVIRONMENT:
             return environment.react(local, event)
         outcome = handlers.react(rules, local, event)
-        return _without_what_is_severed(outcome, severed) if outcome and severed else outcome
+        return _drop_undeliverable(outcome, severed) if outcome and severed else outcome
 
-    clockwork = Clockwork(servers, rules, bounds.timing, severed, frozenset(frail))
+    timeouts = Clockwork(servers, rules, bounds.timing, severed, frozenset(cuttable))
     up = [Server(server) for server in servers[: bounds.servers - bounds.down]]
     down = [Server(server, volatile=None) for server in servers[bounds.servers - bounds.down :]]
     return System(
         processes=(*servers, ENVIRONMENT),
         initial_locals=(*up, *down, Environment()),
         react=react,
-        kinds=tuple(_kinds(servers, bounds, clockwork, frail)),
+        kinds=tuple(_kinds(servers, bounds, timeouts, cuttable)),
         symmetries=() if severed or bounds.frail else (servers,),
         trusts_symmetry=True,
         network=Network(bag=bounds.copies != 1, capacity=bounds.in_flight, copies=bounds.copies),
@@ -102,16 +116,16 @@ def group_under(rules: Raft, bounds: RaftBounds) -> System:
     )
 
 
-def _without_what_is_severed(outcome: Outcome, severed: frozenset[Link]) -> Outcome:
-    """Return the outcome without messages over severed links, which never arrive."""
-    kept = tuple(message for message in outcome.sends if _link_of(message) not in severed)
-    return outcome if kept == outcome.sends else Outcome(outcome.local, kept)
+def _drop_undeliverable(outcome: Outcome, severed: frozenset[Link]) -> Outcome:
+    """Remove the messages sent over permanently failed links."""
+    deliverable = tuple(message for message in outcome.sends if _link(message) not in severed)
+    return outcome if deliverable == outcome.sends else Outcome(outcome.local, deliverable)
 
 
 def _kinds(
-    servers: tuple[ServerId, ...], bounds: RaftBounds, clockwork: Clockwork, frail: tuple[Link, ...]
+    servers: tuple[ServerId, ...], bounds: RaftBounds, timeouts: Clockwork, cuttable: tuple[Link, ...]
 ) -> Iterator[ActionKind]:
-    """Yield the kinds of action, mild first. What has no budget at all is not offered."""
+    """Yield the action kinds, faults last. Faults with a budget of zero are omitted."""
     urgent = bounds.timing.outlasts_broadcast
     yield ActionKind("deliver", "a message arrives", about=_deliver, urgent=urgent)
     yield ActionKind(
@@ -120,41 +134,49 @@ def _kinds(
         tuple(_send(leader, peer) for leader in servers for peer in servers if leader != peer),
     )
     if bounds.heartbeats:
-        beats = tuple(_beat(leader, peer) for leader in servers for peer in servers if leader != peer)
-        yield ActionKind("heartbeat", "a leader sends a heartbeat to one peer", beats)
-    # One more than the budget has: that it is spent is for the bound to say, as with all budgets.
+        heartbeats = tuple(
+            _heartbeat(leader, peer) for leader in servers for peer in servers if leader != peer
+        )
+        yield ActionKind("heartbeat", "a leader sends a heartbeat to one peer", heartbeats)
+    # Offer one request beyond the budget, so that the search reports reaching this bound like any other.
     values = range(1, bounds.requests + 2 if bounds.requests else 1)
     yield ActionKind(
         "request",
         "a client asks a leader to store a value",
         tuple(_request(server, number) for number in values for server in servers),
     )
-    yield from clockwork.kinds()
+    yield from timeouts.kinds()
     if bounds.crashes:
-        restarts = tuple(_at(server, "restart", Restart(), say("{} restarts", server)) for server in servers)
+        restarts = tuple(
+            _local_action(server, "restart", Restart(), say("{} restarts", server)) for server in servers
+        )
         yield ActionKind("restart", "a crashed server starts again", restarts)
-    if frail:
-        yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in frail))
+    if cuttable:
+        yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in cuttable))
     if bounds.duplicates:
         yield ActionKind("duplicate", "a message arrives, and stays in flight", about=_duplicate)
     if bounds.losses:
         yield ActionKind("lose", "a message is lost", about=_lose)
     if bounds.crashes:
         yield ActionKind("crash", "a server crashes", tuple(_crash(server) for server in servers))
-    if frail:
-        yield ActionKind("cut", "a link is cut", tuple(_cut(link) for link in frail))
+    if cuttable:
+        yield ActionKind("cut", "a link is cut", tuple(_cut(link) for link in cuttable))
 
 
-def _at(server: ServerId, kind: str, event: Event, sentence: str) -> Action:
-    return Action(kind, ((server, event),), sentence=sentence)
+def _local_action(server: ServerId, kind: str, event: Event, description: str) -> Action:
+    return Action(kind, ((server, event),), sentence=description)
 
 
 def _send(leader: ServerId, peer: ServerId) -> Action:
-    return _at(leader, "send", SendAppendEntries(peer), say("{} sends AppendEntries to {}", leader, peer))
+    return _local_action(
+        leader, "send", SendAppendEntries(peer), say("{} sends AppendEntries to {}", leader, peer)
+    )
 
 
-def _beat(leader: ServerId, peer: ServerId) -> Action:
-    return _at(leader, "heartbeat", SendHeartbeat(peer), say("{} sends a heartbeat to {}", leader, peer))
+def _heartbeat(leader: ServerId, peer: ServerId) -> Action:
+    return _local_action(
+        leader, "heartbeat", SendHeartbeat(peer), say("{} sends a heartbeat to {}", leader, peer)
+    )
 
 
 def _request(server: ServerId, number: int) -> Action:
@@ -172,14 +194,14 @@ def _crash(server: ServerId) -> Action:
     )
 
 
-def _link_of(message: Message) -> Link:
+def _link(message: Message) -> Link:
     return frozenset((message.source, message.destination))
 
 
 def _deliver(message: Message) -> Action:
     return Action(
         "deliver",
-        ((ENVIRONMENT, Carry(_link_of(message))), (message.destination, Receive(message))),
+        ((ENVIRONMENT, Carry(_link(message))), (message.destination, Receive(message))),
         message,
         sentence=say("{} receives {} from {}", message.destination, message.payload, message.source),
     )
@@ -189,7 +211,7 @@ def _duplicate(message: Message) -> Action:
     return Action(
         "duplicate",
         (
-            (ENVIRONMENT, Carry(_link_of(message))),
+            (ENVIRONMENT, Carry(_link(message))),
             (ENVIRONMENT, Spend("duplicates")),
             (message.destination, Receive(message)),
         ),
@@ -219,3 +241,76 @@ def _heal(link: Link) -> Action:
         ((ENVIRONMENT, Heal(link)),),
         sentence=say("the link between {} is healed", sorted(link)),
     )
+
+
+# Membership changes
+
+
+@frozen(kw_only=True)
+class MembershipBounds(RaftBounds):
+    """Bounds for a cluster with membership changes.
+
+    Attributes:
+        members: Number of initial voters, counted from the first server.
+        changes: Maximum number of configuration changes in one run.
+        learners: Whether configurations can contain learners.
+        targets: The configurations that can be requested, or None for all.
+    """
+
+    members: int = field(default=3, validator=ge(1))
+    changes: int = field(default=1, validator=ge(0))
+    learners: bool = field(default=False, converter=bool)
+    targets: tuple[Configuration, ...] | None = None
+
+    @members.validator
+    def _validate_members(self, _: object, members: int) -> None:
+        if members > self.servers:
+            raise ValueError(f"'members' must be <= 'servers' ({self.servers}): {members}")
+
+
+def membership_group(bounds: MembershipBounds, protocol: type[Membership]) -> System:
+    """Build a cluster in which an administrator can request configuration changes."""
+    servers = servers_of(bounds)
+    members, others = servers[: bounds.members], servers[bounds.members :]
+    rules = protocol(members, bounds.batch)
+    system = group_under(rules, bounds)
+    index = next(i for i, kind in enumerate(system.kinds) if kind.name == "request") + 1
+    return evolve(
+        system,
+        kinds=(*system.kinds[:index], *_membership_kinds(servers, bounds, protocol), *system.kinds[index:]),
+        bounds=(*system.bounds, environment.budget("changes", bounds.changes)),
+        symmetries=(members, others) if system.symmetries and bounds.targets is None else (),
+    )
+
+
+def _membership_kinds(
+    servers: tuple[ServerId, ...], bounds: MembershipBounds, protocol: type[Membership]
+) -> Iterator[ActionKind]:
+    if issubclass(protocol, JointConsensus):
+        leaves = tuple(_leave(server) for server in servers)
+        yield ActionKind("leave", "a leader leaves the joint phase", leaves)
+    changes = tuple(_change(server, target) for target in _targets(servers, bounds) for server in servers)
+    yield ActionKind("change", "an administrator asks a leader for another configuration", changes)
+
+
+def _targets(servers: tuple[ServerId, ...], bounds: MembershipBounds) -> Iterator[Configuration]:
+    if bounds.targets is not None:
+        yield from bounds.targets
+        return
+    for voters in subsets(servers):
+        rest = tuple(server for server in servers if server not in voters)
+        for learners in subsets(rest) if bounds.learners else ((),):
+            if voters:
+                yield Configuration(frozenset(voters), learners=frozenset(learners))
+
+
+def _change(server: ServerId, target: Configuration) -> Action:
+    return Action(
+        "change",
+        ((server, ChangeRequest(target)), (ENVIRONMENT, Spend("changes"))),
+        sentence=say("an administrator asks {} to change to {}", server, target),
+    )
+
+
+def _leave(server: ServerId) -> Action:
+    return Action("leave", ((server, LeaveJoint()),), sentence=say("{} leaves the joint phase", server))

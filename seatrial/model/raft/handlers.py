@@ -1,7 +1,4 @@
-"""What a server does at each event: the tables of handlers, and what all messages have in common.
-
-The rules decide; the handlers only apply their answers.
-"""
+"""Dispatch a Raft server's events and messages to their handlers, and handle crashes and restarts."""
 
 from collections.abc import Callable
 from typing import Any
@@ -10,6 +7,10 @@ from seatrial.core.process import Event, Outcome, Receive, evolve
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
+    on_leader_timeout,
+    on_pre_vote_response,
+    on_quorum_timeout,
+    on_request_pre_vote,
     on_request_vote,
     on_request_vote_response,
 )
@@ -40,28 +41,23 @@ from seatrial.model.raft.messages import (
 from seatrial.model.raft.replication import (
     on_append_entries,
     on_append_entries_response,
+    on_change_request,
     on_client_request,
+    on_leave_joint,
     on_send_append_entries,
     on_send_heartbeat,
 )
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
-from seatrial.model.raft.variants.membership_handlers import on_change_request, on_leave_joint
-from seatrial.model.raft.variants.pre_vote_handlers import (
-    on_leader_timeout,
-    on_pre_vote_response,
-    on_quorum_timeout,
-    on_request_pre_vote,
-)
 
 
 def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
-    """React to an event, by the rules that are in force at this server."""
+    """Handle an event under the server's current configuration. Return None if the event is disabled."""
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
     return HANDLERS[type(event)](rules.in_force(server.durable.log, commit_index), server, event)
 
 
-def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:  # noqa: ARG001
     if server.volatile is None:
         return None
     saved = rules.commit_index_saved(server.volatile.commit_index)
@@ -69,7 +65,7 @@ def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:  # no
     return Outcome(evolve(server, durable=rules.survives_crash(durable), volatile=None))
 
 
-def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001
     if server.volatile is not None:
         return None
     durable, volatile = server.durable, rules.after_restart()
@@ -82,7 +78,7 @@ def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:  
 def on_receive(rules: Raft, server: Server, event: Receive) -> Outcome | None:
     if server.volatile is None:
         return None
-    payload: Payload = event.message.payload  # type: ignore[assignment]  # what servers send each other
+    payload: Payload = event.message.payload  # type: ignore[assignment]  # always a Raft RPC
     volatile, current_term = server.volatile, server.durable.current_term
     if rules.ignores(payload, volatile.role, volatile.leader, current_term):
         return Outcome(server)
@@ -91,20 +87,20 @@ def on_receive(rules: Raft, server: Server, event: Receive) -> Outcome | None:
     return RECEIVERS[type(payload)](rules, server, sender, payload)
 
 
-def on_shared_timeout(rules: Raft, server: Server, event: SharedTimeout) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_shared_timeout(rules: Raft, server: Server, event: SharedTimeout) -> Outcome | None:  # noqa: ARG001
     return (
         Outcome(server) if server.volatile is None else on_election_timeout(rules, server, ElectionTimeout())
     )
 
 
-# What is asked of a server while another's time-out ends: it changes nothing, or forbids the step.
+# Guards on another server's timeout. They can disable the step, but never change state.
 
 
-def on_does_not_lead(rules: Raft, server: Server, event: DoesNotLead) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_does_not_lead(rules: Raft, server: Server, event: DoesNotLead) -> Outcome | None:  # noqa: ARG001
     return None if server.leads() else Outcome(server)
 
 
-def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:  # noqa: ARG001
     return Outcome(server) if server.volatile is None else None
 
 

@@ -1,4 +1,7 @@
-"""The four messages of Figure 2, and the two of PreVote."""
+"""The RPC requests and responses of Raft (Figure 2 of the paper) and of PreVote.
+
+Stored traces contain the ``__str__`` output, and citing a trace compares it, so it must not change.
+"""
 
 from attrs import frozen
 
@@ -8,7 +11,7 @@ from seatrial.model.raft.state import Entry
 
 @frozen(cache_hash=True)
 class RequestVote:
-    """A candidate gathers votes (§5.2). The candidate is the message's source."""
+    """A candidate's request for a vote (§5.2). The candidate id is the message's source."""
 
     term: int
     last_log_index: int
@@ -25,18 +28,18 @@ class RequestVote:
 
 @frozen(cache_hash=True)
 class RequestVoteResponse:
-    """A voter answers."""
+    """The response to `RequestVote`."""
 
     term: int
     vote_granted: bool
 
     def __str__(self) -> str:
-        return say(f"RequestVoteResponse(term {{}}, {_said(granted=self.vote_granted)})", self.term)
+        return say(f"RequestVoteResponse(term {{}}, {_format_vote(granted=self.vote_granted)})", self.term)
 
 
 @frozen(cache_hash=True)
 class AppendEntries:
-    """A leader replicates entries; without any, it is a heartbeat (§5.2, §5.3)."""
+    """A leader's request to replicate entries, or a heartbeat if there are none (§5.2, §5.3)."""
 
     term: int
     prev_log_index: int
@@ -45,11 +48,11 @@ class AppendEntries:
     leader_commit: int
 
     def __str__(self) -> str:
-        what = self.entries or "heartbeat"
+        content = self.entries or "heartbeat"
         return say(
             "AppendEntries(term {}, {}, after index {} of term {}, leader's commit index {})",
             self.term,
-            what,
+            content,
             self.prev_log_index,
             self.prev_log_term,
             self.leader_commit,
@@ -58,10 +61,11 @@ class AppendEntries:
 
 @frozen(cache_hash=True)
 class AppendEntriesResponse:
-    """A follower answers; `match_index` is the last index known to be as the leader's, 0 if refused.
+    """The response to `AppendEntries`.
 
-    The paper's response has no index: it lets the leader remember what it sent. Real implementations
-    say it in the answer, so that answers may come late or twice.
+    `match_index` is the last index known to match the leader's log, or 0 on rejection. The paper omits it and
+    has the leader remember what it sent. Implementations include it to tolerate delayed and duplicated
+    responses.
     """
 
     term: int
@@ -69,13 +73,13 @@ class AppendEntriesResponse:
     match_index: int = 0
 
     def __str__(self) -> str:
-        said = "success up to index {}" if self.success else "refused"
-        return say(f"AppendEntriesResponse(term {{}}, {said})", self.term, self.match_index)
+        result = "success up to index {}" if self.success else "refused"
+        return say(f"AppendEntriesResponse(term {{}}, {result})", self.term, self.match_index)
 
 
 @frozen(cache_hash=True)
 class RequestPreVote:
-    """A server asks who would vote for it, in the term in which it would stand (dissertation §9.6)."""
+    """A request for a pre-vote. `term` is the proposed election term (dissertation §9.6)."""
 
     term: int
     last_log_index: int
@@ -92,16 +96,16 @@ class RequestPreVote:
 
 @frozen(cache_hash=True)
 class PreVoteResponse:
-    """A server answers: with the term it was asked about if it grants, with its own if it refuses."""
+    """The response to `RequestPreVote`, with the proposed term if granted, else the voter's term."""
 
     term: int
     vote_granted: bool
 
     def __str__(self) -> str:
-        return say(f"PreVoteResponse(term {{}}, {_said(granted=self.vote_granted)})", self.term)
+        return say(f"PreVoteResponse(term {{}}, {_format_vote(granted=self.vote_granted)})", self.term)
 
 
-def _said(*, granted: bool) -> str:
+def _format_vote(*, granted: bool) -> str:
     return "granted" if granted else "refused"
 
 

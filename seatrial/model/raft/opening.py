@@ -1,7 +1,7 @@
-"""Groups with a past: a script of events is played before the run begins.
+"""Setup prefixes: scripted steps that put a Raft cluster into a chosen state before a search starts.
 
-Each function returns the system with the resulting initial state, without messages in flight. The script
-uses up budgets, but no bound stops it.
+Each public function returns the system with a new initial state and an empty network. The scripted steps
+count against budgets, but bounds do not prune them.
 """
 
 from collections.abc import Iterable, Sequence
@@ -12,130 +12,124 @@ from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTim
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value, Volatile
 
 Reign = tuple[ServerId, Sequence[tuple[ServerId, ...]]]
-"""A leader, and for each entry that it takes the peers that get it."""
+"""A term's leader and, for each entry it appends, the peers that receive the entry."""
 
 
 def with_leader(system: System, leader: ServerId) -> System:
-    """A server has been elected, and everyone has heard of it."""
-    world = _delivered(system, _taken(system, system.initial(), leader, ElectionTimeout()))
-    return _beginning(system, _told(system, world, leader, _peers(system, leader)))
+    """Elect `leader` and deliver its first AppendEntries to every peer."""
+    state = _deliver_all(system, _apply(system, system.initial(), leader, ElectionTimeout()))
+    return _start_from(system, _send_round(system, state, leader, _peers(system, leader)))
 
 
 def with_entry(system: System, leader: ServerId) -> System:
-    """A leader has taken a client's value, which is committed, as everyone knows."""
+    """Elect `leader` and commit one client value on every server."""
     system = with_leader(system, leader)
-    world = _taken(system, system.initial(), leader, ClientRequest(Value("v1")))
-    return _beginning(system, _known(system, world, leader, _peers(system, leader)))
+    state = _apply(system, system.initial(), leader, ClientRequest(Value("v1")))
+    return _start_from(system, _replicate(system, state, leader, _peers(system, leader)))
 
 
 def with_dead(system: System, dead: Iterable[ServerId]) -> System:
-    """Some servers have crashed."""
-    world = system.initial()
+    """Crash the given servers."""
+    state = system.initial()
     for server in dead:
-        world = _crashed(system, world, server)
-    return _beginning(system, world)
+        state = _crash(system, state, server)
+    return _start_from(system, state)
 
 
 def with_late_server(system: System, leader: ServerId, late: ServerId) -> System:
-    """A leader took a client's value, all but one server have it, and the leader has crashed.
+    """Commit a value on every server except `late`, then crash the leader.
 
-    That one was cut off: it has stood for election twice, and all that it sent is lost.
+    `late` was partitioned and started two elections, so it has a higher term and a shorter log.
     """
     system = with_leader(system, leader)
-    world = _taken(system, system.initial(), leader, ClientRequest(Value("v1")))
+    state = _apply(system, system.initial(), leader, ClientRequest(Value("v1")))
     others = tuple(peer for peer in _peers(system, leader) if peer != late)
-    world = _known(system, world, leader, others)
+    state = _replicate(system, state, leader, others)
     for _ in range(2):
-        world = evolve(_taken(system, world, late, ElectionTimeout()), messages=())
-    return _beginning(system, _crashed(system, world, leader))
+        state = evolve(_apply(system, state, late, ElectionTimeout()), messages=())
+    return _start_from(system, _crash(system, state, leader))
 
 
 def with_promotion(
     system: System, leader: ServerId, learner: ServerId, voters: frozenset[ServerId]
 ) -> System:
-    """A leader with a no-op added a learner and promoted it; all voters have that, and it has crashed.
+    """Add `learner`, promote it to voter, then crash the leader.
 
-    The learner knows that it is one, and has not heard of its promotion.
+    The promotion reaches every server except the learner. The protocol must append a no-op on election.
     """
     system = with_leader(system, leader)
-    taught = Configuration(voters, learners=frozenset((learner,)))
+    with_learner = Configuration(voters, learners=frozenset((learner,)))
     peers = _peers(system, leader)
-    world = _known(system, system.initial(), leader, peers)
-    world = _known(system, _taken(system, world, leader, ChangeRequest(taught)), leader, peers)
-    world = _taken(system, world, leader, ChangeRequest(Configuration(voters | {learner})))
+    state = _replicate(system, system.initial(), leader, peers)
+    state = _replicate(system, _apply(system, state, leader, ChangeRequest(with_learner)), leader, peers)
+    state = _apply(system, state, leader, ChangeRequest(Configuration(voters | {learner})))
     others = tuple(peer for peer in peers if peer != learner)
-    return _beginning(system, _crashed(system, _told(system, world, leader, others), leader))
+    return _start_from(system, _crash(system, _send_round(system, state, leader, others), leader))
 
 
-def with_logs(system: System, reigns: Iterable[Reign]) -> System:
-    """Leaders have come and gone, each elected in the next term; the last one leads.
-
-    The requests that clients made are counted.
-    """
-    world, value = system.initial(), 0
-    for leader, receivers in reigns:
-        server = _local(system, world, leader)
-        if server.leads():  # it has crashed, and is back
-            world = _replaced(system, world, evolve(server, volatile=Volatile()))
-        world = _delivered(system, _taken(system, world, leader, ElectionTimeout()))
+def with_logs(system: System, terms: Iterable[Reign]) -> System:
+    """Elect the given leaders in successive terms and replicate their entries. The last stays leader."""
+    state, value = system.initial(), 0
+    for leader, receivers in terms:
+        server = _local(system, state, leader)
+        if server.leads():  # a leader must restart before it can run in another election
+            state = _replace_server(system, state, evolve(server, volatile=Volatile()))
+        state = _deliver_all(system, _apply(system, state, leader, ElectionTimeout()))
         for peers in receivers:
             value += 1
-            world = _taken(system, world, leader, ClientRequest(Value(f"v{value}")))
-            world = _known(system, world, leader, peers)
-    return _beginning(system, world)
+            state = _apply(system, state, leader, ClientRequest(Value(f"v{value}")))
+            state = _replicate(system, state, leader, peers)
+    return _start_from(system, state)
 
 
-def _beginning(system: System, world: World) -> System:
-    return evolve(system, initial_locals=world.locals)
+def _start_from(system: System, state: World) -> System:
+    return evolve(system, initial_locals=state.locals)
 
 
 def _peers(system: System, leader: ServerId) -> tuple[ServerId, ...]:
     return tuple(peer for peer in system.processes if isinstance(peer, ServerId) and peer != leader)
 
 
-def _known(system: System, world: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
-    """Let a leader send to the peers that it tracks, until nothing changes."""
-    following = _told(system, world, leader, peers)
-    return world if following == world else _known(system, following, leader, peers)
+def _replicate(system: System, state: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
+    """Send rounds of AppendEntries to `peers` until the state stops changing."""
+    successor = _send_round(system, state, leader, peers)
+    return state if successor == state else _replicate(system, successor, leader, peers)
 
 
-def _told(system: System, world: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
-    """Let a leader send to each of the peers that it tracks."""
+def _send_round(system: System, state: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
+    """Complete one AppendEntries RPC with each of `peers` that the leader tracks."""
     for peer in peers:
-        if any(known.peer == peer for known in _local(system, world, leader).running().progress):
-            world = _delivered(system, _taken(system, world, leader, SendAppendEntries(peer)))
-    return world
+        if any(progress.peer == peer for progress in _local(system, state, leader).running().progress):
+            state = _deliver_all(system, _apply(system, state, leader, SendAppendEntries(peer)))
+    return state
 
 
-def _delivered(system: System, world: World) -> World:
-    """Deliver what is in flight, one message after the other, and what is sent in answer.
-
-    What goes to a server that is down is lost.
-    """
+def _deliver_all(system: System, state: World) -> World:
+    """Deliver messages until the network is empty. Messages to crashed servers are dropped."""
     while True:
-        arrived = (after for action, after, _ in system.actions(world) if action.kind == "deliver")
-        following = next(arrived, None)
-        if following is None:
-            return evolve(world, messages=())
-        world = following
+        successors = (after for action, after, _ in system.actions(state) if action.kind == "deliver")
+        successor = next(successors, None)
+        if successor is None:
+            return evolve(state, messages=())
+        state = successor
 
 
-def _taken(system: System, world: World, server: ServerId, event: Event) -> World:
-    """Take the first action in which a server takes this event."""
-    return next(after for action, after, _ in system.actions(world) if (server, event) in action.parts)
+def _apply(system: System, state: World, server: ServerId, event: Event) -> World:
+    """Apply the first enabled action in which `server` handles `event`."""
+    return next(after for action, after, _ in system.actions(state) if (server, event) in action.parts)
 
 
-def _crashed(system: System, world: World, server: ServerId) -> World:
-    """Crash a server, without using a budget."""
-    return _replaced(system, world, evolve(_local(system, world, server), volatile=None))
+def _crash(system: System, state: World, server: ServerId) -> World:
+    """Crash a server without using the crash budget."""
+    return _replace_server(system, state, evolve(_local(system, state, server), volatile=None))
 
 
-def _replaced(system: System, world: World, server: Server) -> World:
-    place = system.processes.index(server.id)
-    return evolve(world, locals=(*world.locals[:place], server, *world.locals[place + 1 :]))
+def _replace_server(system: System, state: World, server: Server) -> World:
+    index = system.processes.index(server.id)
+    return evolve(state, locals=(*state.locals[:index], server, *state.locals[index + 1 :]))
 
 
-def _local(system: System, world: World, server: ServerId) -> Server:
-    local = world.locals[system.processes.index(server)]
+def _local(system: System, state: World, server: ServerId) -> Server:
+    local = state.locals[system.processes.index(server)]
     assert isinstance(local, Server)
     return local

@@ -1,14 +1,14 @@
-"""The arithmetic of majorities (§5.2, §5.3).
+"""Majority quorum arithmetic (§5.2, §5.3).
 
-`majority` and `is_quorum` use nothing but ``//``, ``+`` and ``>=``, so that the very same functions
-can be evaluated on a symbolic number of members: `seatrial.properties.lemmas.quorum` proves them for every N.
+`majority` and `is_quorum` use only ``//``, ``+`` and ``>=``, so they also accept symbolic integers.
+`seatrial.properties.lemmas.quorum` relies on this to prove lemmas about them for every cluster size.
 """
 
 from enum import Enum
 
 
 class VoteResult(Enum):
-    """How an election stands."""
+    """The status of an election."""
 
     PENDING = "pending"
     WON = "won"
@@ -16,15 +16,15 @@ class VoteResult(Enum):
 
 
 def majority(members: int) -> int:
-    """Return the least number of members that is more than half of them."""
+    """Return the size of the smallest majority: ``majority(4) == 3``."""
     return members // 2 + 1
 
 
 def is_quorum(count: int, members: int) -> bool:
-    """Return whether so many of the members are a majority."""
+    """Return whether `count` servers are a majority of `members`."""
     return count >= majority(members)
 
 
 def tolerated(members: int) -> int:
-    """Return how many members can fail while a majority is left."""
+    """Return how many members can fail without losing the majority."""
     return members - majority(members)

@@ -1,13 +1,20 @@
-"""How a server appends, acknowledges and commits entries (§5.3).
+"""Event handlers for log replication and commitment (§5.3), including configuration entries (§6).
 
-The rules decide; the handlers only apply their answers.
+Handlers delegate every decision to `rules`, so that a subclass can override it.
 """
 
 from seatrial.core.process import Message, Outcome, evolve
-from seatrial.model.raft.events import ClientRequest, SendAppendEntries, SendHeartbeat
+from seatrial.model.raft.events import (
+    ChangeRequest,
+    ClientRequest,
+    LeaveJoint,
+    SendAppendEntries,
+    SendHeartbeat,
+)
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Committed, Entry, Log, Progress, Server, ServerId
+from seatrial.model.raft.state import Committed, Configuration, Entry, Log, Progress, Server, ServerId
+from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 
 def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outcome | None:
@@ -20,29 +27,29 @@ def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outc
 
 
 def on_send_append_entries(rules: Raft, server: Server, event: SendAppendEntries) -> Outcome | None:
-    known = server.progress_of(event.peer)
-    if known is None:
+    progress = server.progress_of(event.peer)
+    if progress is None:
         return None
-    return _send(rules, server, known, rules.entries_to_send(server.durable.log, known.next_index))
+    return _send(rules, server, progress, rules.entries_to_send(server.durable.log, progress.next_index))
 
 
 def on_send_heartbeat(rules: Raft, server: Server, event: SendHeartbeat) -> Outcome | None:
-    known = server.progress_of(event.peer)
-    return None if known is None else _send(rules, server, known, ())
+    progress = server.progress_of(event.peer)
+    return None if progress is None else _send(rules, server, progress, ())
 
 
 def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: AppendEntries) -> Outcome:
     durable, volatile = server.durable, server.running()
     if not rules.accepts_leader(append.term, durable.current_term):
-        return _answer_append(server, leader, success=not rules.refuses_old_leader())
+        return _respond(server, leader, success=not rules.refuses_old_leader())
     role = rules.role_under_leader(volatile.role)
     volatile = evolve(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
     durable = evolve(durable, voted_for=rules.vote_under_leader(durable.voted_for))
     server = evolve(server, durable=durable, volatile=volatile)
     if rules.is_settled(append.prev_log_index, volatile.commit_index):
-        return _answer_append(server, leader, success=True, match_index=volatile.commit_index)
+        return _respond(server, leader, success=True, match_index=volatile.commit_index)
     if not rules.log_has(durable.log, append.prev_log_index, append.prev_log_term):
-        return _answer_append(server, leader, success=False)
+        return _respond(server, leader, success=False)
     log = rules.log_after_append(durable.log, append.prev_log_index, append.entries)
     commit_index = rules.follower_commit_index(
         volatile.commit_index, append.leader_commit, append.prev_log_index + len(append.entries)
@@ -51,7 +58,7 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
         server, durable=evolve(durable, log=log), volatile=evolve(volatile, commit_index=commit_index)
     )
     match_index = rules.index_to_acknowledge(append.prev_log_index, append.entries, log)
-    return _answer_append(_record_committed(server), leader, success=True, match_index=match_index)
+    return _respond(_record_committed(server), leader, success=True, match_index=match_index)
 
 
 def on_append_entries_response(
@@ -76,45 +83,43 @@ def on_append_entries_response(
     return Outcome(advance_commit(rules, evolve(server, volatile=volatile)))
 
 
-def _send(rules: Raft, server: Server, known: Progress, entries: tuple[Entry, ...]) -> Outcome:
+def _send(rules: Raft, server: Server, progress: Progress, entries: tuple[Entry, ...]) -> Outcome:
     durable = server.durable
-    prev_log_index, prev_log_term = rules.entry_before(durable.log, known.next_index)
+    prev_log_index, prev_log_term = rules.entry_before(durable.log, progress.next_index)
     payload = AppendEntries(
         term=durable.current_term,
         prev_log_index=prev_log_index,
         prev_log_term=prev_log_term,
         entries=entries,
-        leader_commit=rules.commit_index_told(server.running().commit_index, known.match_index),
+        leader_commit=rules.commit_index_told(server.running().commit_index, progress.match_index),
     )
-    return Outcome(server, (Message(server.id, known.peer, payload),))
+    return Outcome(server, (Message(server.id, progress.peer, payload),))
 
 
 def announce(rules: Raft, server: Server) -> tuple[Message, ...]:
-    """Return the first heartbeats of a new leader, to the peers that the rules name."""
-    known = (server.progress_of(peer) for peer in rules.announced_to(server.id))
-    return tuple(
-        message for one in known if one is not None for message in _send(rules, server, one, ()).sends
-    )
+    """Return the heartbeats that a leader sends in the step in which it is elected."""
+    peers = filter(None, map(server.progress_of, rules.announced_to(server.id)))
+    return tuple(message for progress in peers for message in _send(rules, server, progress, ()).sends)
 
 
 def advance_commit(rules: Raft, server: Server) -> Server:
-    """Let a leader advance its commit index."""
+    """Recompute a leader's commit index."""
     durable, volatile = server.durable, server.running()
     commit_index = rules.leader_commit_index(durable, volatile.commit_index, server.id, volatile.progress)
     return _record_committed(evolve(server, volatile=evolve(volatile, commit_index=commit_index)))
 
 
 def _record_committed(server: Server) -> Server:
-    """Let the observer note each newly committed entry."""
+    """Add newly committed entries to the server's history variables."""
     durable, history = server.durable, server.history
     commit_index = server.running().commit_index
     if not commit_index:
         return server
-    seen = {(committed.index, committed.entry) for committed in history.committed}
+    recorded = {(committed.index, committed.entry) for committed in history.committed}
     new = tuple(
         Committed(index, entry, durable.current_term)
         for index, entry in _entries_up_to(durable.log, commit_index)
-        if (index, entry) not in seen
+        if (index, entry) not in recorded
     )
     return evolve(server, history=evolve(history, committed=(*history.committed, *new))) if new else server
 
@@ -123,6 +128,44 @@ def _entries_up_to(log: Log, index: int) -> list[tuple[int, Entry]]:
     return list(enumerate(log[:index], start=1))
 
 
-def _answer_append(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
-    answer = AppendEntriesResponse(server.durable.current_term, success, match_index)
-    return Outcome(server, (Message(server.id, leader, answer),))
+def _respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
+    response = AppendEntriesResponse(server.durable.current_term, success, match_index)
+    return Outcome(server, (Message(server.id, leader, response),))
+
+
+# Membership changes
+
+
+def on_change_request(rules: Membership, server: Server, event: ChangeRequest) -> Outcome | None:
+    durable, volatile = server.durable, server.volatile
+    if volatile is None or not rules.takes_requests(volatile.role):
+        return None
+    commit_index = volatile.commit_index
+    if not (
+        rules.has_settled(durable.log, commit_index)
+        and rules.has_committed_in_term(durable.log, commit_index, durable.current_term)
+        and rules.is_in_one_phase(rules.current)
+        and rules.may_become(rules.current, event.target)
+    ):
+        return None
+    return _append_configuration(rules, server, rules.first_step(rules.current, event.target))
+
+
+def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> Outcome | None:  # noqa: ARG001
+    if not server.leads() or not rules.current.outgoing:
+        return None
+    if not rules.may_leave_joint(server.durable.log, server.running().commit_index):
+        return None
+    return _append_configuration(rules, server, rules.second_step(rules.current))
+
+
+def _append_configuration(rules: Membership, server: Server, configuration: Configuration) -> Outcome:
+    """Append a configuration, which takes effect immediately, and start tracking its members."""
+    durable, volatile = server.durable, server.running()
+    log = rules.log_after_request(durable.log, Entry(durable.current_term, configuration))
+    rules = rules.in_force(log, volatile.commit_index)
+    tracked = {progress.peer: progress for progress in volatile.progress}
+    new = Progress(server.id, rules.first_next_index(durable.log), rules.first_match_index(durable.log))
+    progress = frozenset(tracked.get(peer, evolve(new, peer=peer)) for peer in rules.followed_up(server.id))
+    server = evolve(server, durable=evolve(durable, log=log), volatile=evolve(volatile, progress=progress))
+    return Outcome(advance_commit(rules, server))

@@ -1,7 +1,7 @@
-"""Raft as one class of rules: every decision that the protocol makes, named and cited.
+"""The Raft protocol as a class with one method for each decision.
 
-The handlers only call these. To get Raft wrong in one way, override one of them
-(`seatrial.model.raft.mutants`). No rule changes anything, sees the network, or reads a server's history.
+Each rule cites the paper, and reports quote its docstring. Rules are pure functions with no access to the
+network or to history variables. The event handlers in `elections` and `replication` call them.
 """
 
 from collections.abc import Collection
@@ -27,43 +27,55 @@ from seatrial.model.raft.state import (
 
 @frozen
 class Raft:
-    """The rules of a group of `servers`; an AppendEntries carries at most `batch` entries."""
+    """The rules of Raft. Override a rule to model a variant or to inject a bug.
+
+    Args:
+        servers: The voting members of the cluster.
+        batch: Maximum number of entries in one AppendEntries.
+
+    Example:
+        Save this as ``bugs.py`` and run ``seatrial check raft --mutant bugs:VoteTwice``::
+
+            class VoteTwice(Raft):
+                def vote_is_free(self, voted_for, candidate):
+                    return True
+    """
 
     servers: tuple[ServerId, ...]
     batch: int = 1
 
-    # The group
+    # Cluster membership
 
     @rule(cites="§5, §6")
-    def in_force(self, log: Log, commit_index: int) -> Self:  # noqa: ARG002  # where servers come and go, the log says which there are
-        """The servers of the group are always the same."""
+    def in_force(self, log: Log, commit_index: int) -> Self:  # noqa: ARG002
+        """The cluster configuration is fixed, whatever the log contains."""
         return self
 
     @rule(cites="§5.2, Figure 2 (candidates)")
     def asked_for_votes(self, candidate: ServerId) -> tuple[ServerId, ...]:
-        """A candidate asks all other servers for their votes."""
+        """A candidate sends RequestVote to all other servers."""
         return tuple(peer for peer in self.servers if peer != candidate)
 
     @rule(cites="§5.3, Figure 2 (leaders)")
     def followed_up(self, leader: ServerId) -> tuple[ServerId, ...]:
-        """A leader tracks all other servers, and sends them the entries that they lack."""
+        """A leader replicates its log to all other servers."""
         return tuple(peer for peer in self.servers if peer != leader)
 
-    @rule(cites="Figure 2 (leaders: upon election); the paper's leader tells all at once: see `Prompt`")
-    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:  # noqa: ARG002  # a prompt one tells its peers
-        """A new leader announces itself with its first message to each server, which may be sent late."""
+    @rule(cites="Figure 2 (leaders: upon election); for the paper's immediate heartbeats, see `Prompt`")
+    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:  # noqa: ARG002
+        """A new leader sends its first AppendEntries in later steps, not upon election."""
         return ()
 
     # Terms
 
     @rule(cites="§5.2")
     def may_stand(self, server: ServerId, role: Role) -> bool:
-        """A server of the group whose election time-out elapses stands for election, unless it leads."""
+        """Any member except the leader starts an election when its election timeout elapses."""
         return server in self.servers and role is not Role.LEADER
 
     @rule(cites="§5.2, Figure 2 (followers)")
     def role_to_stand_as(self) -> Role:
-        """To begin an election, a follower becomes a candidate at once."""
+        """To begin an election, a follower converts to candidate."""
         return Role.CANDIDATE
 
     @rule(cites="§5.2")
@@ -73,27 +85,27 @@ class Raft:
 
     @rule(cites="§5.2, Figure 2 (candidates)")
     def vote_of_candidate(self, candidate: ServerId) -> ServerId | None:
-        """A candidate votes for itself, and so for nobody else in its term."""
+        """A candidate votes for itself."""
         return candidate
 
     @rule(cites="§5.2, Figure 2 (candidates)")
-    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:  # noqa: ARG002  # a mutant keeps them
-        """A candidate begins with its own vote: those of an earlier election are void."""
+    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:  # noqa: ARG002
+        """A candidate starts with only its own vote, and discards votes from earlier elections."""
         return self.with_vote(frozenset(), candidate)
 
     @rule(cites="§5.4.1, Figure 2 (RequestVote)")
     def log_told(self, log: Log) -> tuple[int, int]:
-        """A candidate sends the index and the term of the last entry in its log."""
+        """RequestVote carries the index and term of the candidate's last log entry."""
         return last_index(log), term_at(log, last_index(log)) or 0
 
     @rule(cites="§5.1")
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002  # a lease makes one deaf
-        """A server ignores no message, whoever leads."""
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
+        """A server processes every message, even if it has a current leader."""
         return False
 
     @rule(cites="§5.1")
     def term_told(self, payload: Payload) -> int:
-        """A server learns the term that a message carries."""
+        """A server compares the term of every message with its own."""
         return payload.term
 
     @rule(cites="§5.1, Figure 2 (all servers)")
@@ -102,12 +114,12 @@ class Raft:
         return term > current_term
 
     @rule(cites="Figure 2 (state: votedFor)")
-    def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002  # a mutant may keep it
+    def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002
         """A server that adopts a newer term has not voted in it."""
         return None
 
     @rule(cites="§5.1, Figure 2 (all servers)")
-    def role_in_adopted_term(self, role: Role) -> Role:  # noqa: ARG002  # a mutant may keep it
+    def role_in_adopted_term(self, role: Role) -> Role:  # noqa: ARG002
         """A server that discovers a larger term becomes a follower."""
         return Role.FOLLOWER
 
@@ -115,7 +127,7 @@ class Raft:
 
     @rule(cites="§5.1, Figure 2 (RequestVote 1)")
     def request_is_current(self, request: RequestVote, current_term: int) -> bool:
-        """A request of an older term is refused."""
+        """A RequestVote from an older term is rejected."""
         return request.term >= current_term
 
     @rule(cites="§5.2, Figure 2 (RequestVote 2)")
@@ -130,18 +142,18 @@ class Raft:
         return (last_log_term, last_log_index) >= (own_term, last_index(log))
 
     @rule(cites="§5.2, §6")
-    def may_vote(self, server: ServerId) -> bool:  # noqa: ARG002  # a mutant asks whether it is a voter
-        """Every server may vote when asked, even if it does not know that it is a voter."""
+    def may_vote(self, server: ServerId) -> bool:  # noqa: ARG002
+        """Any server may vote, even if its own configuration does not list it as a voter."""
         return True
 
-    @rule(cites="§5.2; etcd's does not: see `Etcd`")
-    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:  # noqa: ARG002  # etcd's asks for a leader
+    @rule(cites="§5.2; etcd differs: see `Etcd`")
+    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:  # noqa: ARG002
         """A server that has not voted may do so, even if it knows the leader of its term."""
         return True
 
     @rule(cites="Figure 2 (RequestVote)")
     def grants_vote(self, request: RequestVote, candidate: ServerId, durable: Durable) -> bool:
-        """A vote is granted if the request is current, the vote is free and the log is up to date."""
+        """A vote requires a current term, no vote for another candidate and an up-to-date log."""
         return (
             self.request_is_current(request, durable.current_term)
             and self.vote_is_free(durable.voted_for, candidate)
@@ -149,7 +161,7 @@ class Raft:
         )
 
     @rule(cites="§5.2, Figure 2 (state: votedFor)")
-    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002  # a mutant keeps the old one
+    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002
         """A server that grants its vote records the candidate."""
         return candidate
 
@@ -160,22 +172,22 @@ class Raft:
 
     @rule(cites="§5.2")
     def with_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
-        """A server's vote counts once, however often its answer arrives."""
+        """Each server's vote counts once, even if its response is duplicated."""
         return votes | {voter}
 
     @rule(cites="§5.2; etcd-io/raft (tracker: RecordVote)")
     def is_first_answer(self, voter: ServerId, otherwise: frozenset[ServerId]) -> bool:
-        """A server's first answer in an election counts: nobody both grants and refuses."""
+        """Only a server's first response in an election counts."""
         return voter not in otherwise
 
     @rule(cites="§5.2")
     def vote_quorum(self) -> int:
-        """A candidate wins with votes from a majority of the servers in the full group."""
+        """A candidate wins with votes from a majority of the full cluster."""
         return majority(len(self.servers))
 
-    @rule(cites="§5.2; LOST as in etcd, whose candidate then gives up: the paper's waits for its time-out")
+    @rule(cites="§5.2; LOST follows etcd, whereas the paper's candidate waits for its timeout")
     def vote_result(self, granted: frozenset[ServerId], refused: frozenset[ServerId]) -> VoteResult:
-        """An election is won with a quorum of votes, lost when too many have refused, else pending."""
+        """An election is won with a quorum of votes, and lost once a quorum is impossible."""
         if len(granted) >= self.vote_quorum():
             return VoteResult.WON
         if len(self.servers) - len(refused) < self.vote_quorum():
@@ -183,20 +195,20 @@ class Raft:
         return VoteResult.PENDING
 
     @rule(cites="§5.2, §8")
-    def entries_on_election(self, term: int) -> tuple[Entry, ...]:  # noqa: ARG002  # a no-op carries its term
-        """A new leader appends nothing of its own."""
+    def entries_on_election(self, term: int) -> tuple[Entry, ...]:  # noqa: ARG002
+        """A new leader appends no entry upon election."""
         return ()
 
     # The leader's side of replication
 
     @rule(cites="§5.3, Figure 2 (leaders)")
     def first_next_index(self, log: Log) -> int:
-        """A new leader begins with the index just after the last one in its log."""
+        """A new leader initializes nextIndex to its last log index plus one."""
         return last_index(log) + 1
 
     @rule(cites="Figure 2 (state: matchIndex, initialized to 0)")
-    def first_match_index(self, log: Log) -> int:  # noqa: ARG002  # a mutant takes its length
-        """A new leader does not know which entries of the others match its log."""
+    def first_match_index(self, log: Log) -> int:  # noqa: ARG002
+        """A new leader initializes matchIndex to 0."""
         return 0
 
     @rule(cites="§5.3, §8")
@@ -211,7 +223,7 @@ class Raft:
 
     @rule(cites="§5.3, Figure 2 (leaders)")
     def entries_to_send(self, log: Log, next_index: int) -> tuple[Entry, ...]:
-        """A leader sends the entries from the next index on: up to a batch of them, or none."""
+        """A leader sends at most one batch of entries, starting at nextIndex."""
         return log[next_index - 1 : next_index - 1 + self.batch]
 
     @rule(cites="§5.3, Figure 2 (AppendEntries)")
@@ -220,8 +232,8 @@ class Raft:
         return next_index - 1, term_at(log, next_index - 1) or 0
 
     @rule(cites="§5.3, Figure 2 (AppendEntries)")
-    def commit_index_told(self, commit_index: int, match_index: int) -> int:  # noqa: ARG002  # etcd's heartbeats tell no more than matches
-        """A leader sends its commit index, whatever entries the follower has."""
+    def commit_index_told(self, commit_index: int, match_index: int) -> int:  # noqa: ARG002
+        """AppendEntries carries the leader's commit index, regardless of the follower's log."""
         return commit_index
 
     @rule(cites="§5.1")
@@ -230,8 +242,8 @@ class Raft:
         return role is Role.LEADER and response.term == current_term
 
     @rule(cites="§5.3, Figure 2 (leaders)")
-    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:  # noqa: ARG002  # a mutant takes it for granted
-        """Only a successful response acknowledges entries, up to the index that it names."""
+    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:  # noqa: ARG002
+        """Only a successful response acknowledges entries, up to the index it carries."""
         return response.match_index if response.success else None
 
     @rule(cites="Figure 2 (state: matchIndex, increases monotonically)")
@@ -244,9 +256,9 @@ class Raft:
         """After an acknowledgement, the leader continues after the last matching entry."""
         return match_index + 1
 
-    @rule(cites="§5.3; the lower limit, for answers that come late or twice, as in etcd")
+    @rule(cites="§5.3; the lower limit, for delayed or duplicated responses, follows etcd")
     def next_index_after_refusal(self, next_index: int, match_index: int) -> int:
-        """After a refusal, the leader goes back one index, but not below the last matching entry."""
+        """After a rejection, the leader decrements nextIndex, but keeps it above matchIndex."""
         return max(next_index - 1, match_index + 1)
 
     # Commitment
@@ -259,7 +271,7 @@ class Raft:
     @rule(cites="§5.3")
     def replicas(self, index: int, leader: ServerId, progress: Collection[Progress]) -> frozenset[ServerId]:
         """An entry is on the leader, and on the followers whose match index reaches it."""
-        return frozenset((leader, *(known.peer for known in progress if known.match_index >= index)))
+        return frozenset((leader, *(follower.peer for follower in progress if follower.match_index >= index)))
 
     @rule(cites="§5.3")
     def is_replicated(self, holders: frozenset[ServerId]) -> bool:
@@ -275,7 +287,7 @@ class Raft:
     def leader_commit_index(
         self, durable: Durable, commit_index: int, leader: ServerId, progress: Collection[Progress]
     ) -> int:
-        """The commit index becomes the largest index that a quorum has, which commits all before it."""
+        """A leader commits up to the last entry of its term that a quorum has stored."""
         for index in range(last_index(durable.log), commit_index, -1):
             if self.is_committed_by_counting(
                 durable.log[index - 1], durable.current_term
@@ -287,22 +299,22 @@ class Raft:
 
     @rule(cites="§5.1, Figure 2 (AppendEntries 1)")
     def accepts_leader(self, term: int, current_term: int) -> bool:
-        """A follower refuses the entries of a leader of an older term."""
+        """A follower rejects AppendEntries from an older term."""
         return term >= current_term
 
-    @rule(cites="§5.1, Figure 2 (AppendEntries 1); etcd's does not: see `EtcdPreVote`")
+    @rule(cites="§5.1, Figure 2 (AppendEntries 1); etcd differs: see `EtcdPreVote`")
     def refuses_old_leader(self) -> bool:
-        """The answer to a leader of an older term refuses its entries, and has the newer term."""
+        """The response to a stale leader is a rejection that carries the newer term."""
         return True
 
     @rule(cites="§5.2, Figure 2 (candidates)")
-    def role_under_leader(self, role: Role) -> Role:  # noqa: ARG002  # a mutant may keep it
-        """A candidate that hears of the leader of its term becomes a follower."""
+    def role_under_leader(self, role: Role) -> Role:  # noqa: ARG002
+        """A candidate that discovers the leader of its term converts to follower."""
         return Role.FOLLOWER
 
     @rule(cites="§5.2")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002  # a lease is held from it
-        """Plain Raft does not remember who the leader is."""
+    def leader_remembered(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002
+        """Basic Raft does not record the current leader."""
         return None
 
     @rule(cites="§5.2, Figure 2 (state: votedFor)")
@@ -310,19 +322,19 @@ class Raft:
         """A server that recognises the leader of its term keeps its vote."""
         return voted_for
 
-    @rule(cites="§5.3; etcd's does not: see `Etcd`")
-    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:  # noqa: ARG002  # etcd's looks at both
-        """A follower compares all entries with its log, even those that it knows to be committed."""
+    @rule(cites="§5.3; etcd differs: see `Etcd`")
+    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:  # noqa: ARG002
+        """A follower never skips the consistency check, even for committed entries."""
         return False
 
     @rule(cites="§5.3, Figure 2 (AppendEntries 2)")
     def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
-        """A follower refuses entries unless its log has the preceding one, with the same term."""
+        """A follower rejects entries unless its log has prevLogTerm at prevLogIndex."""
         return term_at(log, prev_log_index) == prev_log_term
 
     @rule(cites="§5.3, Figure 2 (AppendEntries 3 and 4)")
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:
-        """A conflicting entry is deleted with all that follow it; new ones are appended; the rest stays."""
+        """A follower truncates its log at the first conflict, if any, and appends the new entries."""
         for offset, entry in enumerate(entries):
             index = prev_log_index + offset + 1
             if term_at(log, index) != entry.term:
@@ -335,7 +347,7 @@ class Raft:
         return max(commit_index, min(leader_commit, last_new_index))
 
     @rule(cites="§5.3")
-    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002  # a mutant reports the log's length
+    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002
         """A follower acknowledges up to the last entry of the message, not the end of its log."""
         return prev_log_index + len(entries)
 
@@ -343,12 +355,12 @@ class Raft:
 
     @rule(cites="§5.1, Figure 2 (state: updated on stable storage before responding to RPCs)")
     def survives_crash(self, durable: Durable) -> Durable:
-        """The current term, the vote and the log are on disk before the server answers."""
+        """The current term, the vote and the log are persisted before the server responds."""
         return durable
 
-    @rule(cites="Figure 2 (state: commitIndex, volatile); etcd's is on disk: see `Etcd`")
-    def commit_index_saved(self, commit_index: int) -> int:  # noqa: ARG002  # etcd's saves it
-        """The commit index is in memory only, and begins at 0 after a crash."""
+    @rule(cites="Figure 2 (state: commitIndex, volatile); etcd persists it: see `Etcd`")
+    def commit_index_saved(self, commit_index: int) -> int:  # noqa: ARG002
+        """The commit index is volatile and resets to 0 after a crash."""
         return 0
 
     @rule(cites="§5.2, Figure 2 (state)")

@@ -1,4 +1,8 @@
-"""The state of a server: on disk, in memory, and as an observer notes it (Figure 2, "State")."""
+"""A Raft server's persistent state, volatile state (Figure 2 of the paper) and history variables.
+
+Fields with a trailing underscore are hidden in traces. Stored traces contain the ``__str__`` output, so it
+must not change.
+"""
 
 from collections.abc import Iterable
 from enum import Enum
@@ -16,20 +20,20 @@ class ServerId(ProcessId):
 
 
 class Value(str):
-    """What a client asks to be stored: ``v1``, ``v2``, … No two requests carry the same."""
+    """A client command: ``v1``, ``v2``, … Each request has a distinct value."""
 
     __slots__ = ()
 
 
 class Role(Enum):
-    """The three roles of §5.1, and the one that PreVote adds (`seatrial.model.raft.variants.pre_vote`)."""
+    """The three server states of §5.1, plus PreVote's pre-candidate."""
 
     FOLLOWER = "follower"
     PRE_CANDIDATE = "pre-candidate"
     CANDIDATE = "candidate"
     LEADER = "leader"
 
-    # The value's own hash, without the detour that Enum takes through Python code.
+    # Faster than Enum.__hash__, which is implemented in Python.
     __hash__ = object.__hash__
 
     def __str__(self) -> str:
@@ -38,10 +42,10 @@ class Role(Enum):
 
 @frozen(cache_hash=True)
 class Configuration:
-    """The members of a group, if they can change (`seatrial.model.raft.variants.membership`).
+    """A cluster configuration (§6).
 
-    The `voters` decide; in a joint phase, a majority of the `outgoing` must agree, too. The `learners` only
-    receive the log.
+    A quorum is a majority of `voters` and, during joint consensus, also a majority of `outgoing` (the old
+    voters). `learners` receive the log but do not count towards a quorum.
     """
 
     voters: frozenset[ServerId]
@@ -49,20 +53,20 @@ class Configuration:
     learners: frozenset[ServerId] = frozenset()
 
     def __str__(self) -> str:
-        said = say("voters {}", named(self.voters))
+        text = say("voters {}", named(self.voters))
         if self.outgoing:
-            said = say("joint: {} and {}", named(self.outgoing), named(self.voters))
-        return say("{}, learners {}", said, named(self.learners)) if self.learners else said
+            text = say("joint: {} and {}", named(self.outgoing), named(self.voters))
+        return say("{}, learners {}", text, named(self.learners)) if self.learners else text
 
 
 def named(servers: Iterable[ServerId]) -> Text:
-    """Return a set of servers: ``{n1, n2}``."""
+    """Format a set of servers as ``{n1, n2}``."""
     return say("{{{}}}", joined(", ", sorted(map(str, servers))))
 
 
 @frozen(cache_hash=True)
 class Entry:
-    """One entry of the log: the term in which a leader received it, and a value or a configuration."""
+    """A log entry: a command or configuration, and the term in which the leader received it."""
 
     term: int
     value: Value | Configuration
@@ -72,14 +76,14 @@ class Entry:
 
 
 Log = tuple[Entry, ...]
-"""The entries from index 1 on: the entry at index i is `log[i - 1]`, as the paper counts from 1."""
+"""Log indexes start at 1, as in the paper, so index i is ``log[i - 1]``."""
 
 
 @frozen(cache_hash=True)
 class Durable:
-    """Persistent state: on stable storage before any message is answered.
+    """Persistent state, written to stable storage before responding to an RPC.
 
-    The `commit_index_` is that of a server that is down, if its protocol saves it; else 0.
+    `commit_index_` is nonzero only while a server is down, in variants that persist the commit index.
     """
 
     current_term: int = 0
@@ -90,7 +94,7 @@ class Durable:
 
 @frozen(cache_hash=True)
 class Progress:
-    """A leader's knowledge of one peer, as etcd calls it, too."""
+    """A leader's nextIndex and matchIndex for one peer. The name comes from etcd."""
 
     peer: ServerId
     next_index: int
@@ -102,10 +106,10 @@ class Progress:
 
 @frozen(cache_hash=True)
 class Volatile:
-    """State in memory: lost in a crash. The votes are a candidate's, the progress a leader's.
+    """State lost in a crash. Only candidates use the votes, and only leaders use `progress`.
 
-    `leader` is whom a server heard from, if its protocol remembers that
-    (`seatrial.model.raft.variants.pre_vote`); `silent_leader_` is it after a time-out, if it still counts.
+    In variants that track the current leader, `leader` holds it while its lease lasts. If the variant still
+    remembers the leader after the lease expires, it moves to `silent_leader_`.
     """
 
     role: Role = Role.FOLLOWER
@@ -120,7 +124,7 @@ class Volatile:
         return say("{}, commit index {}", self.role, self.commit_index)
 
     def as_role(self, role: Role) -> "Volatile":
-        """Take a role; the votes of a candidate and the progress of a leader go with the role they are of."""
+        """Return the state in `role`. Changing role resets everything except the commit index."""
         if role is self.role:
             return self
         return Volatile(role=role, commit_index=self.commit_index)
@@ -140,10 +144,9 @@ class Committed:
 
 @frozen(cache_hash=True)
 class History:
-    """What an observer notes about a server: no rule may read it.
+    """History variables, which properties may read but rules must not.
 
-    The paper's properties speak of the past ("at most one leader can be *elected*", an entry
-    *committed in a given term*); crashes would make a state forget it.
+    The paper's properties refer to past elections and commits, which a crash would erase from ordinary state.
     """
 
     elected: tuple[int, ...] = ()
@@ -153,7 +156,7 @@ class History:
 
 @frozen(cache_hash=True)
 class Server:
-    """One server of the group; `volatile` is None while it is crashed."""
+    """The local state of one server. `volatile` is None while the server is down."""
 
     id: ServerId
     durable: Durable = Durable()
@@ -164,9 +167,9 @@ class Server:
         return self.volatile is not None and self.volatile.role is Role.LEADER
 
     def progress_of(self, peer: ServerId) -> Progress | None:
-        """Return what a leader knows of a peer; None if it does not lead, or the peer is none of its own."""
-        known = self.volatile.progress if self.volatile is not None and self.leads() else ()
-        for progress in known:
+        """Return the indexes for `peer`, or None unless this server is a leader that tracks it."""
+        peers = self.volatile.progress if self.volatile is not None and self.leads() else ()
+        for progress in peers:
             if progress.peer == peer:
                 return progress
         return None

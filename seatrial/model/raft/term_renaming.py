@@ -1,12 +1,12 @@
-"""Renaming terms, so that a group with endless elections has finitely many states.
+"""Normalize terms, so that a cluster with unbounded elections has a finite state space.
 
-Each election increments a term, so a run of elections never returns to a state. But rules only compare
-terms, and add one to a server's own. So two states are equivalent if they differ in nothing but a renaming
-of terms that keeps their order, keeps 0, and keeps successors of current terms.
+Every election increments a term, so repeated elections never revisit a state and a liveness check would find
+no cycle. However, the rules only compare terms and increment the current one. Two states are therefore
+equivalent under any renaming of terms that preserves their order, term 0 and the successors of current terms.
 
-Here the lowest current term becomes as low as possible, and higher terms keep their distance to it. Lower
-terms, which no server will enter again, become 1, 2, … in their order. The observer's history is left out.
-Properties used with this must not read it, and may only compare terms.
+Terms below the lowest current term, which no server can enter again, are renumbered 1, 2, … The others are
+shifted down by a common offset. History variables are cleared, so properties must not read them, and may only
+compare terms.
 """
 
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ from seatrial.core.text import say
 from seatrial.model.raft.state import History, Server
 
 TERMS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
-"""The fields that hold a term, whatever they are a field of."""
+"""Names of the fields that hold a term, in any class."""
 
 
 def normal(world: World) -> World:
@@ -33,36 +33,36 @@ def normal(world: World) -> World:
     renaming = _renaming(World(local_states, world.messages))
     if all(old == new for old, new in renaming.items()):
         return World(local_states, world.messages)
-    messages = tuple(_renamed(message, renaming) for message in world.messages)
+    messages = tuple(_rename_terms(message, renaming) for message in world.messages)
     return World(
-        tuple(_renamed(local, renaming) for local in local_states), tuple(sorted(messages, key=order_of))
+        tuple(_rename_terms(local, renaming) for local in local_states), tuple(sorted(messages, key=order_of))
     )
 
 
 def told(before: World, after: World) -> str:
-    """Return how the terms of two worlds differ that are otherwise the same."""
-    return say("every current term + {}", _lowest(after) - _lowest(before))
+    """Describe the term offset between two equivalent states. Replay compares this text exactly."""
+    return say("every current term + {}", _lowest_term(after) - _lowest_term(before))
 
 
 ENDLESS_TERMS = Quotient(normal, told)
 
 
-def _lowest(world: World) -> int:
-    return min(local.durable.current_term for local in world.locals if isinstance(local, Server))
+def _lowest_term(state: World) -> int:
+    return min(local.durable.current_term for local in state.locals if isinstance(local, Server))
 
 
-def _renaming(world: World) -> Mapping[int, int]:
-    lowest = _lowest(world)
-    terms = frozenset[int]().union(*map(_terms_in, (*world.locals, *world.messages)))
+def _renaming(state: World) -> Mapping[int, int]:
+    lowest = _lowest_term(state)
+    terms = frozenset[int]().union(*map(_terms_in, (*state.locals, *state.messages)))
     past = {term: number for number, term in enumerate(sorted(terms - {0}), start=1) if term < lowest}
-    # Term 0, in which no server was ever elected, stays apart from all others.
+    # Term 0 never has a leader, so no other term may map to it.
     shift = lowest - len(past) - 1 if lowest else 0
     return {0: 0} | past | {term: term - shift for term in terms if term >= max(lowest, 1)}
 
 
 @cache
 def _terms_in(value: Any) -> frozenset[int]:
-    """Return the terms in a frozen value; few values have many states."""
+    """Return the terms in an immutable value. Memoized because many states share each value."""
     if attrs.has(type(value)):
         fields = [(field.name, getattr(value, field.name)) for field in attrs.fields(type(value))]
         own = frozenset(inner for name, inner in fields if name in TERMS)
@@ -72,16 +72,16 @@ def _terms_in(value: Any) -> frozenset[int]:
     return frozenset()
 
 
-def _renamed(value: Any, renaming: Mapping[int, int]) -> Any:
+def _rename_terms(value: Any, renaming: Mapping[int, int]) -> Any:
     if attrs.has(type(value)):
         fields = {
-            field.name: renaming[inner] if field.name in TERMS else _renamed(inner, renaming)
+            field.name: renaming[inner] if field.name in TERMS else _rename_terms(inner, renaming)
             for field in attrs.fields(type(value))
             for inner in [getattr(value, field.name)]
         }
         return type(value)(**fields)
     if isinstance(value, tuple):
-        return tuple(_renamed(inner, renaming) for inner in value)
+        return tuple(_rename_terms(inner, renaming) for inner in value)
     if isinstance(value, frozenset):
-        return frozenset(_renamed(inner, renaming) for inner in value)
+        return frozenset(_rename_terms(inner, renaming) for inner in value)
     return value

@@ -1,12 +1,11 @@
-"""Assumptions on time, without a clock: when an election time-out may pass.
+"""Timing assumptions, modelled without a clock as guards on timeout actions.
 
-A time-out is a joint action: the event at one server, and at each server connected to it an event that is
-possible only if that server did not prevent the time-out. So an assumption on time is a condition on a
-step. Where links can be cut, there is one action for each set of cut links, and the environment confirms
-the set.
+A timeout is a joint action: the timeout event at one server, plus a guard event at each connected peer that
+can disable the step. If links can be cut, there is one action for each set of cut links, and the environment
+process enables the one that matches its state.
 
-Two servers are connected if their link is neither cut nor severed. Fast messages are *urgent* actions, for
-which *patient* ones wait (`seatrial.core.system.ActionKind`).
+To make messages faster than timeouts, deliveries are marked ``urgent`` and timeouts ``patient``, that is,
+disabled while an urgent action is enabled (see `seatrial.core.system.ActionKind`).
 """
 
 from collections.abc import Iterator
@@ -35,21 +34,22 @@ Parts = tuple[tuple[ProcessId, Event], ...]
 
 
 class Timing(Enum):
-    """The assumptions on time."""
+    """When an election timeout can fire, for example ``RaftBounds(timing=Timing.BROADCAST)``."""
 
     ANY = "any"
-    """Time may run out whenever it likes."""
+    """At any time: the system is fully asynchronous."""
     HEARTBEATS = "heartbeats"
-    """It does not run out at a server that is connected to a leader: heartbeats arrive in time (§5.2)."""
+    """Only at a server with no link to a leader, because heartbeats arrive in time (§5.2)."""
     BROADCAST = "broadcast"
-    """Nor while a message can arrive: broadcast time is far below the election time-out (§5.6)."""
+    """As HEARTBEATS, and only when no message is deliverable: broadcasts are much faster (§5.6)."""
     TOGETHER = "together"
-    """It runs out at all servers in the same moment, when nothing can arrive any more and none of them leads:
-    there is no randomness (§9.3)."""
+    """At all servers simultaneously, when there is no leader and no deliverable message. This models timeouts
+    without randomization (§9.3).
+    """
 
     @property
     def outlasts_broadcast(self) -> bool:
-        """Return whether all messages arrive before a time-out."""
+        """Whether all deliverable messages arrive before a timeout."""
         return self in {Timing.BROADCAST, Timing.TOGETHER}
 
 
@@ -59,7 +59,7 @@ ASKED: dict[Timing, Event | None] = {
     Timing.BROADCAST: DoesNotLead(),
     Timing.TOGETHER: DoesNotLead(),
 }
-"""What every server that it is connected to must take for a server's time to run out."""
+"""The guard event that must be enabled at every connected peer for a server to time out."""
 
 BEGINS = {
     Role.CANDIDATE: "{} times out and becomes a candidate",
@@ -69,7 +69,10 @@ BEGINS = {
 
 @frozen
 class Clockwork:
-    """The time-outs of all `servers`, members or not; `frail` are the links that can be cut in the run."""
+    """Generates the timeout actions of all `servers`, including non-members.
+
+    `severed` links are permanently down, and `frail` links can be cut during a run.
+    """
 
     servers: tuple[ServerId, ...]
     rules: Raft
@@ -78,74 +81,76 @@ class Clockwork:
     frail: frozenset[Link]
 
     def kinds(self) -> Iterator[ActionKind]:
-        """Yield the kinds of action, mild first: those of leases and quorums where the protocol has them."""
+        """Yield election timeouts and, with CheckQuorum, lease expiries and quorum checks."""
         together = self.timing is Timing.TOGETHER
-        time_outs = (
-            (self._shared(),) if together else tuple(a for s in self.servers for a in self._elections(s))
+        timeouts = (
+            (self._shared_timeout(),)
+            if together
+            else tuple(action for server in self.servers for action in self._elections(server))
         )
         patient = self.timing.outlasts_broadcast
-        yield ActionKind("time-out", "a server starts an election", time_outs, patient=patient)
+        yield ActionKind("time-out", "a server starts an election", timeouts, patient=patient)
         if isinstance(self.rules, CheckQuorum):
-            leases = tuple(action for server in self.servers for action in self._leases(server))
+            leases = tuple(action for server in self.servers for action in self._lease_expiries(server))
             yield ActionKind(
                 "lease", "a server has not heard from its leader for a while", leases, patient=patient
             )
-            quorums = tuple(action for server in self.servers for action in self._quorums(server))
-            yield ActionKind("quorum", "a leader checks from whom it heard", quorums, patient=patient)
+            quorums = tuple(action for server in self.servers for action in self._quorum_checks(server))
+            yield ActionKind("quorum", "a leader checks whether a quorum is active", quorums, patient=patient)
 
-    def _shared(self) -> Action:
+    def _shared_timeout(self) -> Action:
         parts = tuple((server, SharedTimeout()) for server in self.servers)
         return Action("time-out", parts, sentence="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
-        begins = BEGINS[self.rules.role_to_stand_as()]
-        for others, word, who in self._silent(server):
-            parts = ((server, ElectionTimeout()), *word, *others)
-            yield Action("time-out", parts, sentence=say(begins, who))
+        template = BEGINS[self.rules.role_to_stand_as()]
+        for peer_guards, link_guard, label in self._guards(server):
+            parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
+            yield Action("time-out", parts, sentence=say(template, label))
 
-    def _leases(self, server: ServerId) -> Iterator[Action]:
-        for others, word, who in self._silent(server):
-            sentence = say("{} has not heard from its leader for the minimum election time-out", who)
-            yield Action("lease", ((server, LeaderTimeout()), *word, *others), sentence=sentence)
+    def _lease_expiries(self, server: ServerId) -> Iterator[Action]:
+        for peer_guards, link_guard, label in self._guards(server):
+            description = say("{} has not heard from its leader for the minimum election time-out", label)
+            yield Action(
+                "lease", ((server, LeaderTimeout()), *link_guard, *peer_guards), sentence=description
+            )
 
-    def _quorums(self, leader: ServerId) -> Iterator[Action]:
-        for connected, word, who in self._surroundings(leader):
+    def _quorum_checks(self, leader: ServerId) -> Iterator[Action]:
+        for connected, link_guard, label in self._connectivity(leader):
             for heard in subsets(connected):
-                silent = tuple((peer, IsDown()) for peer in connected if peer not in heard)
-                parts = ((leader, QuorumTimeout(frozenset(heard))), *word, *silent)
-                from_whom = "{}" if heard else "nobody"
-                sentence = say(f"{{}} has heard from {from_whom} during an election time-out", who, heard)
-                yield Action("quorum", parts if self._is_timed else parts[:1], sentence=sentence)
+                down_guards = tuple((peer, IsDown()) for peer in connected if peer not in heard)
+                parts = ((leader, QuorumTimeout(frozenset(heard))), *link_guard, *down_guards)
+                senders = "{}" if heard else "nobody"
+                description = say(f"{{}} has heard from {senders} during an election time-out", label, heard)
+                yield Action("quorum", parts if self._is_timed else parts[:1], sentence=description)
 
     @property
     def _is_timed(self) -> bool:
         return self.timing is not Timing.ANY
 
-    def _silent(self, server: ServerId) -> Iterator[tuple[Parts, Parts, str]]:
-        """Yield the conditions of a server's time-out, and how to name the server then."""
-        asked = ASKED[self.timing]
-        for connected, word, who in self._surroundings(server):
-            yield tuple((peer, asked) for peer in connected if asked is not None), word, who
+    def _guards(self, server: ServerId) -> Iterator[tuple[Parts, Parts, str]]:
+        """Yield (peer guards, link guard, server label) for each way that `server` can time out."""
+        guard = ASKED[self.timing]
+        for connected, link_guard, label in self._connectivity(server):
+            yield tuple((peer, guard) for peer in connected if guard is not None), link_guard, label
 
-    def _surroundings(self, server: ServerId) -> Iterator[tuple[tuple[ServerId, ...], Parts, str]]:
-        """Yield the peers that a server may be connected to, the environment's part, and how to name the
-        server.
-        """
+    def _connectivity(self, server: ServerId) -> Iterator[tuple[tuple[ServerId, ...], Parts, str]]:
+        """Yield (connected peers, link guard, server label) for each possible set of cut links."""
         linked = tuple(
             peer for peer in self.servers if peer != server and frozenset((server, peer)) not in self.severed
         )
         if not self._is_timed:
             yield linked, (), server
             return
-        frail = tuple(peer for peer in linked if frozenset((server, peer)) in self.frail)
-        for cut in subsets(frail):
+        cuttable = tuple(peer for peer in linked if frozenset((server, peer)) in self.frail)
+        for cut in subsets(cuttable):
             links = frozenset(frozenset((server, peer)) for peer in cut)
-            word = ((ENVIRONMENT, AreCut(server, links)),) if frail else ()
-            who = say("{}, cut off from {},", server, cut) if cut else server
-            yield tuple(peer for peer in linked if peer not in cut), word, who
+            link_guard = ((ENVIRONMENT, AreCut(server, links)),) if cuttable else ()
+            label = say("{}, cut off from {},", server, cut) if cut else server
+            yield tuple(peer for peer in linked if peer not in cut), link_guard, label
 
 
 def subsets(servers: tuple[ServerId, ...]) -> Iterator[tuple[ServerId, ...]]:
-    """Yield every subset of some servers, the smallest first."""
+    """Yield every subset of `servers`, smallest first."""
     for size in range(len(servers) + 1):
         yield from combinations(servers, size)

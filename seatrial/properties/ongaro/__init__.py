@@ -1,1 +1,1 @@
-"""Ongaro's specification of Raft: its properties and its scenario."""
+"""The properties and the scenario for the port of Ongaro's TLA+ specification of Raft."""

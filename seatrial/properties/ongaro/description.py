@@ -1,4 +1,4 @@
-"""How the values of Ongaro's specification are shown: as those of a Raft group."""
+"""Format the states of the ``ongaro`` scenario for traces, in the style of the main Raft model."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -17,11 +17,11 @@ FATES = {
     "remove-conflict": "read",
     "append-entry": "read",
 }
-"""What becomes of a message, by the kind of action; in any other it is received."""
+"""The effect of each action kind on its message. The default is "received"."""
 
 
 class OngaroDescription(RaftDescription):
-    """Describes the servers of the specification; their messages are those of `seatrial.model.raft`."""
+    """Formats the specification's servers. Message formatting is inherited."""
 
     def summary(self, local: Any) -> str | None:
         if not isinstance(local, Server):
@@ -40,16 +40,16 @@ class OngaroDescription(RaftDescription):
             ("log", told_log(durable.log)),
             ("commit index", volatile.commit_index),
             ("votes", named(volatile.votes_granted)),
-            ("answers", named(volatile.votes_responded)),
+            ("responses", named(volatile.votes_responded)),
             *_indexes(volatile),
         ]
 
-    def is_down(self, local: Any) -> bool:  # noqa: ARG002  # a restart is one step
-        """A server is never down."""
+    def is_down(self, local: Any) -> bool:  # noqa: ARG002
+        """Return False, because a restart is a single step."""
         return False
 
-    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:  # noqa: ARG002  # as above
-        """The specification has no history of elections."""
+    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:  # noqa: ARG002
+        """Return None, because explanations need history variables that this model lacks."""
         return None
 
     def fate(self, action: Any) -> str | None:
@@ -59,8 +59,11 @@ class OngaroDescription(RaftDescription):
 def _indexes(volatile: Volatile) -> Fields:
     peers = sorted(volatile.progress, key=lambda progress: progress.peer)
     return [
-        (say("progress of {}", one.peer), say("next {}, match {}", one.next_index, one.match_index))
-        for one in peers
+        (
+            say("progress of {}", progress.peer),
+            say("next {}, match {}", progress.next_index, progress.match_index),
+        )
+        for progress in peers
     ]
 
 

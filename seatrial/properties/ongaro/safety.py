@@ -1,7 +1,7 @@
-"""Properties of Ongaro's specification of Raft, each about one state, as it keeps no history.
+"""Safety and reachability properties for Ongaro's TLA+ specification of Raft.
 
-The dissertation proves them with history variables, which the model leaves out. Unlike in
-`seatrial.model.raft`, a commit index can decrease without a restart: that is a witness below.
+The dissertation states them with history variables. The port omits those, so these versions use only current
+state. Unlike in `seatrial.model.raft`, the commit index can decrease without a restart.
 """
 
 from functools import cache
@@ -16,8 +16,8 @@ from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 
 
-def _leading_and_committed(server: Server) -> Server:
-    """See the term, the log, the commit index, and whether the server leads."""
+def _leadership_and_log(server: Server) -> Server:
+    """Project a server onto its term, log, commit index and whether it is leader."""
     role = Role.LEADER if server.leads() else Role.FOLLOWER
     return _server(
         server.id, server.durable.current_term, server.durable.log, role, server.volatile.commit_index
@@ -29,7 +29,7 @@ def _server(name: ServerId, term: int, log: Log, role: Role, commit_index: int) 
     return Server(name, Durable(current_term=term, log=log), Volatile(frozenset(), role, commit_index))
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.2", sees=_leading_and_committed)
+@always(Shape.PAIR, Server, cites="Figure 3, §5.2", sees=_leadership_and_log)
 def election_safety(a: Server, b: Server) -> Finding:
     """No two servers lead the same term at the same time."""
     if a.id == b.id or not a.leads() or not b.leads():
@@ -38,7 +38,7 @@ def election_safety(a: Server, b: Server) -> Finding:
     return say("{} and {} both lead term {}", a.id, b.id, term) if term == b.durable.current_term else None
 
 
-# These two look at ids, terms, logs and who leads, which both models have under the same names.
+# These two read only ids, terms, logs and leadership, which both models expose under the same names.
 log_matching = evolve(raft_safety.log_matching, of=Server)
 leader_append_only = evolve(raft_steps.leader_append_only, of=Server)
 
@@ -52,25 +52,29 @@ def commit_index_within_log(server: Server) -> Finding:
     return say("{} has commit index {}, and its log ends at index {}", server.id, commit_index, last)
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", sees=_leading_and_committed, itself=True)
+@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", sees=_leadership_and_log, itself=True)
 def state_machine_safety(a: Server, b: Server) -> Finding:
     """Two servers have the same entry at every index that both know to be committed."""
-    for index, (mine, other) in enumerate(zip(_committed(a), _committed(b), strict=False), start=1):
-        if mine != other:
+    for index, (entry_a, entry_b) in enumerate(zip(_committed(a), _committed(b), strict=False), start=1):
+        if entry_a != entry_b:
             return say(
-                "at index {}, {} has committed {} and {} has committed {}", index, a.id, mine, b.id, other
+                "at index {}, {} has committed {} and {} has committed {}",
+                index,
+                a.id,
+                entry_a,
+                b.id,
+                entry_b,
             )
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4", sees=_leading_and_committed, itself=True)
+@always(Shape.PAIR, Server, cites="Figure 3, §5.4", sees=_leadership_and_log, itself=True)
 def leader_completeness(a: Server, b: Server) -> Finding:
     """A leader's log has every entry that a server of its term, or an older one, knows to be committed.
 
-    An entry is owed to the leaders of terms higher than the one *in which it was committed*. No state
-    tells that term, but it is at most the current term of whoever knows; if it is the leader's own
-    term, the leader itself has committed the entry. A leader of an older term than `a`'s may
-    have been deposed before, and is owed nothing.
+    The paper requires an entry in leaders of terms above the one in which it was committed. That term is not
+    recorded, but it is at most `a`'s current term. If it equals the leader's term, that leader committed the
+    entry itself. A leader with an older term than `a` may already be deposed, so it is exempt.
     """
     if not b.leads() or b.durable.current_term < a.durable.current_term:
         return None

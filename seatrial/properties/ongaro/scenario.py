@@ -1,4 +1,4 @@
-"""The scenario `ongaro`: the specification that TLC checks, checked here."""
+"""The ``ongaro`` scenario, whose state counts can be compared with TLC's on ``raft.tla``."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -16,19 +16,19 @@ NEEDS_ENTRIES = ("entry-committed", "commit-index-goes-back", "append-entry", "r
 PARAMETERS = (
     Parameter("servers", "servers in the group", 3, least=1, most=7),
     Parameter("terms", "the highest term (terms start at 1)", 2, least=1),
-    Parameter("entries", "entries in the longest log", 1, enables=NEEDS_ENTRIES),
+    Parameter("entries", "maximum log length", 1, enables=NEEDS_ENTRIES),
     Parameter(
         "values",
-        "different values that clients write, each as often as they like",
+        "distinct client values; each can be submitted repeatedly",
         1,
         most=MAX_SIZE,
         enables=NEEDS_ENTRIES,
     ),
-    Parameter("in-flight", "messages in flight at once, copies counted", 1, least=1),
+    Parameter("in-flight", "maximum messages in flight, including copies", 1, least=1),
     Parameter("copies", "copies of one message in flight", 1, least=1),
     Parameter(
         "restarts",
-        "1: servers may restart, as often as they like; 0: they do not",
+        "1 allows unlimited restarts, 0 forbids them",
         1,
         most=1,
         enables=("commit-index-goes-back",),
@@ -37,7 +37,7 @@ PARAMETERS = (
 
 
 def build_ongaro(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-    """Return the specification's system with these parameters; it knows one protocol only."""
+    """Build the system from parameter values. Mutants are not supported."""
     assert protocol is None, "the specification has no rules that a mutant could override"
     return ongaro_group(OngaroBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}))
 

@@ -1,1 +1,1 @@
-"""Raft: its properties, scenarios and hunts, and how its values are described."""
+"""Properties, scenarios, mutation tests and trace formatting for the Raft model."""

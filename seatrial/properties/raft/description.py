@@ -1,4 +1,4 @@
-"""How the values of a Raft group are shown: "leader of term 2, log [1:v1 2:v2], commit 1"."""
+"""Format Raft states and messages for traces and diagrams: "leader of term 2, log [1:v1], commit 1"."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -21,17 +21,17 @@ from seatrial.properties.raft.sentences import plainly
 
 
 def told_entry(entry: Entry) -> Text:
-    """Return an entry as its term and its value: ``2:v1``."""
+    """Format an entry as ``term:value``."""
     return say("{}:{}", entry.term, entry.value)
 
 
 def told_log(log: Log) -> Text:
-    """Return a log: ``[1:v1 2:v2]``."""
+    """Format a log as ``[1:v1 2:v2]``."""
     return say("[{}]", joined(" ", map(told_entry, log)))
 
 
 class RaftDescription(Description):
-    """Describes servers, their messages, and an environment that cuts links; `severed` are cut for ever."""
+    """Formats servers, messages and fault counters. `severed` links are always drawn as cut."""
 
     def __init__(self, severed: tuple[Link, ...] = ()) -> None:
         self.severed = severed
@@ -41,7 +41,7 @@ class RaftDescription(Description):
 
     def summary(self, local: Any) -> str | None:
         if isinstance(local, Environment):
-            return _brought(local)
+            return _summarize_environment(local)
         if not isinstance(local, Server):
             return None
         durable, volatile = local.durable, local.volatile
@@ -52,7 +52,7 @@ class RaftDescription(Description):
 
     def fields(self, local: Any) -> Fields | None:
         if isinstance(local, Environment):
-            return [*_counts(local), ("cut", _links(local))]
+            return [*_counts(local), ("cut", _format_cut_links(local))]
         if not isinstance(local, Server):
             return None
         durable, history = local.durable, local.history
@@ -63,12 +63,12 @@ class RaftDescription(Description):
             ("log", told_log(durable.log)),
         ]
         if local.volatile is not None:
-            fields += _in_memory(local.volatile)
+            fields += _volatile_fields(local.volatile)
         if history.elected:
             fields.append(("elected in terms", history.elected))
         if history.committed:
-            told = [say("{} at {}", told_entry(one.entry), one.index) for one in history.committed]
-            fields.append(("took for committed", told))
+            commits = [say("{} at {}", told_entry(item.entry), item.index) for item in history.committed]
+            fields.append(("known committed", commits))
         if history.pre_votes_as_leader:
             fields.append(("pre-votes granted as leader, in terms", history.pre_votes_as_leader))
         return fields
@@ -77,9 +77,9 @@ class RaftDescription(Description):
         if not isinstance(local, Server):
             return None
         durable, volatile = local.durable, local.volatile
-        final = {one.index for one in local.history.committed}
+        committed = {commit.index for commit in local.history.committed}
         if volatile is not None:
-            final = set(range(1, volatile.commit_index + 1))
+            committed = set(range(1, volatile.commit_index + 1))
         role = "down" if volatile is None else volatile.role
         note: str = vote_of(durable) or ""
         if volatile is not None and volatile.role in STANDING:
@@ -90,7 +90,7 @@ class RaftDescription(Description):
             epoch=durable.current_term,
             note=note,
             boxes=tuple(
-                Box(str(entry.value), entry.term, index in final)
+                Box(str(entry.value), entry.term, index in committed)
                 for index, entry in enumerate(durable.log, 1)
             ),
             stands_out=local.leads(),
@@ -116,7 +116,7 @@ class RaftDescription(Description):
     def is_down(self, local: Any) -> bool:
         return isinstance(local, Server) and local.volatile is None
 
-    def message(self, message: Message) -> str | None:  # noqa: PLR0911  # a case a line
+    def message(self, message: Message) -> str | None:  # noqa: PLR0911  # one return per message type
         match message.payload:
             case RequestVote(term):
                 return say("RequestVote, term {}", term)
@@ -127,8 +127,8 @@ class RaftDescription(Description):
             case PreVoteResponse(term, granted):
                 return say("pre-vote granted, term {}" if granted else "pre-vote refused, term {}", term)
             case AppendEntries(term, entries=entries):
-                what = "append {1}, term {0}" if entries else "heartbeat, term {0}"
-                return say(what, term, told_log(entries))
+                template = "append {1}, term {0}" if entries else "heartbeat, term {0}"
+                return say(template, term, told_log(entries))
             case AppendEntriesResponse(term, success, match_index):
                 return say("has up to {1}, term {0}" if success else "refused, term {0}", term, match_index)
         return None
@@ -150,7 +150,7 @@ IN_OFFICE = {Role.LEADER, Role.CANDIDATE}
 
 
 def summary_of(durable: Durable, role: Role, votes: frozenset[ServerId], commit_index: int) -> Text:
-    """Return one line about a server that is up."""
+    """Return a one-line summary of a running server."""
     return clauses(
         say("{} of term {}" if role in IN_OFFICE else "{} in term {}", role, durable.current_term),
         say("votes of {}", named(votes)) if role in STANDING else None,
@@ -161,12 +161,12 @@ def summary_of(durable: Durable, role: Role, votes: frozenset[ServerId], commit_
 
 
 def vote_of(durable: Durable) -> Text | None:
-    """Return for whom a server voted in its term, if it did."""
+    """Format votedFor, or return None if the server has not voted in its term."""
     return say("voted for {}", durable.voted_for) if durable.voted_for else None
 
 
-def _in_memory(volatile: Volatile) -> Fields:
-    """Return the fields of a server's memory that matter in its role."""
+def _volatile_fields(volatile: Volatile) -> Fields:
+    """Return the volatile fields that are relevant to the server's role."""
     fields: list[tuple[str, Any]] = [("commit index", volatile.commit_index)]
     if volatile.votes_granted or volatile.role in STANDING:
         fields.append(("votes", named(volatile.votes_granted)))
@@ -176,26 +176,29 @@ def _in_memory(volatile: Volatile) -> Fields:
         fields.append(("follows", volatile.leader))
     peers = sorted(volatile.progress, key=lambda progress: progress.peer)
     fields += [
-        (say("progress of {}", one.peer), say("next {}, match {}", one.next_index, one.match_index))
-        for one in peers
+        (
+            say("progress of {}", progress.peer),
+            say("next {}, match {}", progress.next_index, progress.match_index),
+        )
+        for progress in peers
     ]
     return fields
 
 
 def _counts(environment: Environment) -> Fields:
-    """Return the counts of the environment."""
+    """Return the nonzero request and fault counters."""
     names = ("requests", "crashes", "losses", "duplicates", "cuts", "changes")
     return [(name, count) for name in names if (count := getattr(environment, name))]
 
 
-def _links(environment: Environment) -> str:
+def _format_cut_links(environment: Environment) -> str:
     return joined("; ", sorted(listed(sorted(link)) for link in environment.cut_links)) or "nothing"
 
 
-def _brought(environment: Environment) -> str:
-    brought = joined(", ", (say(f"{name} {{}}", count) for name, count in _counts(environment)))
-    cut = [say("cut: {}", _links(environment))] if environment.cut_links else []
-    return joined("; ", [brought, *cut] if brought else cut) or "nothing yet"
+def _summarize_environment(environment: Environment) -> str:
+    counts = joined(", ", (say(f"{name} {{}}", count) for name, count in _counts(environment)))
+    cut = [say("cut: {}", _format_cut_links(environment))] if environment.cut_links else []
+    return joined("; ", [counts, *cut] if counts else cut) or "nothing yet"
 
 
 RAFT_DESCRIPTION = RaftDescription()

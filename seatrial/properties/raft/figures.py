@@ -1,6 +1,6 @@
-"""The paper's figures as scenarios: groups that begin as they are drawn. n1 is the paper's S1.
+"""Scenarios that start from Figures 7 and 8 of the Raft paper. Server n1 is the paper's S1.
 
-They are no part of the catalogue, and checked by name: ``seatrial.properties.raft.figures:figure_8``.
+They are not in the catalogue, so refer to them by path: ``seatrial.properties.raft.figures:figure_8``.
 """
 
 from collections.abc import Mapping
@@ -31,21 +31,21 @@ FIGURE_7: tuple[Reign, ...] = (
     (N5, [()] * 2),
     (N1, []),
 )
-"""The leaders of terms 1 to 8, and who got each of their entries. n1 is the leader at the top of the figure,
-n2 to n7 are its followers (a) to (f).
+"""The leaders of terms 1 to 8 and the recipients of their entries. n1 is the figure's leader, and n2 to n7
+are followers (a) to (f).
 """
 
 FIGURE_8: tuple[Reign, ...] = ((N2, [(N1, N3, N4, N5)]), (N1, []))
 """All servers have an entry of term 1, and S1 leads term 2."""
 
 
-def drawn(reigns: tuple[Reign, ...]) -> Build:
-    """Return the function that builds a group in which these leaders have come and gone."""
+def drawn(terms: tuple[Reign, ...]) -> Build:
+    """Return a build function for a cluster that starts after the given terms."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         bounds = bounds_of(parameters)
-        opening = with_logs(raft_group(bounds), reigns)
-        return evolve(raft_group(bounds, protocol or Raft), initial_locals=opening.initial_locals)
+        setup = with_logs(raft_group(bounds), terms)
+        return evolve(raft_group(bounds, protocol or Raft), initial_locals=setup.initial_locals)
 
     return build
 
@@ -53,7 +53,7 @@ def drawn(reigns: tuple[Reign, ...]) -> Build:
 figure_7 = evolve(
     RAFT,
     name="figure-7",
-    sentence="A new leader finds logs that lack entries, and logs that have others (Figure 7).",
+    sentence="A new leader's followers have missing and conflicting entries (Figure 7).",
     parameters=with_defaults(
         RAFT_PARAMETERS, servers=7, terms=8, entries=12, batch=12, requests=24, in_flight=None
     ),
@@ -65,7 +65,7 @@ figure_7 = evolve(
 figure_8 = evolve(
     RAFT,
     name="figure-8",
-    sentence="An entry of an older term is on a majority, and is overwritten all the same (Figure 8).",
+    sentence="An entry from an older term is overwritten although a majority stores it (Figure 8).",
     parameters=with_defaults(
         RAFT_PARAMETERS, servers=5, terms=6, entries=3, requests=4, crashes=3, in_flight=None
     ),
@@ -77,8 +77,8 @@ figure_8 = evolve(
 figure_8_of_three = evolve(
     figure_8,
     name="figure-8-of-three",
-    sentence="Two leaders have come and gone, and each has an entry that nobody else has.",
+    sentence="Two successive leaders each have an unreplicated entry.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=4, entries=1, requests=2),
     build=drawn(((N1, [()]), (N3, [()]))),
 )
-"""From (b) of the figure on, in the smallest group that shows it."""
+"""Figure 8 from stage (b), in the smallest cluster that exhibits the problem."""

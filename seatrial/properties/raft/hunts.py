@@ -1,8 +1,8 @@
-"""The hunts for mutants of Raft: the property that each violates, and bounds that suffice.
+"""Mutation tests for Raft: each mutant, the property it violates, and bounds that expose the bug.
 
-Other bounds are those of the scenario. With the same bounds, the correct group is exhausted, too, but for a
-hunt with `late`. Mutants that violate only liveness properties are in
-`seatrial.properties.raft.liveness_scenarios`.
+Other parameters keep the scenario's defaults. The correct protocol is searched exhaustively with the same
+bounds as a control, except in tests with ``late``. Those are too large, and use macro-step search with that
+many delayed messages. Liveness mutants are tested in `seatrial.properties.raft.liveness_scenarios`.
 """
 
 from seatrial.core.scenario import hunt
@@ -32,7 +32,7 @@ FIGURE_8: Given = {"terms": 4, "entries": 1, "requests": 2}
 FIVE_SERVERS: Given = {"servers": 5, "terms": 3, "entries": 2, "requests": 4, "in-flight": None}
 
 FEW_UPHEAVALS = {"crash": 0.05, "time-out": 0.05}
-"""For walks: a change takes many steps, in which the leader must neither crash nor be replaced."""
+"""Action weights for random walks. A configuration change needs many steps under the same leader."""
 
 
 RAFT_HUNTS = (

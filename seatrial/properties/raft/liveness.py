@@ -1,7 +1,8 @@
-"""The liveness properties of a Raft group, and their fairness.
+"""Liveness properties of Raft and their fairness assumptions.
 
-They need two assumptions (§5.6). Which time-outs do *not* happen is part of the scenario:
-`seatrial.model.raft.timing`. Which actions must eventually happen is the fairness of the property.
+Raft makes progress only under timing assumptions (§5.6). The scenario restricts when timeouts can fire
+(`seatrial.model.raft.timing`), and each property's fairness specifies which actions must eventually happen. A
+property function returns None if its goal holds, and otherwise a message explaining why it does not.
 """
 
 from seatrial.core.liveness import Fairness, Lack, always_eventually, eventually, eventually_always, leads_to
@@ -11,28 +12,28 @@ from seatrial.model.raft.state import Configuration, Log, Role, Server, ServerId
 from seatrial.properties.raft import views as raft_views
 
 DELIVERED = Fairness(
-    "strong on the delivery of each message; weak on what a leader sends to each peer; none on all else, "
-    "time-outs too",
+    "strong for each message delivery; weak for a leader's sends to each peer; none for other actions, "
+    "including timeouts",
     weak=("send",),
     strong=("deliver",),
 )
 
 TIMELY = Fairness(
-    "strong on the delivery of each message; weak on what a leader sends to each peer, on each time-out, and "
-    "on what ends a lease or an office, all of which wait for messages that can arrive; none on requests, "
-    "crashes, restarts, losses and cuts",
+    "strong for each message delivery; weak for a leader's sends to each peer, and for timeouts, lease "
+    "expiries and quorum checks, which wait for deliverable messages; none for requests, crashes, restarts, "
+    "losses and cuts",
     weak=("send", "time-out", "lease", "quorum"),
     strong=("deliver",),
 )
 
 RANDOM = Fairness(
-    "strong on the delivery of each message, and on each time-out and what ends a lease or an office, as no "
-    "time is for ever the shorter; weak on what a leader sends to each peer; none on requests, changes, "
+    "strong for each message delivery, and for timeouts, lease expiries and quorum checks, because "
+    "timeouts are randomized; weak for a leader's sends to each peer; none for requests, changes, "
     "crashes, restarts, losses and cuts",
     weak=("send",),
     strong=("deliver", "time-out", "lease", "quorum"),
 )
-"""What waits for messages to arrive is not enabled without a break: weak fairness would owe it nothing."""
+"""Every deliverable message disables timeouts, so weak fairness alone would not force them to fire."""
 
 
 @eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", sees=raft_views.office)
@@ -45,9 +46,9 @@ def a_leader_is_elected(servers: tuple[Server, ...]) -> Lack:
 def a_leader_stays(servers: tuple[Server, ...]) -> Lack:
     """Eventually there is always a leader, with a majority in its term.
 
-    Two leaders never do so one right after the other: to be elected, the second first takes a majority away.
+    This implies a stable leader: a successor must first move a majority to a newer term.
     """
-    terms = [one.durable.current_term for one in servers if one.volatile is not None]
+    terms = [server.durable.current_term for server in servers if server.volatile is not None]
     for leader in servers:
         if leader.leads() and is_quorum(terms.count(leader.durable.current_term), len(servers)):
             return None
@@ -56,32 +57,30 @@ def a_leader_stays(servers: tuple[Server, ...]) -> Lack:
 
 @always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", sees=raft_views.office_and_log)
 def a_majority_elects(servers: tuple[Server, ...]) -> Lack:
-    """A server leads again and again, unless fewer than a majority of the voters are up.
+    """There is a leader infinitely often, provided that a majority of the voters are up.
 
-    The voters are those that the log says which is the most up to date of those that are up.
+    The voters are taken from the most up-to-date log among the running servers.
     """
     up = [server for server in servers if server.volatile is not None]
     if not up or any(server.leads() for server in up):
         return None
-    latest = max(
-        up,
-        key=lambda one: (term_at(one.durable.log, last_index(one.durable.log)), last_index(one.durable.log)),
-    )
-    voters = _voters(latest.durable.log, servers)
-    there = sorted({server.id for server in up} & voters)
-    if not is_quorum(len(there), len(voters)):
+    logs = (server.durable.log for server in up)
+    latest = max(logs, key=lambda log: (term_at(log, last_index(log)), last_index(log)))
+    voters = _voters(latest, servers)
+    live_voters = sorted({server.id for server in up} & voters)
+    if not is_quorum(len(live_voters), len(voters)):
         return None
-    return say("{} are up, a majority of {}, but nobody leads", there, named(voters))
+    return say("{} are up, a majority of {}, but nobody leads", live_voters, named(voters))
 
 
 def _voters(log: Log, servers: tuple[Server, ...]) -> frozenset[ServerId]:
-    """Return the voters of the latest configuration in a log: all servers, if there is none."""
-    configurations = [one.value for one in log if isinstance(one.value, Configuration)]
+    """Return the voters of the latest configuration in `log`, or all servers if it has none."""
+    configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]
     return configurations[-1].voters if configurations else frozenset(server.id for server in servers)
 
 
 def entry_waits(servers: tuple[Server, ...]) -> Lack:
-    """Return which entry of its own term a leader has that is not committed."""
+    """Describe an uncommitted entry from a leader's own term, or return None if there is none."""
     for server in servers:
         if server.volatile is not None and server.leads():
             for index in range(server.volatile.commit_index + 1, len(server.durable.log) + 1):
@@ -100,11 +99,13 @@ def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> Lack:
 
 
 def candidate_beside_leader(servers: tuple[Server, ...]) -> Lack:
-    """Return which server stands in a term that another leads."""
+    """Describe a candidate whose term already has a leader, or return None if there is none."""
     for server in servers:
         if server.volatile is not None and server.volatile.role is Role.CANDIDATE:
             term = server.durable.current_term
-            leader = next((one for one in servers if one.leads() and one.durable.current_term == term), None)
+            leader = next(
+                (peer for peer in servers if peer.leads() and peer.durable.current_term == term), None
+            )
             if leader is not None:
                 return say("{} is a candidate in term {}, which {} leads", server.id, term, leader.id)
     return None

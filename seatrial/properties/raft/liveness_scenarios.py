@@ -1,8 +1,7 @@
-"""The scenarios for liveness properties of a Raft group: where they hold, and where they cannot.
+"""Scenarios that check Raft's liveness, including two livelocks that are expected to violate it.
 
-Each has its assumption on time (`seatrial.model.raft.timing`). Where elections may go on for ever, terms
-are renamed (`seatrial.model.raft.term_renaming`), and ``--terms`` limits the distance between the servers'
-terms.
+Each chooses a timing assumption (`seatrial.model.raft.timing`). Scenarios with unbounded elections normalize
+terms (`seatrial.model.raft.term_renaming`), so ``--terms`` bounds the gap between the servers' terms.
 """
 
 from collections.abc import Mapping
@@ -14,7 +13,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import hunt
 from seatrial.core.system import System
-from seatrial.model.raft.group import raft_group, servers_of
+from seatrial.model.raft.group import membership_group, raft_group, servers_of
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
 from seatrial.model.raft.opening import with_late_server, with_promotion
 from seatrial.model.raft.rules import Raft
@@ -22,7 +21,6 @@ from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.term_renaming import ENDLESS_TERMS
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.membership import Membership
-from seatrial.model.raft.variants.membership_group import membership_group
 from seatrial.model.raft.variants.new_leader import Prompt, PromptChange, PromptPreVote
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.description import RaftDescription
@@ -48,14 +46,11 @@ from seatrial.properties.raft.reachability import leader_elected
 from seatrial.properties.raft.scenarios import RAFT
 
 SPLIT = frozenset((ServerId("n1"), ServerId("n2")))
-"""The link that is cut for ever in a group that is connected in part: n1 and n2 hear of each other by n3."""
+"""The failed link in a partially connected cluster. Both n1 and n2 can still reach n3."""
 
 
 def endless(correct: type[Raft], *, is_split: bool = False, **fixed: Any) -> Build:
-    """Return the function that builds a group whose elections may go on for ever.
-
-    If it `is_split`, the link between n1 and n2 is cut.
-    """
+    """Return a build function for a cluster with unbounded elections. `is_split` disconnects n1 from n2."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         severed = (SPLIT,) if is_split else ()
@@ -66,54 +61,51 @@ def endless(correct: type[Raft], *, is_split: bool = False, **fixed: Any) -> Bui
 
 
 def migrating(parameters: Mapping[str, Any], protocol: type[Raft] | None = None) -> System:
-    """Build a group in which PreVote was just enabled, and whose last server lags."""
+    """Build a cluster that has just enabled PreVote and whose last server lags behind."""
     servers = servers_of(bounds := bounds_of(parameters, timing=Timing.BROADCAST))
-    before = with_late_server(raft_group(bounds_of(parameters)), servers[0], servers[-1])
+    setup = with_late_server(raft_group(bounds_of(parameters)), servers[0], servers[-1])
     group = raft_group(bounds, protocol or PromptPreVote)
-    return evolve(group, initial_locals=before.initial_locals)
+    return evolve(group, initial_locals=setup.initial_locals)
 
 
 def promoting(parameters: Mapping[str, Any], protocol: type[Membership] | None = None) -> System:
-    """Build a group whose last server was a learner, and has not heard of its promotion."""
-    given = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
-    servers = servers_of(bounds := membership_bounds_of(given, timing=Timing.BROADCAST, targets=()))
-    correct = membership_group(membership_bounds_of(given), PromptChange)
-    before = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
-    return evolve(membership_group(bounds, protocol or PromptChange), initial_locals=before.initial_locals)
+    """Build a cluster whose last server has not received its promotion from learner to voter."""
+    values = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
+    servers = servers_of(bounds := membership_bounds_of(values, timing=Timing.BROADCAST, targets=()))
+    correct = membership_group(membership_bounds_of(values), PromptChange)
+    setup = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
+    return evolve(membership_group(bounds, protocol or PromptChange), initial_locals=setup.initial_locals)
 
 
 def object_to_partial(parameters: Mapping[str, Any]) -> str | None:
-    """Return what is wrong with the parameters of a partially connected group."""
+    """Return an error message if the parameters are invalid for a partially connected cluster."""
     if parameters["servers"] < 3:
-        return invalid(parameters, "servers", "at least 3: n1 and n2 cannot reach each other")
+        return invalid(parameters, "servers", "at least 3, because n1 and n2 cannot reach each other")
     return object_to_raft(parameters)
 
 
 def spread(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
-    """Return the parameters of a group whose terms are renamed: what ``--terms`` bounds there."""
+    """Reword the help of ``--terms`` for a scenario that normalizes terms."""
+    text = "maximum gap between the servers' terms (states that differ only by an offset are merged)"
     return tuple(
-        evolve(
-            one, sentence="the distance between the servers' terms (states that differ by a shift are one)"
-        )
-        if one.name == "terms"
-        else one
-        for one in parameters
+        evolve(parameter, sentence=text) if parameter.name == "terms" else parameter
+        for parameter in parameters
     )
 
 
 def object_to_late(parameters: Mapping[str, Any]) -> str | None:
-    """Return what is wrong with the parameters of a group whose leader has crashed before the run."""
+    """Return an error message if the parameters are invalid for starting with a crashed leader."""
     if parameters["servers"] < 3:
-        return invalid(parameters, "servers", "at least 3: without its leader, no majority is left")
+        return invalid(parameters, "servers", "at least 3, so that a majority survives the leader's crash")
     if parameters["down"]:
-        return invalid(parameters, "down", "0: only the leader is down")
+        return invalid(parameters, "down", "0, because only the leader is down in this scenario")
     return object_to_raft(parameters)
 
 
 FOLLOWERS = evolve(
     RAFT,
     name="raft-followers",
-    sentence="Every message of a leader eventually arrives: candidates of its term follow it.",
+    sentence="With fair message delivery, candidates eventually follow the leader of their term.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=1, entries=0, requests=0, losses=1, in_flight=None),
     liveness=(candidates_follow,),
     hunts=(hunt(votes.CandidateIgnoresSameTermAppend, candidates_follow, {}),),
@@ -123,7 +115,7 @@ FOLLOWERS = evolve(
 COMMITS = evolve(
     RAFT,
     name="raft-commits",
-    sentence="Every message of a leader eventually arrives: its entries are committed.",
+    sentence="With fair message delivery, a leader's entries are eventually committed.",
     parameters=with_defaults(RAFT_PARAMETERS, servers=2, entries=2, requests=2, in_flight=None),
     liveness=(what_a_leader_takes_is_committed,),
     hunts=(hunt(commitment.StopCommitScanAtOldTerm, what_a_leader_takes_is_committed, {}),),
@@ -145,7 +137,7 @@ PROGRESS = evolve(
 SPLIT_VOTES = evolve(
     RAFT,
     name="raft-split-votes",
-    sentence="All election time-outs always end at the same moment: votes are split for ever.",
+    sentence="Election timeouts always fire simultaneously, so votes are split forever.",
     parameters=spread(with_defaults(RAFT_PARAMETERS, servers=2, entries=0, requests=0, in_flight=None)),
     build=endless(Raft, timing=Timing.TOGETHER),
     properties=(leader_elected, *properties_in(raft_steps)),
@@ -185,7 +177,7 @@ PARTIAL_PREVOTE = evolve(
 MIGRATION = evolve(
     PROGRESS,
     name="raft-prevote-migration",
-    sentence="PreVote was enabled while a server was cut off: its term is later, its log shorter.",
+    sentence="PreVote is enabled while one server has a higher term and a shorter log.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=4, requests=1, in_flight=None),
     build=migrating,
     liveness=(a_majority_elects,),
@@ -194,12 +186,12 @@ MIGRATION = evolve(
     objection=object_to_opening(migrating, object_to_late, requests=1),
     never=("entry-overwritten", "split-vote", "request", "lease"),
 )
-"""The leader has crashed. What has happened before the run counts: the request is made."""
+"""Starts with a crashed leader. The setup prefix uses up the one client request."""
 
 PROMOTION = evolve(
     MIGRATION,
     name="raft-learner",
-    sentence="A learner was promoted, but does not know it, and its leader has crashed.",
+    sentence="The leader crashes before a learner receives its promotion to voter.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=4, requests=0, in_flight=None),
     build=promoting,
     objection=object_to_opening(promoting, object_to_late),
@@ -207,7 +199,7 @@ PROMOTION = evolve(
     protocol=PromptChange,
     never=("entry-overwritten", "split-vote"),
 )
-"""The changes are made before the run: a server was made a learner, then a voter. There are no others."""
+"""The setup prefix adds and promotes the learner. No further changes are possible."""
 
 LIVENESS_SCENARIOS = (
     FOLLOWERS,

@@ -1,4 +1,4 @@
-"""Properties of PreVote and CheckQuorum."""
+"""Properties of Raft's PreVote and CheckQuorum extensions."""
 
 from seatrial.core.property import Finding, Shape, always, each_step, sometimes
 from seatrial.core.text import say
@@ -19,12 +19,12 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> Finding:
     """A server that asks for pre-votes keeps its term, and does not vote for itself."""
     if after.volatile is None or after.volatile.role is not Role.PRE_CANDIDATE:
         return None
-    was, now = before.durable, after.durable
-    if now.current_term != was.current_term:
+    old, new = before.durable, after.durable
+    if new.current_term != old.current_term:
         return say(
-            "{} went from term {} to {} as a pre-candidate", after.id, was.current_term, now.current_term
+            "{} went from term {} to {} as a pre-candidate", after.id, old.current_term, new.current_term
         )
-    if now.voted_for == after.id != was.voted_for:
+    if new.voted_for == after.id != old.voted_for:
         return say("{} voted for itself as a pre-candidate", after.id)
     return None
 
@@ -33,16 +33,16 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> Finding:
 def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> Finding:
     """A term begins with a candidate that votes for itself, never with a pre-vote."""
     latest = max(server.durable.current_term for server in servers)
-    there = [server for server in servers if server.durable.current_term == latest]
-    if latest == 0 or any(server.durable.voted_for == server.id for server in there):
+    in_latest_term = [server for server in servers if server.durable.current_term == latest]
+    if latest == 0 or any(server.durable.voted_for == server.id for server in in_latest_term):
         return None
-    return say("{} is in term {}, in which nobody was a candidate", there[0].id, latest)
+    return say("{} is in term {}, in which nobody was a candidate", in_latest_term[0].id, latest)
 
 
 @sometimes(Shape.STEP, Server, cites="dissertation §9.6; etcd#8499")
 def leader_unseated(before: Server, after: Server) -> Finding:
-    """A leader that is up learns of a newer term, and steps down."""
+    """A running leader discovers a newer term and steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None
-    was, now = before.durable.current_term, after.durable.current_term
-    return say("{} led term {}, and follows in term {}", after.id, was, now) if now > was else None
+    old, new = before.durable.current_term, after.durable.current_term
+    return say("{} led term {}, and follows in term {}", after.id, old, new) if new > old else None

@@ -1,4 +1,7 @@
-"""The witnesses of a Raft group: states that must be reachable, so that nothing holds vacuously."""
+"""Reachability properties (witnesses) of Raft, which guard against safety holding vacuously.
+
+Each function returns a description if the situation has been reached, and None otherwise.
+"""
 
 from seatrial.core.property import Finding, Shape, sometimes
 from seatrial.core.text import say
@@ -50,17 +53,20 @@ def split_vote(servers: tuple[Server, ...]) -> Finding:
     votes = [server.durable.voted_for for server in servers]
     if len(terms) > 1 or None in votes:
         return None
-    most = max(votes.count(candidate) for candidate in votes)
-    if most >= majority(len(servers)):
+    max_votes = max(votes.count(candidate) for candidate in votes)
+    if max_votes >= majority(len(servers)):
         return None
     return say(
-        "all {} servers voted in term {}, and no candidate got more than {}", len(servers), terms.pop(), most
+        "all {} servers voted in term {}, and no candidate got more than {}",
+        len(servers),
+        terms.pop(),
+        max_votes,
     )
 
 
 @sometimes(Shape.ONE, Server, cites="§6, dissertation §4.1")
 def configuration_changed(server: Server) -> Finding:
-    """A change of the configuration is completed."""
+    """A configuration change completes."""
     for committed in raft_views.commits(server).history.committed:
         configuration = committed.entry.value
         if isinstance(configuration, Configuration) and not configuration.outgoing:
@@ -70,10 +76,12 @@ def configuration_changed(server: Server) -> Finding:
 
 @sometimes(Shape.STEP, Server, cites="dissertation §6.2; etcd documentation, Failure modes")
 def leader_gives_up(before: Server, after: Server) -> Finding:
-    """A leader that hears from no majority steps down."""
+    """A leader that cannot reach a majority steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None
-    was, now = before.durable.current_term, after.durable.current_term
+    old_term, new_term = before.durable.current_term, after.durable.current_term
     return (
-        say("{} led term {}, hears from no majority, and steps down", after.id, was) if now == was else None
+        say("{} led term {}, hears from no majority, and steps down", after.id, old_term)
+        if new_term == old_term
+        else None
     )

@@ -1,6 +1,7 @@
-"""The safety properties of Raft: Figure 3 of the paper, and what a commit means.
+"""Raft's safety invariants: those in Figure 3 of the paper, plus durability of committed entries.
 
-Leader Append-Only, also of Figure 3, is about steps: see `seatrial.properties.raft.steps`.
+Each function returns a violation message, or None if the invariant holds. Leader Append-Only constrains
+transitions, so it is in `seatrial.properties.raft.steps`.
 """
 
 from seatrial.core.property import Finding, Shape, always
@@ -14,10 +15,10 @@ from seatrial.properties.raft import views as raft_views
 def election_safety(a: Server, b: Server) -> Finding:
     """At most one leader can be elected in a given term.
 
-    Nor can one that was elected in an earlier term lead on beside it.
+    This also detects a stale leader that keeps its role in a term that another server won.
     """
-    for place, term in enumerate(a.history.elected):
-        if term in (b.history.elected if a.id != b.id else a.history.elected[:place]):
+    for index, term in enumerate(a.history.elected):
+        if term in (b.history.elected if a.id != b.id else a.history.elected[:index]):
             if a.id == b.id:
                 return say("{} was twice elected in term {}", a.id, term)
             return say("{} and {} were both elected in term {}", a.id, b.id, term)
@@ -37,8 +38,8 @@ def log_matching(a: Server, b: Server) -> Finding:
     log_a, log_b = a.durable.log, b.durable.log
     for index in range(min(len(log_a), len(log_b)), 0, -1):
         if term_at(log_a, index) == term_at(log_b, index):
-            differs = next((i for i in range(index) if log_a[i] != log_b[i]), None)
-            if differs is None:
+            mismatch = next((i for i in range(index) if log_a[i] != log_b[i]), None)
+            if mismatch is None:
                 return None
             return say(
                 "the logs of {} and {} both have an entry of term {} at index {}, but at index {} {} has {} "
@@ -47,11 +48,11 @@ def log_matching(a: Server, b: Server) -> Finding:
                 b.id,
                 term_at(log_a, index),
                 index,
-                differs + 1,
+                mismatch + 1,
                 a.id,
-                log_a[differs],
+                log_a[mismatch],
                 b.id,
-                log_b[differs],
+                log_b[mismatch],
             )
     return None
 
@@ -61,13 +62,13 @@ def leader_completeness(a: Server, b: Server) -> Finding:
     """If a log entry is committed in a given term, then that entry will be present in the logs of the
     leaders for all higher-numbered terms.
 
-    The given term is the one in which the entry *was committed*, not the entry's own: a stale
-    leader of a term between the two is owed nothing.
+    The given term is the one in which the entry was committed, not created. A stale leader of a term
+    between the two need not have the entry.
     """
     if not b.leads():
         return None
     for committed in a.history.committed:
-        if committed.term < b.durable.current_term and not _has(
+        if committed.term < b.durable.current_term and not _has_entry(
             b.durable.log, committed.index, committed.entry
         ):
             return say(
@@ -81,18 +82,18 @@ def state_machine_safety(a: Server, b: Server) -> Finding:
     """If a server has applied a log entry at a given index, no other server will ever apply a different
     log entry for the same index.
 
-    Nor will it itself, after a crash. What is committed is taken for applied.
+    This includes the same server after a restart. The model treats committed entries as applied.
     """
-    for mine in a.history.committed:
-        for other in b.history.committed:
-            if mine.index == other.index and mine.entry != other.entry:
+    for commit_a in a.history.committed:
+        for commit_b in b.history.committed:
+            if commit_a.index == commit_b.index and commit_a.entry != commit_b.entry:
                 return say(
                     "at index {}, {} applied {} and {} applied {}",
-                    mine.index,
+                    commit_a.index,
                     a.id,
-                    mine.entry,
+                    commit_a.entry,
                     b.id,
-                    other.entry,
+                    commit_b.entry,
                 )
     return None
 
@@ -102,12 +103,14 @@ def committed_on_majority(servers: tuple[Server, ...]) -> Finding:
     """A committed entry is on the disks of a majority."""
     for server in servers:
         for committed in server.history.committed:
-            holders = [one.id for one in servers if _has(one.durable.log, committed.index, committed.entry)]
+            holders = [
+                peer.id for peer in servers if _has_entry(peer.durable.log, committed.index, committed.entry)
+            ]
             if len(holders) < majority(len(servers)):
                 where = "the disk of {} only" if holders else "no disk"
                 return say(f"{{}} (as {{}} knows), is on {where}", committed, server.id, holders)
     return None
 
 
-def _has(log: Log, index: int, entry: object) -> bool:
+def _has_entry(log: Log, index: int, entry: object) -> bool:
     return index <= len(log) and log[index - 1] == entry

@@ -1,4 +1,7 @@
-"""The scenarios on Raft: groups of servers, their bounds and properties."""
+"""The built-in Raft safety scenarios. Each combines a protocol variant, default bounds and properties.
+
+``never`` lists the reachability properties and action kinds that a scenario is not expected to reach.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
@@ -8,14 +11,13 @@ from attrs import evolve
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.raft.group import raft_group, servers_of
+from seatrial.model.raft.group import membership_group, raft_group, servers_of
 from seatrial.model.raft.opening import with_entry, with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.membership_group import membership_group
 from seatrial.model.raft.variants.new_leader import NoOp, NoOpChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft import pre_vote, reachability
@@ -50,11 +52,11 @@ from seatrial.properties.raft.parameters import (
 )
 
 PROPERTIES = tuple(
-    one
-    for one in properties_in(raft_safety, raft_steps, reachability)
-    if one not in {reachability.configuration_changed, reachability.leader_gives_up}
+    prop
+    for prop in properties_in(raft_safety, raft_steps, reachability)
+    if prop not in {reachability.configuration_changed, reachability.leader_gives_up}
 )
-"""What every group has; the other witnesses need servers that come and go, or a split and CheckQuorum."""
+"""Properties common to all scenarios. The excluded two need membership changes or CheckQuorum."""
 
 RAFT = Scenario(
     name="raft",
@@ -72,30 +74,30 @@ RAFT = Scenario(
 
 
 def returning(correct: type[Raft]) -> Build:
-    """Return the function that builds a group led by n1, whose last server can be cut off and come back."""
+    """Return a build function for a cluster led by n1 whose last server can disconnect and rejoin."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = [ServerId(f"n{number}") for number in range(1, parameters["servers"] + 1)]
-        frail = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
-        bounds = bounds_of(parameters, timing=Timing.HEARTBEATS, frail=frail)
-        opening = with_leader(raft_group(bounds, correct), servers[0])
-        return evolve(raft_group(bounds, protocol or correct), initial_locals=opening.initial_locals)
+        cuttable = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
+        bounds = bounds_of(parameters, timing=Timing.HEARTBEATS, frail=cuttable)
+        setup = with_leader(raft_group(bounds, correct), servers[0])
+        return evolve(raft_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
 
 
 def changing_to(
     correct: type[Membership],
-    opening: Callable[[System, ServerId], System],
+    prefix: Callable[[System, ServerId], System],
     targets: Callable[[tuple[ServerId, ...]], Iterable[frozenset[ServerId]]],
 ) -> Build:
-    """Return the function that builds a group led by n1, which is asked for these voters and no others."""
+    """Return a build function for a cluster led by n1 that can change only to the given voter sets."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = servers_of(bounds := membership_bounds_of(parameters))
         bounds = evolve(bounds, targets=tuple(map(Configuration, targets(servers))))
-        begun = opening(membership_group(bounds, correct), servers[0])
-        return evolve(membership_group(bounds, protocol or correct), initial_locals=begun.initial_locals)
+        setup = prefix(membership_group(bounds, correct), servers[0])
+        return evolve(membership_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
 
@@ -132,7 +134,7 @@ CHANGE = evolve(
     parameters=with_defaults(MEMBERSHIP_PARAMETERS, entries=2, requests=1, learners=1),
     build=changing(SingleChange),
     properties=(
-        *(one for one in PROPERTIES if one is not raft_safety.committed_on_majority),
+        *(prop for prop in PROPERTIES if prop is not raft_safety.committed_on_majority),
         reachability.configuration_changed,
     ),
     hunts=(),
@@ -140,10 +142,12 @@ CHANGE = evolve(
     objection=object_to_membership,
     never=("entry-overwritten", "split-vote"),
 )
-"""Where servers come and go, there is no majority of a group: what is committed is in later leaders' logs."""
+"""`committed_on_majority` assumes fixed membership. Leader Completeness covers durability here."""
 
 removing = changing_to(
-    SingleChange, with_entry, lambda servers: [frozenset(servers) - {gone} for gone in reversed(servers[-2:])]
+    SingleChange,
+    with_entry,
+    lambda servers: [frozenset(servers) - {removed} for removed in reversed(servers[-2:])],
 )
 
 CHANGE_OF_FOUR = evolve(
@@ -156,7 +160,7 @@ CHANGE_OF_FOUR = evolve(
     hunts=SINGLE_CHANGE_HUNTS,
     never=("entry-overwritten", "request"),
 )
-"""The request is made before the run: the leader has committed an entry of its term, and may change."""
+"""The setup prefix commits the one client request, which allows the leader to start a change."""
 
 JOINT = evolve(
     CHANGE,
@@ -174,7 +178,7 @@ leaving_one = changing_to(JointConsensus, with_leader, lambda servers: [frozense
 JOINT_TO_ONE = evolve(
     JOINT,
     name="raft-joint-to-one",
-    sentence="A group with a leader changes to that leader alone by joint consensus.",
+    sentence="A group shrinks to just its leader by joint consensus.",
     parameters=with_defaults(FIXED_CHANGES, entries=3, requests=1),
     build=leaving_one,
     objection=object_to_opening(leaving_one, object_to_membership),
@@ -209,7 +213,7 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
     evolve(
         RAFT,
         name="raft-heartbeats",
-        sentence="A leader may send a heartbeat without entries, whatever the follower lacks.",
+        sentence="A leader may send an empty heartbeat even to a follower that lacks entries.",
         build=building(Raft, heartbeats=True),
         hunts=HEARTBEAT_HUNTS,
         never=("split-vote",),
@@ -227,7 +231,7 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
     evolve(
         RAFT,
         name="raft-etcd",
-        sentence="A group of servers follows the rules of etcd's Raft library, not all of the paper's.",
+        sentence="A group follows etcd's Raft library where it differs from the paper.",
         parameters=with_defaults(RAFT_PARAMETERS, entries=2, requests=0, crashes=1),
         build=building(Etcd),
         hunts=(),

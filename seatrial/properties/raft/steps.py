@@ -1,4 +1,7 @@
-"""Properties of each step of a Raft server: what never decreases, and what is done only once."""
+"""Safety properties of a Raft server's transitions, such as monotonic terms and one vote per term.
+
+Each function compares a server before and after a step, and returns a violation message or None.
+"""
 
 from seatrial.core.property import Finding, each_step
 from seatrial.core.text import say
@@ -10,8 +13,8 @@ def leader_append_only(before: Server, after: Server) -> Finding:
     """A leader never overwrites or deletes entries in its log; it only appends new entries."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:
         return None
-    kept = after.durable.log[: len(before.durable.log)]
-    if kept == before.durable.log:
+    prefix = after.durable.log[: len(before.durable.log)]
+    if prefix == before.durable.log:
         return None
     return say("{}, leader of term {}, did not keep its log", after.id, after.durable.current_term)
 
@@ -35,7 +38,7 @@ def one_vote_per_term(before: Server, after: Server) -> Finding:
 
 @each_step(Server, cites="§5.1, Figure 2 (state: currentTerm)")
 def term_never_goes_back(before: Server, after: Server) -> Finding:
-    """A server's current term increases monotonically, across crashes, too."""
+    """A server's current term increases monotonically, even across crashes."""
     if after.durable.current_term >= before.durable.current_term:
         return None
     return say(
@@ -45,7 +48,7 @@ def term_never_goes_back(before: Server, after: Server) -> Finding:
 
 @each_step(Server, cites="Figure 2 (state: commitIndex)")
 def commit_index_never_goes_back(before: Server, after: Server) -> Finding:
-    """A server's commit index increases monotonically, from its start to its crash."""
+    """A server's commit index increases monotonically between crashes."""
     if before.volatile is None or after.volatile is None:
         return None
     if after.volatile.commit_index >= before.volatile.commit_index:
@@ -63,14 +66,14 @@ def match_index_never_goes_back(before: Server, after: Server) -> Finding:
     """A leader's match index of a follower increases monotonically within a term."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:
         return None
-    for known in before.running().progress:
-        now = after.progress_of(known.peer)
-        if now is not None and now.match_index < known.match_index:
+    for old in before.running().progress:
+        new = after.progress_of(old.peer)
+        if new is not None and new.match_index < old.match_index:
             return say(
                 "{} lowered its match index of {} from {} to {}",
                 after.id,
-                known.peer,
-                known.match_index,
-                now.match_index,
+                old.peer,
+                old.match_index,
+                new.match_index,
             )
     return None

@@ -1,6 +1,7 @@
-"""What a property sees of a server; the rest has its default value.
+"""Projections of a Raft server onto the fields that a property reads.
 
-An engine evaluates a property once for all servers that look the same.
+A property selects one with ``sees=``. All other fields are reset to their defaults, so the search evaluates
+the property only once for states with equal projections.
 """
 
 from seatrial.model.raft.state import Durable, History, Role, Server, Volatile
@@ -9,28 +10,28 @@ NO_LEADERSHIP, LEADING = (Durable(), Volatile()), Volatile(role=Role.LEADER)
 
 
 def elections(server: Server) -> Server:
-    """See the terms in which a server was elected, and the one that it leads."""
+    """Keep the terms in which the server was elected and, for a leader, its current term."""
     history = History(elected=server.history.elected)
     return Server(server.id, *_leadership(server), history)
 
 
 def log(server: Server) -> Server:
-    """Its log."""
+    """Keep the log."""
     return Server(server.id, Durable(log=server.durable.log))
 
 
 def commits(server: Server) -> Server:
-    """See the committed entries."""
+    """Keep the history of committed entries."""
     return Server(server.id, history=_committed(server))
 
 
 def log_and_commits(server: Server) -> Server:
-    """See the log and the committed entries."""
+    """Keep the log and the history of committed entries."""
     return Server(server.id, Durable(log=server.durable.log), history=_committed(server))
 
 
 def led_log_and_commits(server: Server) -> Server:
-    """See the committed entries, and of a leader its term and log."""
+    """Keep the history of committed entries and, for a leader, its term and log."""
     durable, volatile = _leadership(server)
     if server.leads():
         durable = Durable(current_term=durable.current_term, log=server.durable.log)
@@ -38,7 +39,7 @@ def led_log_and_commits(server: Server) -> Server:
 
 
 def vote(server: Server) -> Server:
-    """See the term and the vote."""
+    """Keep the term and the vote."""
     durable = server.durable
     return Server(server.id, Durable(durable.current_term, durable.voted_for))
 
@@ -54,13 +55,13 @@ def _leadership(server: Server) -> tuple[Durable, Volatile]:
 
 
 def office(server: Server) -> Server:
-    """See the term and the role, and whether the server is up."""
+    """Keep the term, the role and whether the server is up."""
     volatile = None if server.volatile is None else Volatile(role=server.volatile.role)
     return Server(server.id, Durable(current_term=server.durable.current_term), volatile)
 
 
 def led_log(server: Server) -> Server:
-    """See a leader's term, log and commit index."""
+    """Keep a leader's term, log and commit index."""
     if server.volatile is None or not server.leads():
         return Server(server.id)
     durable = Durable(current_term=server.durable.current_term, log=server.durable.log)
@@ -68,6 +69,6 @@ def led_log(server: Server) -> Server:
 
 
 def office_and_log(server: Server) -> Server:
-    """See the role, the log, and whether the server is up."""
+    """Keep the role, the log and whether the server is up."""
     volatile = None if server.volatile is None else Volatile(role=server.volatile.role)
     return Server(server.id, Durable(log=server.durable.log), volatile)

@@ -16,8 +16,8 @@ import (
 	pb "github.com/coreos/etcd/raft/raftpb"
 )
 
-// In January 2015 the library had no RawNode. What its Node does in a goroutine of its own, so that nobody can tell
-// when it has done all, is done here with the functions that it calls. Members, reads, snapshots are left out.
+// Adapter for the January 2015 library, which has no RawNode. Its Node runs in a goroutine with no way to wait
+// until it is idle, so this file calls the internals directly. Membership, reads and snapshots are unsupported.
 
 //go:linkname newRaft github.com/coreos/etcd/raft.newRaft
 func newRaft(id uint64, peers []uint64, election, heartbeat int, disk raft.Storage) unsafe.Pointer
@@ -37,12 +37,12 @@ func appliedTo(log unsafe.Pointer, index uint64)
 //go:linkname stableTo github.com/coreos/etcd/raft.(*raftLog).stableTo
 func stableTo(log unsafe.Pointer, index, term uint64)
 
-// The type of what newRaft returns, so that reflection can read it.
+// The type descriptor of newRaft's result, needed for reflection.
 //
 //go:linkname raftType type:github.com/coreos/etcd/raft.raft
 var raftType byte
 
-// Node is a member of a group: its disk, and the library's node while it is up.
+// Node is one server: its storage and, while it is up, the library's state machine.
 type Node struct {
 	ID uint64
 	Group
@@ -54,13 +54,13 @@ type Node struct {
 
 func newNode(id uint64, group Group) *Node {
 	if group.PreVote || group.CheckQuorum || group.Snapshots || group.Voters != 0 {
-		complain("version 0.5.0-alpha.5 has no preVote and no checkQuorum; voters and snapshots are left out")
+		fail("version 0.5.0-alpha.5 does not support preVote, checkQuorum, voters or snapshots")
 	}
 	log.SetOutput(io.Discard)
 	n := &Node{ID: id, Group: group, disk: raft.NewMemoryStorage()}
 	members := pointer[pb.ConfState](n.disk, "snapshot", "Metadata", "ConfState")
-	for one := range group.Peers {
-		members.Nodes = append(members.Nodes, one+1)
+	for index := range group.Peers {
+		members.Nodes = append(members.Nodes, index+1)
 	}
 	n.start()
 	return n
@@ -79,43 +79,43 @@ func (n *Node) stop() { n.raft, n.soft, n.hard = nil, nil, pb.HardState{} }
 
 func (n *Node) role() raft.StateType { return raft.StateType(number(n.raft, "state")) }
 
-// step lets the library take an event, unless that cannot happen.
+// step passes an event to the library and reports whether it was enabled.
 func (n *Node) step(e Event) bool {
-	m, may := pb.Message{From: n.ID}, n.role() == raft.StateLeader
+	m, enabled := pb.Message{From: n.ID}, n.role() == raft.StateLeader
 	switch e.Do {
 	case "receive":
-		m, may = pb.Message{}, true // what it reads is added to what is there
+		m, enabled = pb.Message{}, true // Unmarshal merges into existing fields
 		if err := m.Unmarshal(e.Message.Raw); err != nil {
-			complain("invalid raw message: %v", err)
+			fail("invalid raw message: %v", err)
 		}
 	case "campaign":
-		m.Type, may = pb.MsgHup, !may
+		m.Type, enabled = pb.MsgHup, !enabled
 	case "beat":
 		m.Type = pb.MsgBeat
 	case "propose":
 		m.Type, m.Entries = pb.MsgProp, []pb.Entry{{Data: []byte(e.Value)}}
 	default:
-		complain("unknown event %q for this version", e.Do)
+		fail("unknown event %q for this version", e.Do)
 	}
-	if !may {
+	if !enabled {
 		return false
 	}
 	stepRaft(reflect.ValueOf(n.raft).UnsafePointer(), m)
 	return true
 }
 
-// settle does what the library wants done, as an application must: save, apply, send.
-func (n *Node) settle(crash string, step *Step) {
+// processReady runs the application's Ready loop: persist, apply, send.
+func (n *Node) processReady(crash string, step *Step) {
 	for {
 		ready := newReady(reflect.ValueOf(n.raft).UnsafePointer(), n.soft, n.hard)
-		if crash != "before" { // a crash while it saves leaves the entries without the hard state
+		if crash != "before" { // a crash while saving leaves the entries without the hard state
 			n.disk.Append(ready.Entries)
 		}
 		if !raft.IsEmptyHardState(ready.HardState) && (crash == "" || crash == "after") {
 			n.disk.SetHardState(ready.HardState)
 			n.hard = ready.HardState
 		}
-		step.Applied = append(step.Applied, tell(ready.CommittedEntries)...)
+		step.Applied = append(step.Applied, convertEntries(ready.CommittedEntries)...)
 		if crash != "" {
 			n.stop()
 			return
@@ -126,13 +126,13 @@ func (n *Node) settle(crash string, step *Step) {
 		if ready.SoftState != nil {
 			n.soft = ready.SoftState
 		}
-		// The library goes through its peers in the order of a map, which is another each time.
+		// The library iterates over a map of peers, so sort to make the order deterministic.
 		slices.SortStableFunc(ready.Messages, func(a, b pb.Message) int { return cmp.Compare(a.To, b.To) })
 		for _, m := range ready.Messages {
 			step.Sends = append(step.Sends, wire(m))
 		}
 		*pointer[[]pb.Message](n.raft, "msgs") = nil
-		all := in(n.raft, "raftLog").Addr().UnsafePointer()
+		all := lookup(n.raft, "raftLog").Addr().UnsafePointer()
 		appliedTo(all, n.hard.Commit)
 		if last := len(ready.Entries) - 1; last >= 0 {
 			stableTo(all, ready.Entries[last].Index, ready.Entries[last].Term)
@@ -145,7 +145,7 @@ func (n *Node) view() *View {
 	v := &View{Term: hard.Term, Vote: hard.Vote, Commit: hard.Commit, Log: []Entry{}, Peers: []Peer{}, Votes: map[uint64]bool{}}
 	if last, _ := n.disk.LastIndex(); last > 0 {
 		entries, _ := n.disk.Entries(1, last+1)
-		v.Log = tell(entries)
+		v.Log = convertEntries(entries)
 	}
 	if n.raft == nil {
 		return v
@@ -154,7 +154,7 @@ func (n *Node) view() *View {
 	v.Term, v.Vote, v.Lead = number(n.raft, "Term"), number(n.raft, "Vote"), number(n.raft, "lead")
 	v.Commit, v.Votes = number(n.raft, "raftLog", "committed"), *pointer[map[uint64]bool](n.raft, "votes")
 	v.Lease, v.Members = true, Members{Voters: members.Nodes}
-	progress := in(n.raft, "prs")
+	progress := lookup(n.raft, "prs")
 	for _, id := range members.Nodes {
 		if peer := progress.MapIndex(reflect.ValueOf(id)); id != n.ID && n.role() == raft.StateLeader {
 			v.Peers = append(v.Peers, Peer{id, peer.Elem().Field(0).Uint(), peer.Elem().Field(1).Uint()})
@@ -163,7 +163,7 @@ func (n *Node) view() *View {
 	return v
 }
 
-func tell(entries []pb.Entry) []Entry {
+func convertEntries(entries []pb.Entry) []Entry {
 	all := make([]Entry, len(entries))
 	for i, entry := range entries {
 		all[i] = Entry{Term: entry.Term, Value: string(entry.Data)}
@@ -178,6 +178,6 @@ func wire(m pb.Message) Wire {
 	}
 	return Wire{
 		Type: m.Type.String(), From: m.From, To: m.To, Term: m.Term, Index: m.Index, LogTerm: m.LogTerm,
-		Commit: m.Commit, Reject: m.Reject, Entries: tell(m.Entries), Raw: raw,
+		Commit: m.Commit, Reject: m.Reject, Entries: convertEntries(m.Entries), Raw: raw,
 	}
 }

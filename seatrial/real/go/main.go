@@ -1,5 +1,5 @@
-// A driver: it answers what a real node of etcd's Raft library does at an event, a line of JSON for a line of JSON.
-// docs/real-code.md has the protocol.
+// This program is seatrial's driver for etcd's Raft library. It reads one JSON request per line, applies the event
+// to a real node and writes one JSON response. docs/real-code.md specifies the protocol.
 package main
 
 import (
@@ -12,88 +12,88 @@ import (
 	"strings"
 )
 
-// A complaint is about a question or this driver, not about the library.
-type complaint string
+// A driverError is a bad request or a driver failure, as opposed to a panic in the library.
+type driverError string
 
-func complain(format string, about ...any) { panic(complaint(fmt.Sprintf(format, about...))) }
+func fail(format string, args ...any) { panic(driverError(fmt.Sprintf(format, args...))) }
 
-// Nodes brings any state about again: it remembers by which event of which state each was first reached.
+// Nodes restores any earlier state by replaying the requests that first reached it.
 type Nodes struct {
-	reached map[string]Question
-	live    map[string]*Node // some that need no replay
+	reached map[string]Request
+	live    map[string]*Node // cached nodes, which need no replay
 }
 
-const mostLive = 1000
+const maxLive = 1000
 
-func (all *Nodes) answer(q Question) (a Answer) {
-	if q.Do == "about" {
-		return Answer{About: about()}
+func (nodes *Nodes) handle(request Request) (response Response) {
+	if request.Do == "about" {
+		return Response{About: about()}
 	}
 	replaying := true
 	defer func() {
 		p := recover()
-		if about, ok := p.(complaint); ok {
-			a = Answer{Error: string(about)}
+		if message, ok := p.(driverError); ok {
+			response = Response{Error: string(message)}
 		} else if p != nil && replaying {
-			a = Answer{Error: fmt.Sprintf("state %s cannot be brought about again: %v", q.State, p)}
+			response = Response{Error: fmt.Sprintf("cannot restore state %s: %v", request.State, p)}
 		} else if p != nil {
-			a = Answer{Panic: fmt.Sprint(p)}
+			response = Response{Panic: fmt.Sprint(p)}
 		}
 	}()
-	if q.Do == "receive" && q.Message == nil {
-		complain("nothing to receive (expected a message)")
+	if request.Do == "receive" && request.Message == nil {
+		fail("a receive request needs a message")
 	}
-	n := all.bring(q)
+	n := nodes.restore(request)
 	replaying = false
-	step, enabled := n.take(q.Event)
+	step, enabled := n.apply(request.Event)
 	if !enabled {
-		all.keep(q.State, n)
-		return Answer{Not: true}
+		nodes.cache(request.State, n)
+		return Response{Not: true}
 	}
-	state := name(n)
-	if _, ok := all.reached[state]; !ok {
-		all.reached[state] = q
+	state := stateID(n)
+	if _, ok := nodes.reached[state]; !ok {
+		nodes.reached[state] = request
 	}
-	all.keep(state, n)
-	return Answer{State: state, View: n.view(), Step: step}
+	nodes.cache(state, n)
+	return Response{State: state, View: n.view(), Step: step}
 }
 
-func (all *Nodes) keep(state string, n *Node) {
-	if len(all.live) == mostLive {
-		clear(all.live)
+func (nodes *Nodes) cache(state string, n *Node) {
+	if len(nodes.live) == maxLive {
+		clear(nodes.live)
 	}
-	all.live[state] = n
+	nodes.live[state] = n
 }
 
-func (all *Nodes) bring(q Question) *Node {
-	if n, ok := all.live[q.State]; ok && q.State != "" {
-		delete(all.live, q.State) // its next event changes it
+func (nodes *Nodes) restore(request Request) *Node {
+	if n, ok := nodes.live[request.State]; ok && request.State != "" {
+		delete(nodes.live, request.State) // its next event changes it
 		return n
 	}
 	var past []Event
-	first, wanted := q, q.State
+	first, wanted := request, request.State
 	for first.State != "" {
-		before, ok := all.reached[first.State]
+		before, ok := nodes.reached[first.State]
 		if !ok {
-			complain("unknown state %q (expected one of an earlier answer)", first.State)
+			fail("unknown state %q: use a state from an earlier response", first.State)
 		}
 		past, first = append(past, before.Event), before
 	}
 	if first.ID == 0 || first.ID > first.Peers {
-		complain("invalid id: %d (expected 1 to peers, which is %d)", first.ID, first.Peers)
+		fail("invalid id: %d. Use 1 to peers, which is %d", first.ID, first.Peers)
 	}
 	n := newNode(first.ID, first.Group)
 	for _, event := range slices.Backward(past) {
-		n.take(event)
+		n.apply(event)
 	}
-	if wanted != "" && name(n) != wanted {
-		complain("the same events led from state %s to another: the library is not deterministic, or held.go leaves out too little", wanted)
+	if wanted != "" && stateID(n) != wanted {
+		fail("replay did not reproduce state %s: the library is not deterministic, or state.go must exclude another field", wanted)
 	}
 	return n
 }
 
-// take lets an event happen, unless it cannot: then nothing has changed.
-func (n *Node) take(e Event) (step Step, enabled bool) {
+// apply handles an event. A disabled event leaves the node unchanged.
+func (n *Node) apply(e Event) (step Step, enabled bool) {
 	if e.Do == "look" {
 		return step, true
 	}
@@ -111,7 +111,7 @@ func (n *Node) take(e Event) (step Step, enabled bool) {
 			return step, false
 		}
 	}
-	n.settle(e.Crash, &step)
+	n.processReady(e.Crash, &step)
 	return step, true
 }
 
@@ -126,18 +126,18 @@ func about() string {
 }
 
 func main() {
-	all := Nodes{map[string]Question{}, map[string]*Node{}}
+	nodes := Nodes{map[string]Request{}, map[string]*Node{}}
 	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(os.Stdout)
 	for {
 		line, err := in.ReadBytes('\n')
 		if err != nil {
 			return
 		}
-		var q Question
-		if err := json.Unmarshal(line, &q); err != nil {
-			out.Encode(Answer{Error: err.Error()})
+		var request Request
+		if err := json.Unmarshal(line, &request); err != nil {
+			out.Encode(Response{Error: err.Error()})
 			continue
 		}
-		out.Encode(all.answer(q))
+		out.Encode(nodes.handle(request))
 	}
 }

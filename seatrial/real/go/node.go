@@ -14,7 +14,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Node is a member of a group: its disk, and the library's node while it is up.
+// Node is one server: its storage and, while it is up, the library's state machine.
 type Node struct {
 	ID uint64
 	Group
@@ -23,7 +23,7 @@ type Node struct {
 	raw     *raft.RawNode
 }
 
-// Time runs out by an event, never by ticking.
+// Large enough that ticks never cause an election. Timeouts are explicit events.
 const electionTick = math.MaxInt32
 
 func newNode(id uint64, group Group) *Node {
@@ -31,7 +31,7 @@ func newNode(id uint64, group Group) *Node {
 	if group.Voters == 0 {
 		group.Voters = group.Peers
 	}
-	members := membersOn(n.disk)
+	members := storedMembers(n.disk)
 	for id := uint64(1); id <= group.Voters; id++ {
 		members.Voters = append(members.Voters, id)
 	}
@@ -49,24 +49,24 @@ func (n *Node) start() {
 	if err != nil {
 		panic(err)
 	}
-	if n.LeaseReads { // reflection sets it without CheckQuorum, too, which the library asks for
+	if n.LeaseReads { // set by reflection, because Config rejects it without CheckQuorum
 		*pointer[raft.ReadOnlyOption](raw, "raft", "readOnly", "option") = raft.ReadOnlyLeaseBased
 	}
 	if n.StepDown {
-		option := in(raw, "raft", "stepDownOnRemoval")
+		option := lookup(raw, "raft", "stepDownOnRemoval")
 		if option.Kind() != reflect.Bool {
-			complain("this version has no option StepDownOnRemoval")
+			fail("this version has no option StepDownOnRemoval")
 		}
 		*(*bool)(option.Addr().UnsafePointer()) = true
 	}
-	n.raw, n.members = raw, membersOn(n.disk)
+	n.raw, n.members = raw, storedMembers(n.disk)
 }
 
 func (n *Node) up() bool { return n.raw != nil }
 
 func (n *Node) stop() { n.raw, n.members = nil, nil }
 
-func membersOn(disk *raft.MemoryStorage) *pb.ConfState {
+func storedMembers(disk *raft.MemoryStorage) *pb.ConfState {
 	return pointer[pb.ConfState](disk, "snapshot", "Metadata", "ConfState")
 }
 
@@ -78,7 +78,7 @@ func (n *Node) progress() *tracker.ProgressMap {
 
 func (n *Node) clock(name string) *int { return pointer[int](n.raw, "raft", name) }
 
-// step lets the library take an event, unless that cannot happen.
+// step passes an event to the library and reports whether it was enabled.
 func (n *Node) step(e Event) bool {
 	var err error
 	switch e.Do {
@@ -90,7 +90,7 @@ func (n *Node) step(e Event) bool {
 		}
 		*n.clock("electionElapsed") = 0
 		err = n.raw.Campaign()
-	case "lease": // the shortest election time-out passed without a word from the leader
+	case "lease": // the minimum election timeout elapsed without a message from the leader
 		if n.leads() || n.raw.BasicStatus().Lead == 0 || *n.clock("electionElapsed") >= electionTick {
 			return false
 		}
@@ -99,13 +99,13 @@ func (n *Node) step(e Event) bool {
 		if !n.leads() {
 			return false
 		}
-		err = n.lead(e)
+		err = n.stepLeader(e)
 	case "compact":
 		return n.Snapshots && n.compact()
 	default:
-		complain("unknown event %q", e.Do)
+		fail("unknown event %q", e.Do)
 	}
-	if err == raft.ErrProposalDropped { // it hands over, or is no member any more
+	if err == raft.ErrProposalDropped { // the leader is transferring leadership or has been removed
 		return false
 	}
 	if err != nil && err != raft.ErrStepPeerNotFound {
@@ -114,13 +114,13 @@ func (n *Node) step(e Event) bool {
 	return true
 }
 
-// lead lets an event happen that only a leader knows.
-func (n *Node) lead(e Event) error {
+// stepLeader handles the events that apply only to a leader.
+func (n *Node) stepLeader(e Event) error {
 	switch e.Do {
 	case "beat":
 		n.raw.Tick()
-	case "quorum": // an election time-out passed
-		if n.CheckQuorum { // else it ends only a transfer that takes too long
+	case "quorum": // an election timeout elapsed
+		if n.CheckQuorum { // otherwise the timeout only aborts a leadership transfer
 			for id, peer := range *n.progress() {
 				peer.RecentActive = id == n.ID || slices.Contains(e.Heard, id)
 			}
@@ -132,7 +132,7 @@ func (n *Node) lead(e Event) error {
 	case "change":
 		changes, err := pb.ConfChangesFromString(e.Value)
 		if err != nil {
-			complain("invalid change: %v", err)
+			fail("invalid change: %v", err)
 		}
 		return n.raw.ProposeConfChange(&pb.ConfChangeV2{Changes: changes})
 	case "transfer":
@@ -148,24 +148,24 @@ func (n *Node) lead(e Event) error {
 	return nil
 }
 
-// settle does what the library wants done, as an application must: save, apply, send.
-func (n *Node) settle(crash string, step *Step) {
+// processReady runs the application's Ready loop: persist, apply, send.
+func (n *Node) processReady(crash string, step *Step) {
 	for n.raw.HasReady() {
 		ready := n.raw.Ready()
 		if !raft.IsEmptySnap(ready.Snapshot) && (crash == "" || crash == "after") {
 			n.disk.ApplySnapshot(ready.Snapshot)
-			n.members = membersOn(n.disk)
+			n.members = storedMembers(n.disk)
 		}
-		if crash != "before" { // a crash while it saves leaves the entries without the hard state
+		if crash != "before" { // a crash while saving leaves the entries without the hard state
 			n.disk.Append(ready.Entries)
 		}
 		if !raft.IsEmptyHardState(ready.HardState) && (crash == "" || crash == "after") {
 			n.disk.SetHardState(ready.HardState)
 		}
-		// The library lets them be applied before anything is saved.
-		step.Applied = append(step.Applied, tell(ready.CommittedEntries)...)
+		// The library allows committed entries to be applied before anything is persisted.
+		step.Applied = append(step.Applied, convertEntries(ready.CommittedEntries)...)
 		for _, entry := range ready.CommittedEntries {
-			if change := changeIn(entry); change != nil {
+			if change := decodeChange(entry); change != nil {
 				n.members = n.raw.ApplyConfChange(change)
 			}
 		}
@@ -185,7 +185,7 @@ func (n *Node) settle(crash string, step *Step) {
 	}
 }
 
-// compact puts what is applied into a snapshot, and drops it from the log.
+// compact replaces the applied entries with a snapshot.
 func (n *Node) compact() bool {
 	applied := n.raw.Status().Applied
 	if applied <= number(n.disk, "snapshot", "Metadata", "Index") {
@@ -201,7 +201,7 @@ func (n *Node) compact() bool {
 	return true
 }
 
-// silent is a logger that says nothing, and panics as it is told to.
+// silent is a logger that discards output, and panics on Fatal and Panic.
 type silent struct{}
 
 func (silent) Debug(...any)              {}

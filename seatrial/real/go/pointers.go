@@ -24,7 +24,7 @@ func decode(bytes []byte, change *pb.ConfChangeV2) error { return proto.Unmarsha
 func receive(raw *raft.RawNode, bytes []byte) error {
 	m := &pb.Message{}
 	if err := proto.Unmarshal(bytes, m); err != nil {
-		complain("invalid raw message: %v", err)
+		fail("invalid raw message: %v", err)
 	}
 	return raw.Step(m)
 }

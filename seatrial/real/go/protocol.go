@@ -1,62 +1,61 @@
 package main
 
-// Question asks what a node does at an event. A new node (State is "") is told who it is and how its group is set up.
-type Question struct {
+// Request applies an event to a node in State. An empty State creates a node from ID and Group.
+type Request struct {
 	State string `json:"state"`
 	ID    uint64 `json:"id"`
 	Group
 	Event
 }
 
-// Answer tells what the node did, or why there is none.
-type Answer struct {
-	State string `json:"state,omitempty"` // names all that the node holds now
+// Response holds the result of an event, or the reason why there is none.
+type Response struct {
+	State string `json:"state,omitempty"` // id of the node's complete new state
 	View  *View  `json:"view,omitempty"`
 	Step
 	Not   bool   `json:"not,omitempty"`   // the event cannot happen in this state
-	Panic string `json:"panic,omitempty"` // the library gave up
+	Panic string `json:"panic,omitempty"` // the library's panic message
 	About string `json:"about,omitempty"` // the library and its version
-	Error string `json:"error,omitempty"` // the question cannot be answered
+	Error string `json:"error,omitempty"` // the request is invalid or the driver failed
 }
 
-// Group is what the nodes of a group are told at their start. Node 1 to Peers are there; the first Voters of them,
-// or all, are its members.
+// Group configures a cluster of nodes 1 to Peers. The first Voters nodes are the initial members; 0 means all.
 type Group struct {
 	Peers       uint64 `json:"peers"`
 	Voters      uint64 `json:"voters"`
 	PreVote     bool   `json:"preVote"`
 	CheckQuorum bool   `json:"checkQuorum"`
 	Snapshots   bool   `json:"snapshots"`
-	StepDown    bool   `json:"stepDown"`   // a leader that is removed leads no more
-	LeaseReads  bool   `json:"leaseReads"` // a leader answers reads without asking whether it still leads
+	StepDown    bool   `json:"stepDown"`   // a removed leader steps down
+	LeaseReads  bool   `json:"leaseReads"` // a leader serves reads without confirming its leadership
 }
 
-// Event is what happens to a node. Do is one of:
+// Event is an input to a node. Do is one of:
 //
-//	look      nothing                           crash     it forgets its memory
-//	campaign  its election time-out ends        restart   it starts from its disk
-//	receive   a message arrives                 compact   what is applied goes into a snapshot
-//	lease     the shortest election time-out passed without a word from the leader
+//	look      only report the state      crash     lose volatile state
+//	campaign  election timeout           restart   start from storage
+//	receive   deliver a message          compact   snapshot the applied entries
+//	lease     the leader's lease expires
 //
-// and of a leader:
+// or, for a leader:
 //
-//	propose   a client asks to store a value    change    the members are to change
-//	beat      its heartbeat is due              transfer  another is to lead
-//	read      a client asks to read             unsent    its snapshot did not reach another
-//	quorum    an election time-out passed: it counts whom it heard from
+//	propose   client write               change    membership change
+//	beat      heartbeat timeout          transfer  leadership transfer
+//	read      client read                unsent    sending a snapshot failed
+//	quorum    election timeout, which triggers CheckQuorum
 type Event struct {
 	Do      string   `json:"do"`
 	Value   string   `json:"value,omitempty"`   // propose, read; change: "v4 r3" (the library's notation)
 	To      uint64   `json:"to,omitempty"`      // transfer, unsent
 	Message *Wire    `json:"message,omitempty"` // receive
-	Heard   []uint64 `json:"heard,omitempty"`   // quorum: whom the leader heard from
+	Heard   []uint64 `json:"heard,omitempty"`   // quorum: the recently active peers
 	Crash   string   `json:"crash,omitempty"`   // the node crashes in this step: before, while or after it saves
 }
 
-// Step is what a node did at an event.
+// Step holds a node's outputs for one event.
 type Step struct {
 	Sends   []Wire  `json:"sends,omitempty"`
-	Applied []Entry `json:"applied,omitempty"` // what the application was given
+	Applied []Entry `json:"applied,omitempty"` // entries passed to the state machine
 	Reads   []Read  `json:"reads,omitempty"`   // the reads that may be answered once Index is applied
 }
 
@@ -65,23 +64,23 @@ type Read struct {
 	Index uint64 `json:"index"`
 }
 
-// View is what anybody may see of a node.
+// View is the part of a node's state that properties can read.
 type View struct {
 	Up      bool            `json:"up"`
 	Role    string          `json:"role"`
 	Term    uint64          `json:"term"`
 	Vote    uint64          `json:"vote"`
 	Lead    uint64          `json:"lead"`
-	Lease   bool            `json:"lease"` // it heard from the leader within the shortest election time-out
+	Lease   bool            `json:"lease"` // it heard from the leader within the minimum election timeout
 	Commit  uint64          `json:"commit"`
-	Log     []Entry         `json:"log"`     // from index 1, what is only in a snapshot, too
-	Compact uint64          `json:"compact"` // up to this index it is
+	Log     []Entry         `json:"log"`     // from index 1, including compacted entries
+	Compact uint64          `json:"compact"` // last index in the snapshot
 	Votes   map[uint64]bool `json:"votes"`
 	Peers   []Peer          `json:"peers"`
 	Members Members         `json:"members"`
 }
 
-// Entry is of a client, or changes the members; a leader's first is empty.
+// Entry is a client command, a membership change, or a new leader's empty no-op.
 type Entry struct {
 	Term   uint64 `json:"term"`
 	Value  string `json:"value"`
@@ -94,14 +93,14 @@ type Peer struct {
 	Next  uint64 `json:"next"`
 }
 
-// Members are those in force. While a joint change lasts, Outgoing are the voters before it.
+// Members is the active configuration. During joint consensus, Outgoing holds the old voters.
 type Members struct {
 	Voters   []uint64 `json:"voters"`
 	Outgoing []uint64 `json:"outgoing,omitempty"`
 	Learners []uint64 `json:"learners,omitempty"`
 }
 
-// Wire is a message: what anybody may see of it, and the bytes that the library gets back.
+// Wire is a message: its decoded fields, and the raw bytes to pass to the library on delivery.
 type Wire struct {
 	Type     string  `json:"type"`
 	From     uint64  `json:"from"`
@@ -111,8 +110,8 @@ type Wire struct {
 	LogTerm  uint64  `json:"logTerm,omitempty"`
 	Commit   uint64  `json:"commit,omitempty"`
 	Reject   bool    `json:"reject,omitempty"`
-	Force    bool    `json:"force,omitempty"` // a vote is asked for at the leader's request, and no lease prevents it
+	Force    bool    `json:"force,omitempty"` // a vote request for a leadership transfer, which overrides leases
 	Entries  []Entry `json:"entries,omitempty"`
-	Snapshot []Entry `json:"snapshot,omitempty"` // all entries that are in it
+	Snapshot []Entry `json:"snapshot,omitempty"` // the entries that the snapshot covers
 	Raw      []byte  `json:"raw"`
 }

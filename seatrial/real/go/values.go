@@ -23,7 +23,7 @@ func decode(bytes []byte, change *pb.ConfChangeV2) error { return change.Unmarsh
 func receive(raw *raft.RawNode, bytes []byte) error {
 	var m pb.Message
 	if err := m.Unmarshal(bytes); err != nil {
-		complain("invalid raw message: %v", err)
+		fail("invalid raw message: %v", err)
 	}
 	return raw.Step(m)
 }

@@ -34,9 +34,9 @@ func (n *Node) view() *View {
 	return v
 }
 
-// log returns all entries on the node's disk from the first ever, those in its snapshot, too.
+// log returns all stored entries from index 1, including those in the snapshot.
 func (n *Node) log() []Entry {
-	all := contentOf(n.disk, "snapshot")
+	all := snapshotEntries(n.disk, "snapshot")
 	first, _ := n.disk.FirstIndex()
 	last, _ := n.disk.LastIndex()
 	if last >= first {
@@ -44,15 +44,15 @@ func (n *Node) log() []Entry {
 		if err != nil {
 			panic(err)
 		}
-		all = append(all, tell(entries)...)
+		all = append(all, convertEntries(entries)...)
 	}
 	return all
 }
 
-// contentOf returns the entries that are in a snapshot.
-func contentOf(snapshot any, names ...string) []Entry {
+// snapshotEntries returns the entries that a snapshot covers.
+func snapshotEntries(snapshot any, names ...string) []Entry {
 	all := []Entry{}
-	if data := in(snapshot, append(names, "Data")...); data.IsValid() && data.Len() > 0 {
+	if data := lookup(snapshot, append(names, "Data")...); data.IsValid() && data.Len() > 0 {
 		if err := json.Unmarshal(data.Bytes(), &all); err != nil {
 			panic(err)
 		}
@@ -60,37 +60,37 @@ func contentOf(snapshot any, names ...string) []Entry {
 	return all
 }
 
-func tell[E any](entries []E) []Entry {
+func convertEntries[E any](entries []E) []Entry {
 	all := make([]Entry, len(entries))
 	for i, entry := range entries {
 		all[i] = Entry{Term: number(entry, "Term")}
-		if change := changeIn(entry); change != nil {
+		if change := decodeChange(entry); change != nil {
 			all[i].Change = cmp.Or(pb.ConfChangesToString(change.Changes), "leave")
-		} else if data := in(entry, "Data"); data.IsValid() {
+		} else if data := lookup(entry, "Data"); data.IsValid() {
 			all[i].Value = string(data.Bytes())
 		}
 	}
 	return all
 }
 
-// changeIn returns the change of the members that an entry is, if it is one.
-func changeIn(entry any) *pb.ConfChangeV2 {
+// decodeChange returns an entry's membership change, or nil for a normal entry.
+func decodeChange(entry any) *pb.ConfChangeV2 {
 	if pb.EntryType(number(entry, "Type")) == pb.EntryNormal {
 		return nil
 	}
 	change := &pb.ConfChangeV2{}
-	if err := decode(in(entry, "Data").Bytes(), change); err != nil {
+	if err := decode(lookup(entry, "Data").Bytes(), change); err != nil {
 		panic(err)
 	}
 	return change
 }
 
 func wire(m Message) Wire {
-	reject, context := in(m, "Reject"), in(m, "Context")
+	reject, context := lookup(m, "Reject"), lookup(m, "Context")
 	return Wire{
-		Type: in(m, "Type").Interface().(pb.MessageType).String(), From: number(m, "From"), To: number(m, "To"),
+		Type: lookup(m, "Type").Interface().(pb.MessageType).String(), From: number(m, "From"), To: number(m, "To"),
 		Term: number(m, "Term"), Index: number(m, "Index"), LogTerm: number(m, "LogTerm"), Commit: number(m, "Commit"),
 		Reject: reject.IsValid() && reject.Bool(), Force: context.IsValid() && string(context.Bytes()) == "CampaignTransfer",
-		Entries: tell(m.Entries), Snapshot: contentOf(m, "Snapshot"), Raw: encode(m),
+		Entries: convertEntries(m.Entries), Snapshot: snapshotEntries(m, "Snapshot"), Raw: encode(m),
 	}
 }

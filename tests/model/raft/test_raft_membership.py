@@ -5,12 +5,12 @@ from attrs import evolve
 from scenes import N1, N2, N3, answer, entry, follower, group_of, leader, sent, takes
 
 from seatrial.model.raft.events import ChangeRequest, ElectionTimeout, LeaveJoint
+from seatrial.model.raft.group import MembershipBounds, membership_group
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.mutants.membership import LearnerRefusesVote
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.state import Configuration, Entry, Server, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 from seatrial.model.raft.variants.new_leader import PromptChange
 
 N4, N5 = group_of(5)[3:]

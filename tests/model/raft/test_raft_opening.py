@@ -6,12 +6,11 @@ from scenes import N1, N2, N3, group_of, server_in
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import System
-from seatrial.model.raft.group import RaftBounds, raft_group
+from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
 from seatrial.model.raft.opening import with_entry, with_late_server, with_leader, with_promotion
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
-from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 from seatrial.model.raft.variants.new_leader import PromptChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 

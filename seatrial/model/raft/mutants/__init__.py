@@ -1,5 +1,5 @@
-"""Raft with one rule wrong: mistakes that people really made.
+"""Deliberately buggy versions of Raft, used to test that the properties detect bugs.
 
-One file for each subject. A mutant is a subclass that overrides one rule. Its docstring says what is wrong,
-and what follows.
+Each mutant overrides one rule. Its docstring, which reports display, states the bug and its consequence.
+``cites`` gives the violated part of the paper and any known reports of the bug.
 """

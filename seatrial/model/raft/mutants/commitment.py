@@ -1,4 +1,4 @@
-"""Mistakes in committing entries."""
+"""Bugs in committing Raft log entries."""
 
 from collections.abc import Collection
 
@@ -17,9 +17,9 @@ class CommitQuorumHalf(Raft):
 
 @mutant("commit-index-regress", cites="Figure 2 (AppendEntries 5); PySyncObj#166, raft.tla#19")
 class CommitIndexRegress(Raft):
-    """A follower takes the commit index of every message. A late message decreases it."""
+    """A follower copies the commit index from every message. A delayed message decreases it."""
 
-    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002  # the mistake
+    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002
         return min(leader_commit, last_new_index)
 
 
@@ -27,7 +27,7 @@ class CommitIndexRegress(Raft):
 class CommitWithoutMin(Raft):
     """A follower's commit index goes beyond the entries known to match. It applies conflicting ones."""
 
-    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002  # the mistake
+    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002
         return max(commit_index, leader_commit)
 
 
@@ -35,7 +35,7 @@ class CommitWithoutMin(Raft):
 class CommitOldTermByCount(Raft):
     """A leader commits an entry of an older term by counting replicas. A later leader overwrites it."""
 
-    def is_committed_by_counting(self, entry: Entry, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def is_committed_by_counting(self, entry: Entry, current_term: int) -> bool:  # noqa: ARG002
         return True
 
 

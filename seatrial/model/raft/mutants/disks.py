@@ -1,4 +1,4 @@
-"""Mistakes in what is on disk before a server answers."""
+"""Bugs in persisting Raft state before responding."""
 
 from seatrial.core.process import evolve
 from seatrial.core.rule import mutant
@@ -16,7 +16,7 @@ class VoteNotPersisted(Raft):
 
 @mutant("term-not-persisted", cites="Figure 2 (state: currentTerm); raft.tla PR#5")
 class TermNotPersisted(Raft):
-    """The term is not on disk when a server answers. After a restart, it votes in that term again."""
+    """The term is not on disk when a server responds. After a restart, it votes in that term again."""
 
     def survives_crash(self, durable: Durable) -> Durable:
         return evolve(durable, current_term=0)

@@ -1,4 +1,4 @@
-"""Mistakes in leases and pre-votes."""
+"""Bugs in Raft leader leases and PreVote."""
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.messages import Payload, RequestPreVote
@@ -9,15 +9,15 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 
 @mutant("leader-grants-prevote", cites="dissertation §9.6; daos-stack/raft#70")
 class LeaderGrantsPrevote(PreVote):
-    """A leader does not count as being in a lease itself. It grants pre-votes to others."""
+    """A leader ignores its own lease. It grants pre-votes to other servers."""
 
-    def in_lease(self, role: Role, leader: ServerId | None) -> bool:  # noqa: ARG002  # the mistake
+    def in_lease(self, role: Role, leader: ServerId | None) -> bool:  # noqa: ARG002
         return leader is not None
 
 
 @mutant("prevote-raises-term", cites="dissertation §9.6")
 class PrevoteRaisesTerm(PreVote):
-    """A pre-candidate already increments its term. It disrupts the leader as without PreVote."""
+    """A pre-candidate increments its term. It disrupts the leader as if PreVote were off."""
 
     def term_while_asking(self, current_term: int) -> int:
         return self.term_to_stand_in(current_term)
@@ -33,9 +33,9 @@ class PrevoteDeadlock(PromptPreVote):
 
 @mutant("partial-connectivity-livelock", cites="dissertation §4.2.3; Cloudflare's outage of 2 November 2020")
 class PartialConnectivityLivelock(PromptPreVote):
-    """A server that hears from a leader votes for others. Two servers that cannot reach each other depose
-    each other for ever, through a third.
+    """A follower with a live leader still grants votes. Two servers that cannot reach each other depose each
+    other forever through a third.
     """
 
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
         return False

@@ -1,4 +1,4 @@
-"""Mistakes in replicating the log."""
+"""Bugs in Raft log replication."""
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.messages import AppendEntriesResponse
@@ -10,7 +10,7 @@ from seatrial.model.raft.state import Entry, Log, Role, last_index
 class MatchIndexTooHigh(Raft):
     """A follower acknowledges the length of its log. Conflicting entries count as replicas."""
 
-    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002  # the mistake
+    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002
         return last_index(log)
 
 
@@ -26,7 +26,7 @@ class TruncateWithoutConflict(Raft):
 class MatchIndexRegress(Raft):
     """A late acknowledgement replaces a newer one. The leader's match index decreases."""
 
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:  # noqa: ARG002  # the mistake
+    def match_index_after(self, match_index: int, acknowledged: int) -> int:  # noqa: ARG002
         return acknowledged
 
 
@@ -34,21 +34,21 @@ class MatchIndexRegress(Raft):
 class StaleTermAppendAccepted(Raft):
     """A follower accepts the entries of an older leader. They overwrite committed entries."""
 
-    def accepts_leader(self, term: int, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def accepts_leader(self, term: int, current_term: int) -> bool:  # noqa: ARG002
         return True
 
 
 @mutant("no-prev-term-check", cites="§5.3, Figure 2 (AppendEntries 2); akka-raft#58")
 class NoPrevTermCheck(Raft):
-    """A follower checks only the length of its log. New entries follow different ones."""
+    """A follower checks prevLogIndex but not prevLogTerm. It appends to a log that has diverged."""
 
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG002
         return prev_log_index <= last_index(log)
 
 
 @mutant("nack-treated-as-ack", cites="§5.3; CCF (NSDI 2025, Table 2)")
 class NackTreatedAsAck(Raft):
-    """A leader counts a refusal as an acknowledgement. It commits entries that only it has."""
+    """A leader counts a rejection as an acknowledgement. It commits unreplicated entries."""
 
     def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         return response.match_index if response.success else sent_up_to
@@ -56,7 +56,7 @@ class NackTreatedAsAck(Raft):
 
 @mutant("overwrite-without-truncate", cites="§5.3, Figure 2 (AppendEntries 3); mofa#1150")
 class OverwriteWithoutTruncate(Raft):
-    """A follower replaces conflicting entries and keeps those behind them. Old entries follow new ones."""
+    """A follower overwrites conflicting entries without truncating. Stale entries follow new ones."""
 
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:
         return log[:prev_log_index] + entries + log[prev_log_index + len(entries) :]
@@ -64,7 +64,7 @@ class OverwriteWithoutTruncate(Raft):
 
 @mutant("stale-term-ack-counted", cites="§5.1; Students' Guide to Raft, Term confusion")
 class StaleTermAckCounted(Raft):
-    """A leader counts acknowledgements of an older term. They are of entries that were replaced since."""
+    """A leader counts acknowledgements from an older term. They refer to entries since replaced."""
 
-    def counts_append(self, response: AppendEntriesResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def counts_append(self, response: AppendEntriesResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002
         return role is Role.LEADER

@@ -1,4 +1,4 @@
-"""Mistakes in changing the members."""
+"""Bugs in Raft membership changes."""
 
 from seatrial.core.rule import mutant
 from seatrial.model.raft.quorum import is_quorum
@@ -11,7 +11,7 @@ from seatrial.model.raft.variants.new_leader import PromptChange
 class DirectConfigSwitch(JointConsensus):
     """The new configuration replaces the old one in one step. Their majorities do not overlap."""
 
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002  # the mistake
+    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002
         return target
 
 
@@ -19,13 +19,13 @@ class DirectConfigSwitch(JointConsensus):
 class ReconfigBeforeOwnTermCommit(SingleChange):
     """A leader changes the members before it commits in its term. Two majorities do not overlap."""
 
-    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002
         return True
 
 
 @mutant("conf-change-at-apply-lag", cites="dissertation §4.1; etcd#7280, etcd#11284, etcd#12134")
 class ConfChangeAtApplyLag(JointConsensus):
-    """A server uses a configuration only once it is committed. One that lags campaigns with an old one."""
+    """A configuration takes effect only once committed. A lagging server campaigns with an old one."""
 
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         return super().configuration(log[:commit_index], commit_index)
@@ -33,7 +33,7 @@ class ConfChangeAtApplyLag(JointConsensus):
 
 @mutant("quorum-over-union", cites="§6; CCF (NSDI 2025)")
 class QuorumOverUnion(JointConsensus):
-    """In the joint phase, votes are counted over both configurations together. One has no majority."""
+    """Joint consensus counts votes over the union of both configurations. One can lack a majority."""
 
     def has_quorum(self, agreeing: frozenset[ServerId]) -> bool:
         members = self.current.voters | self.current.outgoing
@@ -42,15 +42,15 @@ class QuorumOverUnion(JointConsensus):
 
 @mutant("joint-left-before-committed", cites="§6, Figure 11; camunda#60086")
 class JointLeftBeforeCommitted(JointConsensus):
-    """The joint phase ends before its configuration is committed. The old majority does not know of it."""
+    """Joint consensus ends before its entry is committed. The old majority can still decide alone."""
 
-    def may_leave_joint(self, log: Log, commit_index: int) -> bool:  # noqa: ARG002  # the mistake
+    def may_leave_joint(self, log: Log, commit_index: int) -> bool:  # noqa: ARG002
         return True
 
 
 @mutant("learner-refuses-vote", cites="dissertation §4.2.2; etcd#10998, raft-rs#57")
 class LearnerRefusesVote(PromptChange):
-    """A learner refuses to vote, even if it was promoted and does not know it. No leader is elected."""
+    """A promoted learner refuses to vote until it learns of its promotion. No leader is elected."""
 
     def may_vote(self, server: ServerId) -> bool:
         return server in self.servers

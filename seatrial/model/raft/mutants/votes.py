@@ -1,4 +1,4 @@
-"""Mistakes in voting and in counting votes."""
+"""Bugs in granting and counting Raft votes."""
 
 from attrs import frozen
 
@@ -21,7 +21,7 @@ class QuorumHalf(Raft):
 class VoteTwice(Raft):
     """A server ignores that it has already voted in this term. Two candidates win with its vote."""
 
-    def vote_is_free(self, voted_for: ServerId | None, candidate: ServerId) -> bool:  # noqa: ARG002  # the mistake
+    def vote_is_free(self, voted_for: ServerId | None, candidate: ServerId) -> bool:  # noqa: ARG002
         return True
 
 
@@ -37,21 +37,21 @@ class NoStepdownOnHigherTerm(Raft):
 class StaleTermVoteCounted(Raft):
     """A candidate ignores the term of a response. It wins with votes of an earlier election."""
 
-    def counts_vote(self, response: RequestVoteResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002  # the mistake
+    def counts_vote(self, response: RequestVoteResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002
         return role is Role.CANDIDATE
 
 
 @mutant("vote-cleared-on-same-term-stepdown", cites="§5.2, Figure 2 (state: votedFor); akka-raft#56")
 class VoteClearedOnSameTermStepdown(Raft):
-    """A server that hears of the leader of its term forgets its vote. It votes for another candidate."""
+    """A server clears its vote on discovering the leader of its term. It then votes a second time."""
 
-    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002  # the mistake
+    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002
         return None
 
 
 @frozen(cache_hash=True)
 class Again:
-    """The same vote once more: what a counter counts and a set does not."""
+    """A duplicate vote, numbered so that the set of votes grows as a counter would."""
 
     voter: ServerId
     number: int
@@ -65,14 +65,14 @@ class DuplicateVotesCounted(Raft):
     """A vote that arrives twice counts twice. In a group of four, a duplicate replaces a missing vote."""
 
     def with_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
-        return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[arg-type]  # the mistake
+        return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[arg-type]  # the injected bug
 
 
 @mutant("no-log-check-in-vote", cites="§5.4.1")
 class NoLogCheckInVote(Raft):
     """A server votes without comparing the logs. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002  # the mistake
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
         return True
 
 
@@ -80,7 +80,7 @@ class NoLogCheckInVote(Raft):
 class CompareLastTermOnly(Raft):
     """Voters compare the last terms of two logs, not their lengths. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002  # the mistake
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
         return last_log_term >= (term_at(log, last_index(log)) or 0)
 
 
@@ -88,7 +88,7 @@ class CompareLastTermOnly(Raft):
 class CompareLengthOnly(Raft):
     """The longer log wins, whatever its last term. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002  # the mistake
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
         return last_log_index >= last_index(log)
 
 

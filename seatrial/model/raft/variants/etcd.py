@@ -1,7 +1,7 @@
-"""Raft as etcd's library has it (go.etcd.io/raft), where that differs from the paper: each difference a rule.
+"""The rules in which etcd's Raft library (go.etcd.io/raft) differs from the paper.
 
-`seatrial.real` holds every reaction of the real code against these rules. None of the differences is unsafe:
-the scenario ``raft-etcd`` has them in the model.
+`seatrial.real` compares the library's transitions with these rules. The ``raft-etcd`` scenario checks that
+the differences preserve safety.
 """
 
 from attrs import frozen
@@ -15,7 +15,7 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 
 @frozen
 class Etcd(NoOp):
-    """Raft as in etcd's library, without PreVote and CheckQuorum; its leaders begin with a no-op, too."""
+    """etcd's Raft without PreVote and CheckQuorum. A new leader appends a no-op."""
 
     @rule(cites="etcd-io/raft (becomeFollower: lead)")
     def leader_remembered(self, leader: ServerId) -> ServerId | None:
@@ -24,42 +24,42 @@ class Etcd(NoOp):
 
     @rule(cites="etcd#9204; etcd-io/raft (Step: MsgVote)")
     def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
-        """A server that has not voted and knows the leader of its term votes for nobody else."""
+        """A server that knows the leader of its term casts no new vote in that term."""
         return voted_for is not None or leader is None
 
     @rule(cites="etcd-io/raft (Step: m.Term < r.Term)")
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002  # as in `Raft`
-        """A server ignores messages of an older term: their sender learns of the newer one in time."""
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
+        """A server drops messages from an older term without responding."""
         return payload.term < current_term
 
     @rule(cites="etcd-io/raft (handleAppendEntries: m.Index < committed)")
     def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
-        """A follower answers entries from before its commit index with that index, and ignores them."""
+        """If prevLogIndex is below its commit index, a follower only acknowledges that commit index."""
         return prev_log_index < commit_index
 
     @rule(cites="etcd-io/raft (raftpb: HardState.commit)")
     def commit_index_saved(self, commit_index: int) -> int:
-        """The commit index is on disk, beside the term and the vote."""
+        """The commit index is persisted with the term and the vote."""
         return commit_index
 
 
 @frozen
 class EtcdPreVote(Etcd, PreVote):
-    """Raft as in etcd's library, with PreVote and CheckQuorum, as etcd itself runs it."""
+    """etcd's Raft with PreVote and CheckQuorum, as the etcd server configures it."""
 
     @rule(cites="etcd-io/raft (Step: m.Term < r.Term); etcd#8243, etcd#8501")
     def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
-        """Of an older term, a server answers leaders and requests for pre-votes only; a lease is as ever."""
+        """A server drops stale messages except AppendEntries and pre-vote requests. Leases still apply."""
         if payload.term < current_term:
             return not isinstance(payload, AppendEntries | RequestPreVote)
         return PreVote.ignores(self, payload, role, leader, current_term)
 
     @rule(cites="etcd-io/raft (Step: MsgAppResp)")
     def refuses_old_leader(self) -> bool:
-        """The answer to a leader of an older term has the newer term, and refuses nothing."""
+        """The response to a stale leader carries the newer term but is not marked as a rejection."""
         return False
 
     @rule(cites="etcd-io/raft (lead, electionElapsed)")
     def leader_after_timeout(self, leader: ServerId) -> ServerId | None:
-        """After the time-out, a server still knows the leader of its term, and gives nobody else its vote."""
+        """A server remembers its leader after the lease expires, and casts no new vote in that term."""
         return leader

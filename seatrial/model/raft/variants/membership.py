@@ -1,13 +1,15 @@
-"""Membership changes, by entries in the log (§6; Ongaro's dissertation, chapter 4).
+"""Rules for cluster membership changes (§6; Ongaro's dissertation, chapter 4).
 
-A configuration is an entry. The latest one in a server's log is in force there, committed or not. A change
-may begin when the last one is committed. Majorities of the old and the new configuration must overlap:
-`SingleChange` changes one server at a time; `JointConsensus` has a phase that needs both majorities.
+Configurations are log entries. Each server uses the latest one in its log, committed or not, and a change can
+start once the previous one is committed. To make old and new majorities overlap, `SingleChange` changes one
+server at a time, and `JointConsensus` passes through a phase that requires both majorities.
 
-Departures: a leader that is no longer a member leads until it hears of a newer term, without counting
-itself; a server that is not in its own latest configuration does not become a candidate, though the
-dissertation lets it (§4.2.2); leaving the joint phase is a separate event, which may come late; a new
-server may become a voter without catching up first.
+Differences from the dissertation:
+
+- A removed leader keeps leading, without counting itself, until it sees a newer term.
+- A server outside its own latest configuration starts no election, although §4.2.2 allows it.
+- Leaving joint consensus is a separate event that can be delayed.
+- A new server can become a voter without catching up first.
 """
 
 from typing import Self
@@ -23,23 +25,26 @@ from seatrial.model.raft.state import Configuration, Log, ServerId, term_at
 
 @frozen
 class Membership(Raft):
-    """Raft whose members are in the log; `initial` are the first ones.
+    """Base class for variants that store the configuration in the log.
 
-    `servers` are the voters in force, together with the outgoing ones of a joint phase.
+    Attributes:
+        initial: The configuration used while the log contains none.
+        current: The active configuration, set by `in_force`.
+        servers: The voters of `current`, including outgoing voters.
     """
 
     initial: Configuration = Factory(lambda rules: Configuration(frozenset(rules.servers)), takes_self=True)
     current: Configuration = Factory(lambda rules: rules.initial, takes_self=True)
 
     @rule(cites="§6, dissertation §4.1")
-    def configuration(self, log: Log, commit_index: int) -> Configuration:  # noqa: ARG002  # a mutant waits for the commit
+    def configuration(self, log: Log, commit_index: int) -> Configuration:  # noqa: ARG002
         """A server uses the latest configuration in its log, whether it is committed or not."""
-        configurations = [one.value for one in log if isinstance(one.value, Configuration)]
+        configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]
         return configurations[-1] if configurations else self.initial
 
     @rule(cites="§6, dissertation §4.1")
     def in_force(self, log: Log, commit_index: int) -> Self:
-        """The servers that decide are the voters of the configuration, and the outgoing ones."""
+        """The voting servers are the active configuration's voters, including outgoing voters."""
         current = self.configuration(log, commit_index)
         return evolve(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
 
@@ -50,7 +55,7 @@ class Membership(Raft):
 
     @rule(cites="§6, dissertation §4.3")
     def has_quorum(self, agreeing: frozenset[ServerId]) -> bool:
-        """A decision needs a majority of the voters; in a joint phase, also one of the outgoing voters."""
+        """A quorum is a majority of the voters and, in joint consensus, also of the outgoing voters."""
         return all(
             is_quorum(len(agreeing & members), len(members))
             for members in (self.current.voters, self.current.outgoing)
@@ -59,7 +64,7 @@ class Membership(Raft):
 
     @rule(cites="§5.2, §6")
     def vote_result(self, granted: frozenset[ServerId], refused: frozenset[ServerId]) -> VoteResult:
-        """An election is won with a quorum, lost when none is possible any more, else pending."""
+        """An election is won with a quorum of votes, and lost once a quorum is impossible."""
         if self.has_quorum(granted):
             return VoteResult.WON
         if not self.has_quorum(frozenset(self.servers) - refused):
@@ -74,7 +79,7 @@ class Membership(Raft):
     @rule(cites="dissertation §4.1")
     def has_settled(self, log: Log, commit_index: int) -> bool:
         """No change begins before the latest configuration in the log is committed."""
-        return not any(isinstance(one.value, Configuration) for one in log[commit_index:])
+        return not any(isinstance(entry.value, Configuration) for entry in log[commit_index:])
 
     @rule(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
@@ -83,16 +88,16 @@ class Membership(Raft):
 
     @rule(cites="§6, dissertation §4.1")
     def may_become(self, current: Configuration, target: Configuration) -> bool:
-        """A change leads to another configuration with voters, none of them a learner."""
+        """A new configuration must differ, have a voter, and list no voter as a learner."""
         return bool(target.voters) and not target.voters & target.learners and current != target
 
     @rule(cites="§6")
     def is_in_one_phase(self, current: Configuration) -> bool:
-        """No change begins in a joint phase."""
+        """No change begins during joint consensus."""
         return not current.outgoing
 
     @rule(cites="§6, dissertation §4.1")
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002  # a joint phase comes first
+    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002
         """A change is made in one step."""
         return target
 
@@ -113,8 +118,8 @@ class JointConsensus(Membership):
     """Membership in which any change goes through a phase that needs both majorities."""
 
     @rule(cites="§6, Figure 11")
-    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002  # both majorities are enough
-        """With a joint phase, a leader may begin a change at once."""
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002
+        """With joint consensus, a leader need not commit in its term before starting a change."""
         return True
 
     @rule(cites="§6, Figure 11")

@@ -1,11 +1,11 @@
-"""What a new leader does at once: it appends a no-op, and sends heartbeats.
+"""Variants in which a new leader immediately appends a no-op or sends heartbeats.
 
-A leader may not commit an entry of an older term by counting replicas (§5.4.2). So with `NoOp` it appends an
-entry of its own term without a command (§8, dissertation §6.4).
+A leader cannot commit entries from older terms by counting replicas (§5.4.2). `NoOp` commits them indirectly
+by appending an empty entry in the new term (§8, dissertation §6.4).
 
-In `seatrial.model.raft.rules.Raft` the first heartbeat is a later action. Safety does not depend on it, and
-there are fewer messages in flight. Liveness does: until the others hear from the leader, they time out. A
-`Prompt` leader sends heartbeats in the step in which it wins, as in Figure 2.
+The base `Raft` class sends the first heartbeats in later steps, which keeps fewer messages in flight and does
+not affect safety. It does affect liveness, because followers can time out in the meantime. `Prompt` sends
+them upon election, as in Figure 2.
 """
 
 from attrs import frozen
@@ -17,7 +17,7 @@ from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
 
 NO_OP = Value("no-op")
-"""What a no-op stores. Two of them are told apart by their terms: a leader is elected once in each."""
+"""The value of a no-op entry. No-op entries are still distinct, because each term has at most one."""
 
 
 @frozen
@@ -32,7 +32,7 @@ class NoOp(Raft):
 
 @frozen
 class NoOpChange(NoOp, SingleChange):
-    """Changes of one server at a time, with no-ops: so a new leader can soon make a change."""
+    """Single-server changes with no-ops, so that a change need not wait for a client request."""
 
 
 @frozen
@@ -47,9 +47,9 @@ class Prompt(Raft):
 
 @frozen
 class PromptPreVote(Prompt, PreVote):
-    """PreVote and CheckQuorum, with prompt leaders."""
+    """PreVote and CheckQuorum, with heartbeats upon election."""
 
 
 @frozen
 class PromptChange(PromptPreVote, NoOpChange):
-    """One change of one server at a time, with PreVote, and with prompt leaders that begin with a no-op."""
+    """Single-server changes and PreVote, with a no-op and heartbeats upon election."""

@@ -1,8 +1,9 @@
-"""CheckQuorum and PreVote, which protect a leader, as in etcd (dissertation §6.4.1 and §9.6).
+"""Rules for CheckQuorum and PreVote, as in etcd (dissertation §6.4.1 and §9.6).
 
-A server is *in the lease* of a leader if it heard from it within the minimum election time-out. Without a
-clock, that is one field: the leader that it heard from. A time-out clears it. Which peers a leader heard
-from is not counted message by message: the event `QuorumTimeout` says it (`seatrial.model.raft.timing`).
+Both protect a leader from disruptive elections. A follower honours the leader's *lease* for the minimum
+election timeout after each message from it. The model has no clock, so the lease is the field
+`Volatile.leader`, which a timeout event clears. Likewise, a leader does not track which peers are active: the
+`QuorumTimeout` event supplies that set (see `seatrial.model.raft.timing`).
 """
 
 from attrs import frozen
@@ -19,38 +20,38 @@ class CheckQuorum(Raft):
 
     @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def leader_remembered(self, leader: ServerId) -> ServerId | None:
-        """A server remembers the leader of its term until a time-out passes."""
+        """A server remembers the leader of its term until the lease expires."""
         return leader
 
     @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def in_lease(self, role: Role, leader: ServerId | None) -> bool:
-        """A server is in a lease while it leads, or has recently heard from the leader of its term."""
+        """A lease is active on the leader, and on servers that have recently heard from it."""
         return role is Role.LEADER or leader is not None
 
     @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         """During a lease, a server ignores requests for votes and pre-votes in a newer term."""
-        asks = isinstance(payload, RequestVote | RequestPreVote)
-        return asks and payload.term > current_term and self.in_lease(role, leader)
+        is_vote_request = isinstance(payload, RequestVote | RequestPreVote)
+        return is_vote_request and payload.term > current_term and self.in_lease(role, leader)
 
-    @rule(cites="dissertation §4.2.3; etcd's does: see `EtcdPreVote`")
-    def leader_after_timeout(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002  # etcd's remembers it
-        """After the time-out, a server does not know any more who leads its term."""
+    @rule(cites="dissertation §4.2.3; etcd differs: see `EtcdPreVote`")
+    def leader_after_timeout(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002
+        """A server forgets its leader when the lease expires."""
         return None
 
     @rule(cites="dissertation §6.2, §6.4.1")
     def leads_on(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
-        """A leader steps down if it does not hear from a quorum for an election time-out."""
+        """A leader steps down if it does not hear from a quorum for an election timeout."""
         return self.is_replicated(heard | {leader})
 
 
 @frozen
 class PreVote(CheckQuorum):
-    """CheckQuorum, and a server asks for pre-votes before it becomes a candidate."""
+    """Raft with CheckQuorum, in which a server must win a pre-vote to become a candidate."""
 
     @rule(cites="dissertation §9.6")
     def role_to_stand_as(self) -> Role:
-        """Before an election, a server asks as a pre-candidate who would vote for it."""
+        """Before an election, a server becomes a pre-candidate and requests pre-votes."""
         return Role.PRE_CANDIDATE
 
     @rule(cites="dissertation §9.6")
@@ -60,7 +61,7 @@ class PreVote(CheckQuorum):
 
     @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote, MsgPreVoteResp)")
     def term_told(self, payload: Payload) -> int:
-        """A pre-vote is about a term that may never begin, so nobody adopts it."""
+        """A server does not adopt the term proposed in a pre-vote, which may never begin."""
         match payload:
             case RequestPreVote() | PreVoteResponse(vote_granted=True):
                 return 0
@@ -68,21 +69,21 @@ class PreVote(CheckQuorum):
                 return payload.term
 
     @rule(cites="etcd#8243, etcd#8501")
-    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:  # noqa: ARG002  # a mutant drops old ones
-        """A server answers pre-vote requests of an older term, so that the sender learns the newer one."""
+    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:  # noqa: ARG002
+        """A server responds to stale pre-vote requests, so that the sender learns the newer term."""
         return True
 
     @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
     def grants_pre_vote(self, request: RequestPreVote, candidate: ServerId, durable: Durable) -> bool:
         """A server grants a pre-vote if it could vote for the sender in that term."""
-        free = request.term > durable.current_term or (
+        can_vote = request.term > durable.current_term or (
             request.term == durable.current_term and self.vote_is_free(durable.voted_for, candidate)
         )
-        return free and self.log_is_up_to_date(request.last_log_index, request.last_log_term, durable.log)
+        return can_vote and self.log_is_up_to_date(request.last_log_index, request.last_log_term, durable.log)
 
     @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
-    def vote_after_pre_vote(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002  # a mutant records it
-        """Granting a pre-vote does not use the vote."""
+    def vote_after_pre_vote(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002
+        """Granting a pre-vote leaves votedFor unchanged."""
         return voted_for
 
     @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
@@ -92,5 +93,5 @@ class PreVote(CheckQuorum):
 
     @rule(cites="dissertation §9.6; etcd-io/raft (stepCandidate); etcd#8288")
     def counts_pre_vote(self, response: PreVoteResponse, role: Role, current_term: int) -> bool:
-        """Only a pre-candidate counts pre-votes, those of its earlier rounds, too."""
+        """Only a pre-candidate counts pre-votes, including those from its earlier rounds."""
         return role is Role.PRE_CANDIDATE and response.term >= current_term
