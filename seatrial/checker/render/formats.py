@@ -1,4 +1,4 @@
-"""A trace in any of the formats, by name."""
+"""Select the renderer for a trace by format name."""
 
 import json
 from collections.abc import Callable
@@ -19,26 +19,26 @@ if TYPE_CHECKING:
     from seatrial.checker.render.html.words import Caption
 
 
-def shown(again: Replay, form: str, language: str | None = None, claim: "Caption | None" = None) -> str:
-    """Return a replayed trace in one of the `FORMS`.
+def shown(replayed: Replay, format_name: str, language: str | None = None, claim: "Caption | None" = None) -> str:
+    """Render a replayed trace in one of the `TRACE_FORMATS`.
 
-    A page opens in the language, None is the reader's, and begins with the `claim` that the trace decides.
+    For HTML, `language` overrides the browser's, and `claim` is a caption shown above the trace.
     """
-    if form == "html":
-        # The templates and Z3 are loaded only where a page is made.
+    if format_name == "html":
+        # Jinja and Z3 are slow to import.
         from seatrial.checker.proof.mutant import with_departure  # noqa: PLC0415
         from seatrial.checker.render.html.page import trace_html  # noqa: PLC0415
 
-        return trace_html(with_departure(narrate(again), again), claim=claim, language=language)
-    return _RENDERERS[form](narrate(again), again)
+        return trace_html(with_departure(narrate(replayed), replayed), claim=claim, language=language)
+    return _RENDERERS[format_name](narrate(replayed), replayed)
 
 
 _RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
     "markdown": trace_markdown,
     "mermaid": lambda narrative, _: trace_mermaid(narrative),
-    "itf": lambda _, again: json.dumps(trace_itf(again), indent=2),
+    "itf": lambda _, replayed: json.dumps(trace_itf(replayed), indent=2),
     "shiviz": lambda narrative, _: trace_shiviz(narrative),
     "dot": lambda narrative, _: trace_dot(narrative),
-    "pytest": lambda _, again: trace_pytest(again),
+    "pytest": lambda _, replayed: trace_pytest(replayed),
 }
 assert {*_RENDERERS, "html"} == {*FORMS}

@@ -1,7 +1,6 @@
-"""Traces in the Informal Trace Format (Apalache, ADR 015), which other tools read; a lasso says its `loop`.
+"""Render a trace in the Informal Trace Format (Apalache, ADR-015).
 
-Each process is a variable, and so are the messages in flight. No time is written: a trace is the same on
-every machine.
+Each process is a variable, and so is the network. There is no timestamp, so the output is reproducible.
 """
 
 from collections import Counter
@@ -19,45 +18,45 @@ MESSAGES = "messages"
 ACTION = "mbt::actionTaken"
 
 
-def trace_itf(again: Replay) -> Json:
+def trace_itf(replayed: Replay) -> Json:
     """Return a replayed trace as an ITF object."""
-    trace, system = again.trace, again.system
-    variables, description = _variables(system.processes), again.scenario.description
-    states, world = [], system.initial()
-    for number, action in enumerate([None, *again.run]):
+    trace, system = replayed.trace, replayed.system
+    variables, description = _variables(system.processes), replayed.scenario.description
+    states, global_state = [], system.initial()
+    for index, action in enumerate([None, *replayed.run]):
         if action is not None:
-            world = system.step(world, action)[0]  # type: ignore[index]  # it was replayed
-        values = [*(_encode(local, description) for local in world.locals), _bag(world.messages, description)]
-        meta: dict[str, Json] = {"index": number}
+            global_state = system.step(global_state, action)[0]  # type: ignore[index]  # it was replayed
+        values = [*(_encode(local, description) for local in global_state.locals), _bag(global_state.messages, description)]
+        meta: dict[str, Json] = {"index": index}
         state = {"#meta": meta, **dict(zip(variables, values, strict=True))}
         state[ACTION] = "init" if action is None else action.kind
         states.append(state)
-    told: dict[str, Json] = {
+    document: dict[str, Json] = {
         "#meta": {
             "format": "ITF",
             "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
             "source": trace.scenario,
-            "status": _status(again),
-            "description": f"{trace.id}: {_description(again)}",
+            "status": _status(replayed),
+            "description": f"{trace.id}: {_description(replayed)}",
         },
         "vars": [*variables, ACTION],
         "states": states,
     }
-    return told if trace.loop is None or again.finding is None else {**told, "loop": trace.loop}
+    return document if trace.loop is None or replayed.finding is None else {**document, "loop": trace.loop}
 
 
-def _description(again: Replay) -> str:
-    """Return what the run shows; or what the file says of it, and that it is not so."""
-    trace, is_there = again.trace, again.finding is not None
-    said = phrases.found(trace.finding, is_there=is_there)
-    return said if is_there else f"{said}. {phrases.no_longer(trace.property, again.kind, again.why_gone)}"
+def _description(replayed: Replay) -> str:
+    """Return the violation message, with a notice if it no longer reproduces."""
+    trace, reproduces = replayed.trace, replayed.finding is not None
+    text = phrases.found(trace.finding, is_there=reproduces)
+    return text if reproduces else f"{text}. {phrases.no_longer(trace.property, replayed.kind, replayed.why_gone)}"
 
 
-def _status(again: Replay) -> str:
-    """Return what the run shows, in the words of the format's tools: to see a witness violates nothing."""
-    if again.undetermined:
+def _status(replayed: Replay) -> str:
+    """Return the ITF status. Reaching a witness is ``ok``."""
+    if replayed.undetermined:
         return "undetermined"
-    return "ok" if again.finding is None or again.is_witness else "violation"
+    return "ok" if replayed.finding is None or replayed.is_witness else "violation"
 
 
 def _variables(processes: Sequence[str]) -> list[str]:
@@ -84,7 +83,7 @@ def _encode(value: Any, description: Description, *, tags_records: bool = False)
 
 
 def _bag(messages: Sequence[Message], description: Description) -> Json:
-    """Return the messages in flight as a map to how many of each there are."""
+    """Encode the messages in flight as a map from message to count."""
     counts = Counter(messages)
     keys = [_message(message, description) for message in counts]
     if has_duplicates(keys):

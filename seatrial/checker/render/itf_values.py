@@ -15,7 +15,7 @@ from attrs import evolve, frozen
 from seatrial.core.encoding import Json, fields_of
 
 UNIT = "U_OF_UNIT"
-"""The value of a variant that says no more than its tag, as Apalache writes it."""
+"""Apalache's value for a variant without a payload."""
 
 
 @frozen
@@ -105,7 +105,7 @@ def _scalar(value: Any) -> Json:  # noqa: PLR0911  # one case per type
 
 
 def _attributes(value: object) -> dict[str, Any]:
-    """Return an object's ``__dict__`` and slots, unless they are private details behind a text of its own."""
+    """Return an object's ``__dict__`` and slots, unless all are private and it defines ``__str__``."""
     state: Any = object.__getstate__(value)
     parts = state if isinstance(state, tuple) else (state,)
     attributes = {name: field for part in parts for name, field in (part or {}).items()}

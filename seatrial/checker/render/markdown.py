@@ -1,4 +1,4 @@
-"""A trace as Markdown, for an issue or a page: what it shows, a diagram, the steps, the correct rule."""
+"""Render a trace as Markdown: a summary, a sequence diagram, the mutated rule and the steps."""
 
 import re
 from collections.abc import Iterator
@@ -12,16 +12,16 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
 
 
-def trace_markdown(narrative: Narrative, again: Replay) -> str:
-    """Return a narrative as Markdown (CommonMark; the diagram is drawn by hosts that know Mermaid)."""
-    return "\n".join(_lines(narrative, again))
+def trace_markdown(narrative: Narrative, replayed: Replay) -> str:
+    """Return a trace as CommonMark, with the diagram in a Mermaid code block."""
+    return "\n".join(_lines(narrative, replayed))
 
 
-def _lines(narrative: Narrative, again: Replay) -> Iterator[str]:
+def _lines(narrative: Narrative, replayed: Replay) -> Iterator[str]:
     yield f"# {escaped(phrases.title(narrative))}"
     yield ""
-    for said in _head(narrative):
-        yield f"- {escaped(phrases.sentence(said))}"
+    for text in _summary(narrative):
+        yield f"- {escaped(phrases.sentence(text))}"
     yield f"- Scenario `{narrative.scenario}`: {escaped(narrative.sentence)}"
     if narrative.parameters:
         yield f"- Parameters: {escaped(pairs(narrative.parameters))}."
@@ -33,8 +33,8 @@ def _lines(narrative: Narrative, again: Replay) -> Iterator[str]:
         yield f"## The rule {escaped(narrative.rule or '')}"
         yield ""
         if narrative.rule_sentence:
-            said = phrases.sentence(narrative.rule_sentence) + phrases.cited(narrative.rule_cites)
-            yield f"{escaped(said)} Correct:"
+            text = phrases.sentence(narrative.rule_sentence) + phrases.cited(narrative.rule_cites)
+            yield f"{escaped(text)} Correct:"
         else:
             yield "Correct:"
         yield ""
@@ -47,23 +47,23 @@ def _lines(narrative: Narrative, again: Replay) -> Iterator[str]:
     yield "## Steps"
     yield ""
     if not narrative.steps():
-        yield "There is no step: the initial state shows it."
-    for said in phrases.apart(narrative):
-        yield f"{escaped(said)}."
+        yield "There are no steps: this occurs in the initial state."
+    for text in phrases.apart(narrative):
+        yield f"{escaped(text)}."
         yield ""
-    for moment, step in zip(narrative.steps(), again.trace.steps, strict=True):
+    for moment, step in zip(narrative.steps(), replayed.trace.steps, strict=True):
         number = f"{moment.number}. "
         yield f"{number}{escaped(moment.sentence)}"
-        # What belongs to an item of a list is indented by as much as its number takes.
+        # Nested items must be indented by the width of the list marker.
         yield from (f"{' ' * len(number)}- {escaped(line)}" for line in _step(narrative, moment, step))
     yield from _end(narrative)
 
 
-def _head(narrative: Narrative) -> Iterator[str]:
-    """Yield what is said of the trace as a whole."""
-    gone = phrases.gone(narrative)
-    if gone is not None:
-        yield gone
+def _summary(narrative: Narrative) -> Iterator[str]:
+    """Yield the bullet points under the title."""
+    notice = phrases.gone(narrative)
+    if notice is not None:
+        yield notice
     if narrative.account:
         yield narrative.account
     yield phrases.about(
@@ -81,11 +81,11 @@ def _head(narrative: Narrative) -> Iterator[str]:
 
 
 def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
-    """Yield what comes of a step: only what changed."""
+    """Yield the effects of a step."""
     before = narrative.moments[moment.number - 1]
-    aside = {one.id for one in narrative.processes if one.background} - set(moment.actors)
+    hidden = {process.id for process in narrative.processes if process.background} - set(moment.actors)
     for state in moment.states:
-        if state.process in aside:
+        if state.process in hidden:
             continue
         if state.summary != before.state(state.process).summary:
             yield f"{state.process}: {state.summary}"
@@ -101,39 +101,39 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
 
 
 def _end(narrative: Narrative) -> Iterator[str]:
-    returns = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
-    if returns is not None:
+    loop_text = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
+    if loop_text is not None:
         yield ""
-        yield escaped(phrases.sentence(returns))
-        prevented = [f"- {escaped(said)}" for said in phrases.prevented(narrative)]
+        yield escaped(phrases.sentence(loop_text))
+        prevented = [f"- {escaped(text)}" for text in phrases.prevented(narrative)]
         yield from ("", *prevented) if prevented else ()
-    diverges = phrases.diverges(narrative)
-    if diverges is None or narrative.divergence is None:
+    divergence = phrases.diverges(narrative)
+    if divergence is None or narrative.divergence is None:
         return
     yield ""
     yield "## With the correct rule"
     yield ""
-    yield escaped(phrases.sentence(diverges))
+    yield escaped(phrases.sentence(divergence))
     if narrative.divergence.differences:
         yield ""
-        yield from (f"- {escaped(phrases.contrast(one))}" for one in narrative.divergence.differences)
-    goes_on = phrases.goes_on(narrative)
-    if goes_on is not None:
+        yield from (f"- {escaped(phrases.contrast(difference))}" for difference in narrative.divergence.differences)
+    continuation = phrases.goes_on(narrative)
+    if continuation is not None:
         yield ""
-        yield escaped(phrases.sentence(goes_on))
+        yield escaped(phrases.sentence(continuation))
 
 
 def escaped(text: str) -> str:
-    """Return text that Markdown shows as it is."""
+    """Escape text so that Markdown displays it literally, on one line."""
     plain = re.sub(r"([\\`*_\[\]<>#&|~])", r"\\\1", " ".join(text.split()))
-    return re.sub(r"^([-+=]|\d+[.)])", _guarded, plain)
+    return re.sub(r"^([-+=]|\d+[.)])", _escape_block_marker, plain)
 
 
 def code(text: str) -> str:
-    """Return text as code within a line, between more backquotes than are in it."""
+    """Return a code span, delimited by more backticks than the text contains in a row."""
     longest = max(map(len, re.findall(r"`+", text)), default=0)
-    fence, room = "`" * (longest + 1), " " if text[:1] == "`" or text[-1:] == "`" else ""
-    return f"{fence}{room}{text}{room}{fence}"
+    fence, padding = "`" * (longest + 1), " " if text[:1] == "`" or text[-1:] == "`" else ""
+    return f"{fence}{padding}{text}{padding}{fence}"
 
 
 def fenced(text: str, language: str) -> Iterator[str]:
@@ -144,6 +144,6 @@ def fenced(text: str, language: str) -> Iterator[str]:
     yield fence
 
 
-def _guarded(begins: Any) -> str:
-    """Keep a line from being a list, or the line under a heading."""
-    return f"{begins[0][:-1]}\\{begins[0][-1]}"
+def _escape_block_marker(match: Any) -> str:
+    """Escape a leading marker that would start a list or underline a heading."""
+    return f"{match[0][:-1]}\\{match[0][-1]}"

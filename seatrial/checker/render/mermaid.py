@@ -1,8 +1,7 @@
-"""A trace as a Mermaid sequence diagram, which many hosts draw where they show Markdown.
+"""Render a trace as a Mermaid sequence diagram.
 
-A message is an arrow in the step in which it arrives; one that is lost ends in a cross, and the copy of one
-is dotted. What a process becomes, crashes, cuts, what the mutated rule returned, and what is violated, are
-notes. A lasso's loop is a loop.
+A message is an arrow at the step that delivers it. Lost messages end in a cross, and duplicates are dotted.
+State changes, faults, rule deviations and violations are notes. A lasso's cycle is a ``loop`` block.
 """
 
 import re
@@ -16,7 +15,7 @@ WORDS = {
     *("deactivate", "destroy", "else", "end", "left", "link", "links", "loop", "note", "off", "opt"),
     *("option", "over", "par", "participant", "properties", "rect", "right", "sequencediagram", "title"),
 }
-"""What has a meaning of its own in a diagram, and so names no participant."""
+"""Reserved words, which cannot be participant ids."""
 
 
 def trace_mermaid(narrative: Narrative) -> str:
@@ -28,15 +27,15 @@ def _lines(narrative: Narrative) -> Iterator[str]:
     ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative))}"
-    for process, identity in ids.items():
-        yield f"    participant {identity} as {escaped(narrative.name(process))}"
-    indent, everyone = "    ", _over(list(ids.values()))
-    for ends, apart in zip(narrative.moments[0].cuts, phrases.apart(narrative), strict=True):
-        over = _over([ids[process] for process in ids if process in ends]) or everyone
-        yield f"{indent}Note over {over}: {escaped(apart)}"
-    gone = phrases.gone(narrative)
-    if gone is not None:
-        yield f"    Note over {everyone}: {escaped(gone)}"
+    for process, identifier in ids.items():
+        yield f"    participant {identifier} as {escaped(narrative.name(process))}"
+    indent, everyone = "    ", _span(list(ids.values()))
+    for ends, cut in zip(narrative.moments[0].cuts, phrases.apart(narrative), strict=True):
+        over = _span([ids[process] for process in ids if process in ends]) or everyone
+        yield f"{indent}Note over {over}: {escaped(cut)}"
+    notice = phrases.gone(narrative)
+    if notice is not None:
+        yield f"    Note over {everyone}: {escaped(notice)}"
     if narrative.loop == 0 and narrative.steps():
         yield f"{indent}loop forever"
         indent = "        "
@@ -47,43 +46,43 @@ def _lines(narrative: Narrative) -> Iterator[str]:
             indent = "        "
     if len(indent) > 4:
         yield "    end"
-    returns = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
-    if returns is not None:
-        yield f"    Note over {everyone}: {escaped(returns)}"
+    loop_text = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
+    if loop_text is not None:
+        yield f"    Note over {everyone}: {escaped(loop_text)}"
 
 
 def _step(narrative: Narrative, moment: Moment, ids: dict[str, str], everyone: str) -> Iterator[str]:
-    """Yield an arrow or a note for a step, and notes for what comes of it."""
+    """Yield an arrow or a note for a step, followed by notes for its effects."""
     arrow = _arrow(narrative, moment, ids)
-    concerned = [ids[process] for process in moment.actors if process in ids]
+    actors = [ids[process] for process in moment.actors if process in ids]
     if arrow is not None:
         yield arrow
     else:
-        yield f"Note over {_over(concerned) or everyone}: {escaped(f'{moment.number}. {moment.sentence}')}"
+        yield f"Note over {_span(actors) or everyone}: {escaped(f'{moment.number}. {moment.sentence}')}"
     before = narrative.moments[moment.number - 1]
     for state in moment.states:
         if state.process in ids and state.summary != before.state(state.process).summary:
             yield f"Note over {ids[state.process]}: {escaped(state.summary)}"
-    for applied in moment.wrong_answers:
-        where = ids.get(applied.process, everyone)
-        yield f"Note over {where}: {escaped(phrases.sentence(phrases.mistake(applied)))}"
-    for standing in phrases.breaks(moment):
-        yield f"Note over {everyone}: {escaped(phrases.sentence(phrases.violated_here(standing)))}"
+    for deviation in moment.wrong_answers:
+        where = ids.get(deviation.process, everyone)
+        yield f"Note over {where}: {escaped(phrases.sentence(phrases.mistake(deviation)))}"
+    for status in phrases.breaks(moment):
+        yield f"Note over {everyone}: {escaped(phrases.sentence(phrases.violated_here(status)))}"
 
 
 def _arrow(narrative: Narrative, moment: Moment, ids: dict[str, str]) -> str | None:
-    """Return the arrow of the message that a step is about; None if it is about none, or one from outside."""
-    identity = moment.received or moment.lost or moment.read or moment.duplicated
-    if identity is None:
+    """Return the arrow for a step's message, or None unless it travels between two participants."""
+    identifier = moment.received or moment.lost or moment.read or moment.duplicated
+    if identifier is None:
         return None
-    flight = narrative.flight(identity)
+    flight = narrative.flight(identifier)
     if flight.source not in ids or flight.destination not in ids:
         return None
     text = f"{moment.number}. {flight.label}{_remark(moment, flight)}"
-    return f"{ids[flight.source]}{_shaft(moment, flight)}{ids[flight.destination]}: {escaped(text)}"
+    return f"{ids[flight.source]}{_arrow_style(moment, flight)}{ids[flight.destination]}: {escaped(text)}"
 
 
-def _shaft(moment: Moment, flight: Flight) -> str:
+def _arrow_style(moment: Moment, flight: Flight) -> str:
     if moment.lost is not None:
         return "-x"
     is_copy = flight.copy_of is not None or moment.received is None
@@ -91,7 +90,7 @@ def _shaft(moment: Moment, flight: Flight) -> str:
 
 
 def _remark(moment: Moment, flight: Flight) -> str:
-    """Say what is peculiar about an arrow: it tells no more than who, whom and what."""
+    """Return a label suffix: when the message was sent, and whether it was lost or duplicated."""
     sent = f"sent in {flight.sent_after}" if flight.sent_after else "sent before"
     if moment.lost is not None:
         return f" (lost, {sent})"
@@ -102,13 +101,13 @@ def _remark(moment: Moment, flight: Flight) -> str:
 
 
 def _ids(narrative: Narrative) -> dict[str, str]:
-    """Return how participants are named: those in the background take no part, unless there are no others."""
-    shown = [one.id for one in narrative.processes if not one.background] or [
-        one.id for one in narrative.processes
+    """Map processes to participant ids. Background processes are omitted unless there are no others."""
+    visible = [info.id for info in narrative.processes if not info.background] or [
+        info.id for info in narrative.processes
     ]
     return {
-        process: process if _is_plain(process) else f"p{place}"
-        for place, process in enumerate(shown, start=1)
+        process: process if _is_plain(process) else f"p{index}"
+        for index, process in enumerate(visible, start=1)
     }
 
 
@@ -118,12 +117,12 @@ def _is_plain(process: str) -> bool:
     )
 
 
-def _over(identities: list[str]) -> str:
-    """Return what a note stands over: one participant, or all from the first to the last."""
-    return ",".join(dict.fromkeys((identities[0], identities[-1]))) if identities else ""
+def _span(participants: list[str]) -> str:
+    """Return the span of a note: one participant, or the first and the last."""
+    return ",".join(dict.fromkeys((participants[0], participants[-1]))) if participants else ""
 
 
 def escaped(text: str) -> str:
-    """Return text without what would end it: a semicolon, a number sign, a line break; and without tags."""
-    signs = {"#": "#35;", ";": "#59;", "<": "#lt;", ">": "#gt;"}
-    return "".join(signs.get(sign, sign) for sign in " ".join(text.split()))
+    """Escape statement separators and HTML tags, and join the lines."""
+    entities = {"#": "#35;", ";": "#59;", "<": "#lt;", ">": "#gt;"}
+    return "".join(entities.get(char, char) for char in " ".join(text.split()))

@@ -1,9 +1,8 @@
-"""A trace as a log for ShiViz, which draws who could know what: each event with its vector clock.
+"""Render a trace as a ShiViz log: events with vector clocks, from which it draws happens-before order.
 
-A process's clock grows by one with each of its events. Who receives a message knows what its sender knew
-when it was sent; in a step of several processes, each knows what those before it knew. What happens in the
-background (a link is cut, a message is lost) is an event of whoever does it. Where the correct protocol
-diverges, its run is the second execution of the log.
+A receiver merges the clock that the sender had when sending. In a step with several processes, each merges
+the clocks of those before it. A fault is an event of the process that injects it. If the correct protocol
+diverges, its run is a second execution in the log.
 """
 
 import json
@@ -15,21 +14,21 @@ from seatrial.checker.render import phrases
 from seatrial.checker.trace.narrative import Flight, Moment, Narrative
 
 PARSER = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
-"""How ShiViz reads an event: its own default."""
+"""ShiViz's default regular expression for an event."""
 
 DELIMITER = r"^=== (?<trace>.*) ===$"
 
 NETWORK = "network"
-"""The host of what nobody does: a message that is lost without an environment that loses it.
+"""The host for steps without a process, such as a message lost by the network.
 
-Where a process has that name, it is ``network%``, which is no name that `host` returns.
+If a process has this name, ``network%`` is used, which `host` never returns.
 """
 
 _SPACE = re.compile(r"[\s\ufeff%]")
-"""What is white space to Python, or to ShiViz's JavaScript, and what it is written with instead."""
+"""Whitespace in Python or JavaScript, and the escape character."""
 
-_NOBODY = ""
-"""How nobody is known here: no process has that name."""
+_NO_PROCESS = ""
+"""The clock key for `NETWORK`. No process has an empty name."""
 
 Clock = dict[str, int]
 
@@ -37,16 +36,16 @@ Clock = dict[str, int]
 def trace_shiviz(narrative: Narrative) -> str:
     """Return a trace as a log: the parser's expression, the delimiter, then the events, two lines each."""
     divergence = narrative.divergence
-    several, gone = divergence is not None and bool(divergence.moments), phrases.gone(narrative)
-    lines = [PARSER, DELIMITER if several or gone is not None else ""]
-    if gone is not None:
-        # The name of an execution is all that the format has room for.
-        said = f"{phrases.title(narrative)}. {gone}"
-        lines.append(f"=== {' '.join(said.split())} ===")
-    elif several:
+    has_two_runs, notice = divergence is not None and bool(divergence.moments), phrases.gone(narrative)
+    lines = [PARSER, DELIMITER if has_two_runs or notice is not None else ""]
+    if notice is not None:
+        # The execution name is the format's only free text.
+        label = f"{phrases.title(narrative)}. {notice}"
+        lines.append(f"=== {' '.join(label.split())} ===")
+    elif has_two_runs:
         lines.append(f"=== {narrative.mutant or 'the run'} ===")
     lines += _events(narrative.moments, narrative.flights)
-    if divergence is not None and several:
+    if divergence is not None and has_two_runs:
         lines.append("=== with the correct rule ===")
         lines += _events((*narrative.moments[: divergence.at], *divergence.moments), divergence.flights)
     return "\n".join(lines)
@@ -56,39 +55,36 @@ def _events(moments: Sequence[Moment], flights: Sequence[Flight]) -> Iterator[st
     """Yield the events of a run."""
     by_id = {flight.id: flight for flight in flights}
     hosts = {state.process: host(state.process) for state in moments[0].states}
-    hosts[_NOBODY] = f"{NETWORK}%" if NETWORK in hosts else NETWORK
+    hosts[_NO_PROCESS] = f"{NETWORK}%" if NETWORK in hosts else NETWORK
     clocks: dict[str, Clock] = {}
-    sent: dict[tuple[str, int], Clock] = {}  # what a process knew after a moment
+    sent: dict[tuple[str, int], Clock] = {}  # the clock of a process after a step
     for moment in moments[1:]:
         before: Clock = {}
-        for process in moment.actors or (_NOBODY,):
-            known = _merged(clocks.get(process, {}), before)
+        for process in moment.actors or (_NO_PROCESS,):
+            clock = _merged(clocks.get(process, {}), before)
             arrived = moment.received or moment.read
             flight = None if arrived is None else by_id[arrived]
             if flight is not None and flight.destination == process and flight.sender is not None:
-                known = _merged(known, sent[flight.sender, flight.sent_after])
-            known = {**known, process: known.get(process, 0) + 1}
-            clocks[process] = before = sent[process, moment.number] = known
+                clock = _merged(clock, sent[flight.sender, flight.sent_after])
+            clock = {**clock, process: clock.get(process, 0) + 1}
+            clocks[process] = before = sent[process, moment.number] = clock
             yield _text(moment, process)
-            yield f"{hosts[process]} {json.dumps({hosts[one]: known[one] for one in sorted(known)})}"
+            yield f"{hosts[process]} {json.dumps({hosts[name]: clock[name] for name in sorted(clock)})}"
 
 
-def _merged(one: Clock, other: Clock) -> Clock:
-    return {process: max(one.get(process, 0), other.get(process, 0)) for process in {*one, *other}}
+def _merged(left: Clock, right: Clock) -> Clock:
+    return {process: max(left.get(process, 0), right.get(process, 0)) for process in {*left, *right}}
 
 
 def _text(moment: Moment, process: str) -> str:
-    """Say what happens, on one line; with what it violates, and what the mutated rule returned."""
-    said = [f"{moment.number}. {moment.sentence}"]
-    said += [phrases.mistake(applied) for applied in moment.wrong_answers if applied.process == process]
+    """Describe a step on one line, with its rule deviations and violations."""
+    parts = [f"{moment.number}. {moment.sentence}"]
+    parts += [phrases.mistake(deviation) for deviation in moment.wrong_answers if deviation.process == process]
     if process == moment.actors[-1:][0] if moment.actors else True:
-        said += map(phrases.violated_here, phrases.breaks(moment))
-    return " ".join("; ".join(said).split())
+        parts += map(phrases.violated_here, phrases.breaks(moment))
+    return " ".join("; ".join(parts).split())
 
 
 def host(process: str) -> str:
-    """Return a process's name as ShiViz reads it: white space, and the sign ``%``, as in an address.
-
-    No two processes have the same.
-    """
-    return _SPACE.sub(lambda found: quote(found[0]), process)
+    """Percent-encode whitespace and ``%`` in a process name. Distinct names stay distinct."""
+    return _SPACE.sub(lambda match: quote(match[0]), process)

@@ -1,5 +1,6 @@
-"""The engines: `reference` is the specification, `compiled` the fast one; `engines` has them by name.
+"""Exhaustive state-space search.
 
-What goes in and comes out is in `verdict`, and for random walks in `simulation`. `inspection` holds
-properties against states and steps, for every engine; `liveness` settles what must eventually happen.
+`reference` is a plain breadth-first search that specifies the behaviour of `compiled`, the fast engine.
+`engines` selects between them, and `verdict` defines their limits and results. `inspection` evaluates safety
+properties for every engine; `liveness` checks liveness properties on the finished state graph.
 """

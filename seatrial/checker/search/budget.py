@@ -60,7 +60,7 @@ def memory_limit(requested: int | None = None) -> int:
 
 
 class _Clock:
-    """The clock for time limits. It stands still during the one-time compilation of kernels."""
+    """The clock for time limits. It is paused during the one-time compilation of kernels."""
 
     def __init__(self) -> None:
         self.pauses = 0
@@ -103,7 +103,7 @@ class _Deadline(NamedTuple):
 
 _NEVER = _Deadline()
 _deadline = ContextVar("deadline", default=_NEVER)
-_calling: ContextVar["Budget | None"] = ContextVar("calling", default=None)
+_active_budget: ContextVar["Budget | None"] = ContextVar("calling", default=None)
 
 
 def _earliest(seconds: float | None) -> _Deadline:
@@ -128,7 +128,7 @@ def time_limit(seconds: float | None) -> AbstractContextManager[None]:
 
 
 def overtime() -> AbstractContextManager[None]:
-    """Allow a block a moment even if the deadline has passed, to conclude from what was already found."""
+    """Extend an expired deadline briefly, so that a block can report results already found."""
     deadline = _deadline.get()
     return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
@@ -168,8 +168,8 @@ class Budget:
 
         The function may be interrupted anywhere, so do not rely on data that it was modifying.
         """
-        thread, profiler, collects = get_ident(), sys.getprofile(), gc.isenabled()
-        token = _calling.set(self)
+        thread, profiler, gc_was_enabled = get_ident(), sys.getprofile(), gc.isenabled()
+        token = _active_budget.set(self)
         try:
             result = call_with_watchdog(function, lambda: self._should_interrupt(thread), LimitReached)
             raise_if_interrupted()
@@ -181,11 +181,11 @@ class Budget:
             # The purity checks on models change both settings, and their cleanup may have been cut short.
             if profiler is None:
                 sys.setprofile(None)
-            if collects:
+            if gc_was_enabled:
                 gc.enable()
             raise LimitReached(self.interrupted_by or OUT_OF_MEMORY) from None
         finally:
-            _calling.reset(token)
+            _active_budget.reset(token)
         return result
 
     def _should_interrupt(self, thread: int) -> bool:
@@ -202,8 +202,8 @@ class Budget:
 
 
 def raise_if_interrupted() -> None:
-    """Raise LimitReached again if a bare ``except`` swallowed it: what that code returned means nothing."""
-    budget = _calling.get()
+    """Raise LimitReached again if a bare ``except`` swallowed it, since that code's result is invalid."""
+    budget = _active_budget.get()
     if budget is not None and budget.interrupted_by:
         raise LimitReached(budget.interrupted_by)
 

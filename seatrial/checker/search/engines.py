@@ -1,45 +1,36 @@
-"""The engines by name: one signature, one answer."""
+"""Select and configure a search engine. All engines have the same interface and give the same results."""
 
-import os
-import sys
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from functools import partial
-from logging import getLogger
-from pathlib import Path
 from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from seatrial.checker.search import reference
-from seatrial.checker.search.budget import clock, memory_limit
 from seatrial.checker.search.folder import Folder
 from seatrial.checker.search.verdict import Limits, Result, Tell, untold
-from seatrial.core.cache import cache
 from seatrial.core.errors import WrongUsage
-from seatrial.core.platform import usable_memory
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
-if TYPE_CHECKING:  # to load it takes longer than all the rest
-    from seatrial.checker.search.cluster.machines import Machines
-    from seatrial.checker.search.cluster.node import Problem
-    from seatrial.checker.search.compiled.store.memory import Store
+if TYPE_CHECKING:
+    from seatrial.checker.search.backend import CompiledBackend
     from seatrial.checker.search.liveness.graph import Graph
 
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
-LOG = getLogger("seatrial")
-"""Has what takes long, and has nothing to do with the search; the command line prints it."""
-
 
 @frozen
 class Engine:
-    """Which engine searches, and how: `workers` threads, and whether renamed states count as one.
+    """A search engine and its options.
 
-    What has a quotient is for the reference search, whatever engine was asked for. In a `folder` the compiled
-    search keeps how far it is, and what takes much memory. It is shared out to the `cluster` at this address,
-    whose machines build `anew` what is searched: they have their own copy of the model.
+    Attributes:
+        name: One of `NAMES`. A system with a quotient always uses the reference engine.
+        workers: The number of threads.
+        symmetric: Whether to apply symmetry reduction.
+        checkpoint: The directory in which to save progress and spill states.
+        cluster: The address of a Ray cluster, for a distributed search.
+        build_model: Builds the system and its properties on each node of that cluster.
     """
 
     name: str = COMPILED
@@ -51,11 +42,9 @@ class Engine:
 
     def __attrs_post_init__(self) -> None:
         if self.name == REFERENCE and (self.workers != 1 or self.symmetric):
-            raise WrongUsage("invalid --engine: reference (expected compiled with --workers or --symmetry)")
+            raise WrongUsage("--workers and --symmetry require the compiled engine. Remove --engine reference.")
         if self.cluster is not None and self.workers != 1:
-            raise WrongUsage(
-                f"invalid --workers: {self.workers} (expected none: a cluster uses its free cores)"
-            )
+            raise WrongUsage("--cluster uses all free cores of the cluster. Remove --workers.")
 
     def search(
         self,
@@ -66,38 +55,11 @@ class Engine:
         *,
         until: str | None = None,
     ) -> Result:
-        """Explore every reachable state, or as many as the limits allow, as the reference search does."""
+        """Explore every reachable state within the limits. See `reference.search` for the arguments."""
         if self.name == REFERENCE or system.quotient is not None:
-            self._refuse_folder()
+            self._reject_compiled_options()
             return reference.search(system, properties, limits, tell, until)
-        # Loading the kernels takes longer than all the rest: only where they are used.
-        from seatrial.checker.search.compiled.search import search  # noqa: PLC0415
-        from seatrial.checker.search.compiled.symmetry import MANY, how_many  # noqa: PLC0415
-
-        if self.symmetric and how_many(system) > MANY:
-            LOG.warning(
-                "--symmetry has %s renamings here, and each value is renamed by each: that saves memory, but "
-                "above %s rarely time",
-                f"{how_many(system):,}",
-                MANY,
-            )
-        warm(system, properties)
-        store, limits = self._store(limits)
-        if self.cluster is not None:
-            from seatrial.checker.search.cluster import head, node  # noqa: PLC0415  # only where it is used
-
-            problem = node.Problem(system, properties, self.symmetric)
-            return head.Head(problem, limits, tell, self._machines(problem), until=until, store=store).run()
-        return search(
-            system,
-            properties,
-            limits,
-            tell,
-            until,
-            symmetric=self.symmetric,
-            workers=self.workers,
-            store=store,
-        )
+        return self._load_backend().search(system, properties, limits, tell, until)
 
     def explore(
         self,
@@ -106,91 +68,28 @@ class Engine:
         limits: Limits = Limits(),
         tell: Tell = untold,
     ) -> "tuple[Result, Graph | None]":
-        """Search as `search` does; return the graph, too, if everything was visited and holds."""
-        if self.symmetric:
+        """Like `search`, but also return the state graph if the verdict is HOLDS."""
+        if self.symmetric or self.cluster is not None:
+            option = "--symmetry" if self.symmetric else "--cluster"
             raise WrongUsage(
-                "invalid --symmetry: no liveness property can be settled with it, as it loses who owes what "
-                "(expected none, or a --property that must always hold)"
-            )
-        if self.cluster is not None:
-            raise WrongUsage(
-                "invalid --cluster: liveness properties are settled in one memory (expected none, or a "
-                "--property that must always hold)"
+                f"{option} cannot check liveness. Remove it, or select a safety property with --property."
             )
         if self.name == REFERENCE or system.quotient is not None:
-            from seatrial.checker.search.liveness.graph import explore, with_graph  # noqa: PLC0415  # only where it is used
+            from seatrial.checker.search.liveness import graph  # noqa: PLC0415  # SciPy is slow to import
 
-            self._refuse_folder()
-            result = reference.search(system, properties, limits, tell)
-            return with_graph(result, limits, partial(explore, system))
-        from seatrial.checker.search.compiled.graph import explored  # noqa: PLC0415
+            result = self.search(system, properties, limits, tell)
+            return graph.with_graph(result, limits, partial(graph.explore, system))
+        return self._load_backend().explore(system, properties, limits, tell)
 
-        warm(system, properties)
-        store, limits = self._store(limits)
-        return explored(system, properties, limits, tell, workers=self.workers, store=store)
+    def _load_backend(self) -> "CompiledBackend":
+        from seatrial.checker.search.backend import CompiledBackend  # noqa: PLC0415  # slow to import
 
-    def _machines(self, problem: "Problem") -> "Machines":
-        """Return the machines of the cluster, on which a problem is to be searched."""
-        try:
-            from seatrial.checker.search.cluster.on_ray import OnRay  # noqa: PLC0415  # an extra
-        except ModuleNotFoundError as error:
-            raise WrongUsage(
-                f"invalid --cluster: {error.name} is not installed (expected it, as from: pip install "
-                "'seatrial[cluster]')"
-            ) from error
-        assert self.cluster is not None
-        assert self.anew is not None, "it comes with the cluster"
-        kinds = tuple((one.name, one.kind) for one in problem.properties)
-        return OnRay(self.cluster, partial(problem.again, self.anew, kinds, symmetric=problem.symmetric))
+        return CompiledBackend(self.workers, self.symmetric, self.folder, self.cluster, self.anew)
 
-    def _refuse_folder(self) -> None:
-        option = "--cluster" if self.cluster is not None else "--checkpoint"
+    def _reject_compiled_options(self) -> None:
         if self.folder is not None or self.cluster is not None:
+            option = "--cluster" if self.cluster is not None else "--checkpoint"
             raise WrongUsage(
-                f"invalid {option}: the reference engine searches this, in one memory (expected none)"
+                f"{option} requires the compiled engine; this search uses the reference engine. "
+                f"Remove {option}."
             )
-
-    def _store(self, limits: Limits) -> "tuple[Store | None, Limits]":
-        """Return the store in the folder, if there is one: a limit of memory is how much that may use."""
-        if self.folder is None:
-            return None, limits
-        # Only where it is used.
-        from seatrial.checker.search.compiled.store.disk import ALL, Disk  # noqa: PLC0415
-
-        if self.cluster is not None:
-            return Disk(self.folder, ALL), limits
-        # The store must spill well before the limit at which the search would stop.
-        memory = min(memory_limit(limits.memory), usable_memory() * 3 // 4)
-        return Disk(self.folder, memory), evolve(limits, memory=None)
-
-
-def warm(system: System, properties: Sequence[Property]) -> None:
-    """Compile the kernels, if that was never done on this machine, before a search reckons its time."""
-    from seatrial.checker.search.compiled.kernels import are_shared, is_kept  # noqa: PLC0415
-    from seatrial.checker.search.compiled.search import search  # noqa: PLC0415
-
-    if is_kept("expand"):
-        return
-    from subprocess import DEVNULL, Popen  # noqa: PLC0415  # it takes some milliseconds to load
-
-    # Another process compiles the others meanwhile: this one takes as long as all of them.
-    others = [
-        sys.executable,
-        "-c",
-        "from seatrial.checker.search.compiled.expansion import compile_others; compile_others()",
-    ]
-    # Not where the user is: Python would take a `queue.py` there for its own.
-    here = Path(__file__).parents[3]
-    environment = os.environ | {"SEATRIAL_CACHE_DIR": str(cache()), "SEATRIAL_KERNELS": "native"}
-    helper = None
-    if are_shared():
-        with suppress(OSError):  # then this process compiles them all
-            helper = Popen(others, cwd=here, env=environment, stderr=DEVNULL)  # noqa: S603
-    try:
-        is_interrupted = search(system, properties, Limits(depth=1)).interrupted
-    finally:
-        if helper is not None:
-            with clock.paused():
-                helper.wait()
-    if is_interrupted:
-        raise KeyboardInterrupt

@@ -1,8 +1,8 @@
 """The checkpoint directory of a long run: its lock, its format, and atomic updates.
 
-``checkpoint.json`` has the ``format``, the options that the run is ``of``, the progress ``told`` to
-``seatrial status``, and the ``mark`` from which the command resumes. Names in it are only compared with the
-user's, never resolved. Whether the model still behaves the same is for the command to verify.
+``checkpoint.json`` holds the format version, the run's options, its progress and its resume point; see
+`records.Header`. Names in it are only compared with the user's, never resolved. The resuming command must
+verify that the model still behaves the same.
 
 The data files of a search belong to a *generation*. Generation 0 is the directory itself. A search that must
 be rebuilt writes the next one, ``data-1`` and so on, which replaces the previous one once it is verified.
@@ -21,10 +21,11 @@ from logging import getLogger
 from pathlib import Path
 from shutil import copy2
 from tempfile import TemporaryDirectory
-from time import monotonic, sleep
+from time import monotonic
 from typing import Any
 
 from seatrial.checker.search.records import Header, InvalidRecordError, parse
+from seatrial.core.atomic import write_atomically
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.files import read_text
@@ -36,7 +37,7 @@ FORMAT = 2
 MARK = "checkpoint.json"
 LOCK = "lock"
 SOFT_LOCK = "lock.soft"
-"""Without locks from the operating system, a file that exists is a held lock. `LOCK` outlives its run."""
+"""The fallback without OS locks, held while it exists. `LOCK` cannot serve, since it is never deleted."""
 
 VERSION = "version of seatrial"
 
@@ -44,25 +45,25 @@ DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|num
 """The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
 
 DEAREST = 50
-"""A checkpoint comes after so many times what the last one took: so all of them take 2 % of the time."""
+"""Wait this many times the duration of the last checkpoint, which limits the overhead to 2%."""
 
 OFTEN = 2.0
-"""Seconds between two checkpoints at least."""
+"""The minimum number of seconds between checkpoints."""
 
 NOTICEABLE = 5.0
 """Seconds of repeated work above which the user is warned."""
 
 
 class DamagedCheckpointError(WrongUsage):
-    """A checkpoint is not as it was written."""
+    """A checkpoint was corrupted or edited."""
 
     def __init__(self, message: str) -> None:
         super().__init__(printable(message))
 
 
 def version() -> str:
-    """Return which seatrial this is."""
-    from importlib import metadata  # noqa: PLC0415  # it reads mails, and so is slow to load
+    """Return the installed version of seatrial."""
+    from importlib import metadata  # noqa: PLC0415  # slow to import
 
     try:
         return metadata.version("seatrial")
@@ -76,39 +77,40 @@ def printable(text: str) -> str:
 
 
 class Part:
-    """A folder with what a run has written, or one of several machines that search together.
+    """The data files of a run, or of one node in a distributed search.
 
-    What was written last is its `mark`: None in a new folder. Who leads the machines keeps those of all.
+    `resume_point` describes the last saved state, and is None in a new directory. A node does not write its
+    resume point to disk: the coordinator stores those of all nodes.
     """
 
     def __init__(self, path: Path, mark: Any = None) -> None:
-        self.path, self.mark, self._open = path, mark, ExitStack()
+        self.path, self.mark, self._exit_stack = path, mark, ExitStack()
         with self.writing():
             path.mkdir(exist_ok=True)
 
     def close(self) -> None:
-        """Let another run have the folder."""
-        self._open.close()
+        """Release the directory's lock."""
+        self._exit_stack.close()
 
     @contextmanager
     def writing(self) -> Iterator[None]:
-        """Say in a sentence what keeps the run from writing: then its last checkpoint is still there."""
+        """Convert an OSError raised in the block to WrongUsage."""
         try:
             yield
         except OSError as error:
             raise WrongUsage(
-                f"{self.path} cannot be written: {error.strerror} (expected a folder with room; what was "
-                "kept there is as it was, and --resume goes on from it)"
+                f"{self.path} cannot be written: {error.strerror}. Check its permissions and free space. "
+                "Any earlier checkpoint is intact; continue from it with --resume."
             ) from error
 
-    def damaged(self, why: str) -> WrongUsage:
-        """Return the error that something in the folder is not as it was written."""
+    def damaged(self, reason: str) -> WrongUsage:
+        """Return the error to raise for corrupt data."""
         return DamagedCheckpointError(
-            f"{self.path} is damaged: {why}. Restore it from a copy, or start again."
+            f"{self.path} is damaged: {reason}. Restore it from a copy, or start again."
         )
 
     def parse(self, value: Json, schema: Any) -> Any:
-        """Validate a part of the mark against a schema. Raises WrongUsage if it does not match."""
+        """Validate stored JSON against a schema. Raises WrongUsage if it does not match."""
         try:
             return parse(value, schema)
         except InvalidRecordError as error:
@@ -116,33 +118,33 @@ class Part:
 
     @property
     def is_due(self) -> bool:
-        """Return whether it is time for another checkpoint: who leads says so."""
+        """Whether a checkpoint is due. Never true on a node, where the coordinator decides."""
         return False
 
-    def write(self, mark: Any, told: Mapping[str, Json], began: float | None = None) -> None:  # noqa: ARG002  # as below
-        """Replace the mark, once all that it speaks of is on the disk."""
+    def write(self, resume_point: Any, progress: Mapping[str, Json], started: float | None = None) -> None:  # noqa: ARG002  # for Checkpoint
+        """Set the resume point. The data that it refers to must already be flushed."""
         sync_directory(self.path)
-        self.mark = mark
+        self.mark = resume_point
 
 
 class Folder(Part):
-    """The checkpoint directory of one run, identified by the options that it is `of`.
+    """The checkpoint directory of one run, identified by its `options`.
 
-    `root` is the directory that the user named, and `path` that of the current generation. The mark is
-    replaced atomically, whenever the program is killed.
+    `root` is the directory that the user named, and `path` that of the current generation. The header is
+    replaced atomically, so the program may be killed at any time.
     """
 
     def __init__(self, path: Path, of: Mapping[str, Json], *, resumes: bool, often: float = OFTEN) -> None:
         if resumes and not any(os.path.lexists(path / name) for name in (MARK, LOCK)):
-            raise WrongUsage(f"invalid --resume: {path} (expected the folder of a run)")
+            raise WrongUsage(f"invalid --resume: {path} has no checkpoint. Start one with --checkpoint.")
         super().__init__(path)
         self.root, self.format = path, FORMAT
         self.progress: Mapping[str, Json] = {}
-        """What ``seatrial status`` showed when the directory was opened."""
+        """The stored progress at the time the directory was opened."""
         self.options = dict(of)
         self._version = self._written_by = version()
-        self._often, self._due = often, monotonic() + often
-        self._generation, self._is_rebuilding, self._is_tidy = 0, False, False
+        self._min_interval, self._due = often, monotonic() + often
+        self._generation, self._is_rebuilding, self._is_cleaned_up = 0, False, False
         try:
             with self.writing():
                 self._acquire("--resume" if resumes else "--checkpoint")
@@ -155,18 +157,18 @@ class Folder(Part):
         if not self._is_empty():  # before locking, which would create a file in an unrelated directory
             if option == "--checkpoint":
                 raise WrongUsage(
-                    f"invalid --checkpoint: {self.root} (expected an empty folder, or --resume to go on)"
+                    f"invalid --checkpoint: {self.root} is not empty. Use a new directory, or --resume."
                 )
             read_mark(self.root)
         files = _checked_files(self.root)
         try:
-            self._open.enter_context(_lock_of(self.root))
+            self._exit_stack.enter_context(_make_lock(self.root))
         except TimeoutError:
             raise WrongUsage(
-                f"invalid {option}: {self.root} is in use by another run (expected one at a time)"
+                f"invalid {option}: {self.root} is in use by another run. Wait for it to finish, or stop it."
             ) from None
         for file in files:
-            _detach(file)
+            _break_hard_link(file)
         if self._is_empty():
             self.write(None, {})
             return
@@ -180,14 +182,14 @@ class Folder(Part):
         return {entry.name for entry in self.root.iterdir()} <= {LOCK, SOFT_LOCK, f"{MARK}.new"}
 
     def _compare_options(self, stored: Mapping[str, Json]) -> None:
-        """Refuse another command line. Options that only one version has are ignored here."""
-        options = [("command", _command_of(stored), _command_of(self.options))]
-        options += [(name, stored[name], given) for name, given in self.options.items() if name in stored]
-        for name, old, given in options:
-            if old != given:
-                was, now = ("none" if value is None else json.dumps(value) for value in (old, given))
+        """Raise WrongUsage if the options differ. Options that only one version has are ignored."""
+        options = [("command", _infer_command(stored), _infer_command(self.options))]
+        options += [(name, stored[name], new) for name, new in self.options.items() if name in stored]
+        for name, old, new in options:
+            if old != new:
+                old_text, new_text = ("none" if value is None else json.dumps(value) for value in (old, new))
                 raise WrongUsage(
-                    f"invalid --resume: {self.root} has a run with another {name}: {was}, and not {now}. "
+                    f"invalid --resume: {self.root} was started with {name} {old_text}, not {new_text}. "
                     "Repeat the command that started it."
                 )
 
@@ -200,38 +202,38 @@ class Folder(Part):
         """Return whether it is time for another checkpoint."""
         return monotonic() >= self._due
 
-    def write(self, mark: Any, told: Mapping[str, Json], began: float | None = None) -> None:
-        """Replace the mark, once all that it speaks of is on the disk; `told` is for ``seatrial status``.
+    def write(self, resume_point: Any, progress: Mapping[str, Json], started: float | None = None) -> None:
+        """Save the resume point, and `progress` for ``seatrial status``. Flush the data files first.
 
-        `began` is when the checkpoint was begun, by `monotonic`: what takes long comes seldom.
+        `started` is the `monotonic` time at which saving began. Slow checkpoints are taken less often.
         """
-        began = began or monotonic()
-        super().write(mark, told)
+        started = started or monotonic()
+        super().write(resume_point, progress)
         header = {
             "format": FORMAT,
             "generation": self._generation,
             "of": {VERSION: self._version, **self.options},
-            "told": {**told},
-            "mark": mark,
+            "told": {**progress},
+            "mark": resume_point,
         }
         with self.writing():
             _write_header(self.path if self._is_rebuilding else self.root, header)
-            if not self._is_rebuilding and not self._is_tidy:
-                self._is_tidy = True
+            if not self._is_rebuilding and not self._is_cleaned_up:
+                self._is_cleaned_up = True
                 self._delete_other_generations()
-        self._due = monotonic() + max(self._often, DEAREST * (monotonic() - began))
+        self._due = monotonic() + max(self._min_interval, DEAREST * (monotonic() - started))
 
     def end(self, verdict: str) -> None:
         """Record the verdict for ``seatrial status``, unless the run ended before its rebuild did."""
         if not self._is_rebuilding:
-            header = read_mark(self.root)  # the run may have changed since what it gave for the mark
+            header = read_mark(self.root)  # the resume point in memory may have been mutated since
             with self.writing():
                 _write_header(self.root, {**header, "told": {**header["told"], "verdict": verdict}})
 
-    # Resuming with other code
+    # Resuming after the code has changed
 
     def announce_repeat(self, seconds: float) -> None:
-        """Warn that stored work, which took so many seconds, is repeated."""
+        """Warn that `seconds` of stored work will be repeated."""
         if seconds >= NOTICEABLE:
             getLogger("seatrial").warning(
                 "%s was written by different code: repeating its work once (about %.0f s) to verify it",
@@ -240,7 +242,7 @@ class Folder(Part):
             )
 
     def begin_rebuild(self) -> None:
-        """Switch to the next generation. The mark is that of an unfinished rebuild, if there is one."""
+        """Switch to the next generation, resuming an unfinished rebuild if there is one."""
         self._select(self._generation + 1)
         self._is_rebuilding = True
         if (self.path / MARK).exists():
@@ -260,13 +262,13 @@ class Folder(Part):
         """Let the next `write` replace the original checkpoint."""
         self._is_rebuilding = False
 
-    def refuse(self, why: str) -> WrongUsage:
+    def refuse(self, reason: str) -> WrongUsage:
         """Discard any rebuild, and return the error for a model whose behaviour has changed."""
         if self._is_rebuilding:
             shutil.rmtree(self.path, ignore_errors=True)
         return WrongUsage(
             printable(
-                f"cannot resume {self.root}: the model's behaviour has changed: {why}. The directory is "
+                f"cannot resume {self.root}: the model's behaviour has changed: {reason}. The directory is "
                 f"unchanged. Resume it with the original model and seatrial {self._written_by}, or start "
                 "again with --checkpoint and a new directory."
             )
@@ -282,10 +284,10 @@ class Folder(Part):
 
 
 OpenFolder = Callable[[Mapping[str, Json]], Folder]
-"""Opens the folder of a run, given what that is of."""
+"""Opens a checkpoint directory, given the options of the run."""
 
 
-def _command_of(options: Mapping[str, Json]) -> str:
+def _infer_command(options: Mapping[str, Json]) -> str:
     """Identify the command by options that only it has."""
     if "mutants of" in options:
         return "zoo"
@@ -300,13 +302,13 @@ def read_mark(path: Path) -> Any:
         _refuse_newer(path, header.get("format", 1))
         if header.pop("digest") == _digest(header):
             return parse(header, Header)
-        why = "does not match its checksum"
+        reason = "does not match its checksum"
     except OSError as error:
-        why = f"cannot be opened ({error.strerror})"
+        reason = f"cannot be opened ({error.strerror})"
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
-        why = "is not a valid checkpoint"
+        reason = "is not a valid checkpoint"
     raise WrongUsage(
-        f"{path} has no run that can be read: {MARK} {why}. Give an unedited directory from --checkpoint."
+        f"{path} has no readable checkpoint: {MARK} {reason}. Give an unedited directory from --checkpoint."
     )
 
 
@@ -324,20 +326,8 @@ def _digest(header: Mapping[str, Any]) -> str:
 
 
 def _write_header(directory: Path, header: Mapping[str, Json]) -> None:
-    new = directory / f"{MARK}.new"
-    with new.open("w", encoding="utf-8") as file:
-        json.dump({**header, "digest": _digest(header)}, file)
-        file.flush()
-        os.fsync(file.fileno())
-    # Windows cannot replace a file while `seatrial status` or a virus scanner has it open.
-    for pause in (0.01, 0.05, 0.25, 1.0, 4.0):
-        with suppress(PermissionError):
-            new.replace(directory / MARK)
-            break
-        sleep(pause)
-    else:
-        new.replace(directory / MARK)
-    sync_directory(directory)
+    data = json.dumps({**header, "digest": _digest(header)}).encode()
+    write_atomically(directory / MARK, data, durable=True, temporary=directory / f"{MARK}.new")
 
 
 def _delete(path: Path) -> None:
@@ -347,7 +337,7 @@ def _delete(path: Path) -> None:
         path.unlink(missing_ok=True)
 
 
-def _detach(file: Path) -> None:
+def _break_hard_link(file: Path) -> None:
     """Replace a hard link, as some backup tools leave, with a copy: writing must not change the backup."""
     if file.name.casefold() not in {LOCK, SOFT_LOCK} and file.is_file() and file.stat().st_nlink > 1:
         with TemporaryDirectory(dir=file.parent) as scratch:
@@ -370,20 +360,20 @@ def _checked_files(directory: Path) -> list[Path]:
 
 def _refuse_link(path: Path) -> None:
     """Raise WrongUsage for a link, junction, pipe or device: it would lead outside the checkpoint."""
-    found = path.lstat()
-    if stat.S_ISDIR(found.st_mode):
+    info = path.lstat()
+    if stat.S_ISDIR(info.st_mode):
         is_plain = path.resolve().parent == path.parent.resolve()
     else:
         # Taking a lock truncates its file.
-        would_lose_data = path.name.casefold() in {LOCK, SOFT_LOCK} and found.st_size and found.st_nlink > 1
-        is_plain = stat.S_ISREG(found.st_mode) and not would_lose_data
+        would_lose_data = path.name.casefold() in {LOCK, SOFT_LOCK} and info.st_size and info.st_nlink > 1
+        is_plain = stat.S_ISREG(info.st_mode) and not would_lose_data
     if not is_plain:
         raise WrongUsage(f"{path} is a link or a special file. Replace it with a plain copy.")
 
 
 def is_running(path: Path) -> bool:
-    """Return whether a run is writing to a folder now."""
-    lock = _lock_of(path)
+    """Return whether a run currently holds the directory's lock."""
+    lock = _make_lock(path)
     try:
         _refuse_link(Path(lock.lock_file))
         with lock:
@@ -392,7 +382,7 @@ def is_running(path: Path) -> bool:
         return isinstance(error, TimeoutError)
 
 
-def _lock_of(directory: Path) -> Any:
+def _make_lock(directory: Path) -> Any:
     """Return the lock of a directory. Entering it raises TimeoutError if another run has it."""
     with warnings.catch_warnings():
         warnings.filterwarnings("ignore", "only soft file lock")

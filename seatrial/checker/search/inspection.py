@@ -1,4 +1,4 @@
-"""Holding properties against states and steps, each asked once for each distinct argument."""
+"""Evaluate safety and reachability properties on states and steps, memoizing by argument."""
 
 from collections.abc import Iterable, Sequence
 from functools import cache
@@ -7,9 +7,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.search.budget import (
-    raise_if_interrupted,
-)
+from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import Mistake, WrongUsage
@@ -22,7 +20,7 @@ from seatrial.core.system import Action, System, World
 
 @frozen
 class Observation:
-    """What a property said: how it is violated; or of a witness, how it is reached."""
+    """A violated property or a reached witness, with its message."""
 
     stated: Property
     finding: str
@@ -36,131 +34,131 @@ Observations = tuple[Observation, ...]
 
 
 class Inspector:
-    """Knows which properties range over what, and remembers their answers.
+    """Applies each property to the values it ranges over. Results are sorted in property order.
 
-    The many states that differ in their messages only share one answer about their local states.
+    Results are memoized, so global states that differ only in their messages share one evaluation.
 
-    Searches pass `refuses`, so that reaching a `Refusal` raises WrongUsage. Without it a refusal is an
-    ordinary failure, and a stored trace that ends in one still opens.
+    Searches set `raise_model_errors`, so that a local state that records a model error raises WrongUsage.
+    Otherwise it is an ordinary failure, and a stored trace that ends in one still opens.
     """
 
     def __init__(self, properties: Sequence[Property], *, refuses: bool = False) -> None:
-        self._refuses = refuses
-        self._of = {shape: [one for one in properties if one.shape is shape] for shape in Shape}
-        self._beside_itself = [one for one in self._of[Shape.PAIR] if one.itself]
+        self._raise_model_errors = refuses
+        self._by_shape = {shape: [prop for prop in properties if prop.shape is shape] for shape in Shape}
+        self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.itself]
         self.asked: set[str] = set()
-        """The names of the properties that were asked about something."""
-        self._rank = {stated.name: rank for rank, stated in enumerate(properties)}
-        self._of_locals = cache(self._look_at_locals)
-        self.of_one = cache(self._look_at_one)
-        self.of_pair = cache(self._look_at_pair)
-        self.of_message = cache(self._look_at_message)
-        self.of_local_step = cache(self._look_at_step)
+        """The names of the properties evaluated at least once."""
+        self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
+        self._check_locals = cache(self._evaluate_locals)
+        self.of_one = cache(self._evaluate_local)
+        self.of_pair = cache(self._evaluate_pair)
+        self.of_message = cache(self._evaluate_message)
+        self.of_local_step = cache(self._evaluate_step)
 
-    def of_world(self, world: World) -> Observations:
-        """Return what is said of a state, in the order of the properties."""
-        said = self._of_locals(world.locals)
-        if self._of[Shape.MESSAGE]:
-            for message in world.messages:
-                said += self.of_message(message)
-        return self._in_order(said)
+    def of_world(self, state: World) -> Observations:
+        """Evaluate the state and message properties on a global state."""
+        observations = self._check_locals(state.locals)
+        if self._by_shape[Shape.MESSAGE]:
+            for message in state.messages:
+                observations += self.of_message(message)
+        return self._sorted(observations)
 
     def of_step(self, before: World, after: World) -> Observations:
-        """Return what is said of the processes that a step changes, in the order of the properties."""
-        said: Observations = ()
-        if self._of[Shape.STEP]:
+        """Evaluate the step properties on each process that a step changes."""
+        observations: Observations = ()
+        if self._by_shape[Shape.STEP]:
             for old, new in zip(before.locals, after.locals, strict=True):
                 if old is not new and old != new:
-                    said += self.of_local_step(old, new)
-        return self._in_order(said)
+                    observations += self.of_local_step(old, new)
+        return self._sorted(observations)
 
     def of_run(self, system: System, actions: Iterable[Action]) -> Observations:
-        """Return what is said anywhere in a run of actions, each of which must be enabled."""
-        worlds = states_of(system, actions)
-        said = self.of_world(worlds[0])
-        for before, after in pairwise(worlds):
-            said += (*self.of_step(before, after), *self.of_world(after))
-        return said
+        """Evaluate the properties along a run. Every action must be enabled."""
+        states = states_of(system, actions)
+        observations = self.of_world(states[0])
+        for before, after in pairwise(states):
+            observations += (*self.of_step(before, after), *self.of_world(after))
+        return observations
 
     def violation_of(self, system: System, actions: Sequence[Action]) -> Violation:
-        """Return the violation at the end of a run (of no action: of the initial state)."""
-        before, here = [system.initial(), *states_of(system, actions)][-2:]
-        said = (*self.of_step(before, here), *self.of_world(here))
-        first = next(one for one in said if one.is_violation)
+        """Return the violation at the end of a run, or in the initial state if the run is empty."""
+        before, after = [system.initial(), *states_of(system, actions)][-2:]
+        observations = (*self.of_step(before, after), *self.of_world(after))
+        first = next(observation for observation in observations if observation.is_violation)
         return Violation(first.stated.name, first.finding, tuple(actions))
 
-    def _look_at_locals(self, local_states: tuple[Local, ...]) -> Observations:
-        said: Observations = ()
-        if self._of[Shape.ONE] or self._beside_itself:
+    def _evaluate_locals(self, local_states: tuple[Local, ...]) -> Observations:
+        observations: Observations = ()
+        if self._by_shape[Shape.ONE] or self._reflexive:
             for local in local_states:
-                said += self.of_one(local)
-        if self._of[Shape.PAIR]:
+                observations += self.of_one(local)
+        if self._by_shape[Shape.PAIR]:
             for a, b in permutations(local_states, 2):
-                said += self.of_pair(a, b)
-        for stated in self._of[Shape.ALL]:
-            said += self.of_all((stated,), local_states)
-        return self._in_order(said)
+                observations += self.of_pair(a, b)
+        for prop in self._by_shape[Shape.ALL]:
+            observations += self.of_all((prop,), local_states)
+        return self._sorted(observations)
 
-    def _look_at_one(self, local: Local) -> Observations:
-        if self._refuses and isinstance(local, Refusal):
+    def _evaluate_local(self, local: Local) -> Observations:
+        if self._raise_model_errors and isinstance(local, Refusal):
             raise_if_interrupted()
             raise WrongUsage(local.error)
-        said = self._ask(self._of[Shape.ONE], (local,), local)
-        return said + self._ask(self._beside_itself, (local,), local, local)
+        observations = self._evaluate(self._by_shape[Shape.ONE], (local,), local)
+        return observations + self._evaluate(self._reflexive, (local,), local, local)
 
-    def _look_at_pair(self, a: Local, b: Local) -> Observations:
-        return self._ask(self._of[Shape.PAIR], (a, b), a, b)
+    def _evaluate_pair(self, a: Local, b: Local) -> Observations:
+        return self._evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
 
-    def _look_at_step(self, before: Local, after: Local) -> Observations:
-        properties = [prop for prop in self._of[Shape.STEP] if not (prop.skips and prop.skips(before, after))]
-        return self._ask(properties, (before, after), before, after)
+    def _evaluate_step(self, before: Local, after: Local) -> Observations:
+        properties = [prop for prop in self._by_shape[Shape.STEP] if not (prop.skips and prop.skips(before, after))]
+        return self._evaluate(properties, (before, after), before, after)
 
-    def _look_at_message(self, message: Message) -> Observations:
-        return self._ask(self._of[Shape.MESSAGE], (message.payload,), message)
+    def _evaluate_message(self, message: Message) -> Observations:
+        return self._evaluate(self._by_shape[Shape.MESSAGE], (message.payload,), message)
 
-    def of_all(self, stated: Sequence[Property], local_states: tuple[Local, ...]) -> Observations:
-        """Return what properties over all processes of one class say; none is asked where there is none."""
-        mine = tuple(local for local in local_states if isinstance(local, stated[0].of))
-        return self._ask(stated, mine, mine) if mine else ()
+    def of_all(self, properties: Sequence[Property], local_states: tuple[Local, ...]) -> Observations:
+        """Evaluate properties that take all processes of one class. Skip them if there are none."""
+        matching = tuple(local for local in local_states if isinstance(local, properties[0].of))
+        return self._evaluate(properties, matching, matching) if matching else ()
 
-    def _ask(
-        self, properties: Iterable[Property], of_its_class: tuple[Any, ...], *given: Any
+    def _evaluate(
+        self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any
     ) -> Observations:
-        """Ask those properties of whose class all those are that must be. One that raises is violated."""
-        said, of, applies = [], None, False
-        for stated in properties:
-            if stated.of is not of:  # most are of one class
-                of, applies = stated.of, all(map(isinstance, of_its_class, repeat(stated.of)))
+        """Call each property whose type matches all `subjects`. An exception counts as a violation."""
+        observations, subject_type, applies = [], None, False
+        for prop in properties:
+            if prop.of is not subject_type:  # consecutive properties usually share a type
+                subject_type, applies = prop.of, all(map(isinstance, subjects, repeat(prop.of)))
             if not applies:
                 continue
-            self.asked.add(stated.name)
+            self.asked.add(prop.name)
             try:
-                finding: object = stated.check(*given)  # whatever a user's function returns
+                result: object = prop.check(*args)  # user code may return anything
             except WrongUsage:
                 raise
             except Mistake as error:
-                raise WrongUsage(f"{stated.name}: {error}") from error
+                raise WrongUsage(f"{prop.name}: {error}") from error
             except BaseException as error:  # noqa: BLE001  # whatever a property raises is a counterexample
-                said.append(
-                    Observation(evolve(stated, kind=Kind.ALWAYS), f"{stated.name} raised {raised(error)}")
+                observations.append(
+                    Observation(evolve(prop, kind=Kind.ALWAYS), f"{prop.name} raised {raised(error)}")
                 )
                 continue
-            if finding is not None and not isinstance(finding, str):
-                wrong = f"{stated.name} returned {finding!r} (expected a message, or None if it holds)"
-                said.append(Observation(evolve(stated, kind=Kind.ALWAYS), wrong))
-            elif finding is not None:
-                said.append(Observation(stated, finding))
-        if said:
+            if result is not None and not isinstance(result, str):
+                message = f"{prop.name} returned {result!r}; return a message, or None if it holds"
+                observations.append(Observation(evolve(prop, kind=Kind.ALWAYS), message))
+            elif result is not None:
+                observations.append(Observation(prop, result))
+        if observations:
             raise_if_interrupted()
-        return tuple(said)
+        return tuple(observations)
 
-    def _in_order(self, said: Observations) -> Observations:
-        if len(said) < 2:
-            return said
-        return tuple(sorted(said, key=lambda one: self._rank[one.stated.name]))
+    def _sorted(self, observations: Observations) -> Observations:
+        if len(observations) < 2:
+            return observations
+        return tuple(sorted(observations, key=lambda observation: self._rank[observation.stated.name]))
 
 
-def seen_by(stated: LivenessProperty, local_states: tuple[Local, ...]) -> tuple[Any, ...]:
-    """Return what a liveness property is given of the local states: those of its class, or what it sees."""
-    mine = (local for local in local_states if isinstance(local, stated.of))
-    return tuple(mine if stated.sees is None else map(stated.sees, mine))
+def seen_by(prop: LivenessProperty, local_states: tuple[Local, ...]) -> tuple[Any, ...]:
+    """Return a liveness property's argument: the local states of its class, after its projection."""
+    matching = (local for local in local_states if isinstance(local, prop.of))
+    return tuple(matching if prop.sees is None else map(prop.sees, matching))

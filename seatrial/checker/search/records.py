@@ -14,7 +14,7 @@ Count = NewType("Count", int)
 
 
 class Status(TypedDict, total=False):
-    """The progress of a search, a simulation or the zoo."""
+    """The progress of a search, a simulation or a mutation test run (``done`` out ``of`` all mutants)."""
 
     verdict: str
     seconds: float
@@ -28,7 +28,9 @@ class Status(TypedDict, total=False):
 
 
 class Header(TypedDict):
-    """The whole file, without its checksum."""
+    """The whole file, without its checksum: options (``of``), progress (``told``), resume point
+    (``mark``).
+    """
 
     format: NotRequired[Count]
     generation: NotRequired[Count]
@@ -56,7 +58,11 @@ class StoreMark(TypedDict):
 
 
 class SearchMark(TypedDict):
-    """The counters of a search. ``counts`` are transitions, depth, bounds, orbits and the first stuck row."""
+    """The counters of a search.
+
+    ``counts`` holds transitions, depth, bounds, orbits and the first deadlocked row. ``taken`` counts
+    transitions by action kind, and ``asked`` lists the properties that were evaluated.
+    """
 
     digest: str
     vocabulary: NotRequired[list[int]]
@@ -107,10 +113,10 @@ def converter() -> "Converter":
     def is_run(kind: Any) -> bool:
         return bool(kind == tuple[Action, ...])
 
-    made = make_converter()
-    made.register_structure_hook(Count, number)
-    made.register_structure_hook(Count | None, lambda value, _: None if value is None else number(value, int))
-    made.register_structure_hook(float, number)
-    made.register_structure_hook_func(is_run, lambda *_: ())
-    made.register_unstructure_hook_func(is_run, lambda _: [])
-    return made
+    json_converter = make_converter()
+    json_converter.register_structure_hook(Count, number)
+    json_converter.register_structure_hook(Count | None, lambda value, _: None if value is None else number(value, int))
+    json_converter.register_structure_hook(float, number)
+    json_converter.register_structure_hook_func(is_run, lambda *_: ())
+    json_converter.register_unstructure_hook_func(is_run, lambda _: [])
+    return json_converter

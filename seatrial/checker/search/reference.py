@@ -1,21 +1,16 @@
-"""The reference search: breadth first, plain, the specification of every faster engine.
+"""The reference engine: a plain breadth-first search that specifies the behaviour of the faster engines.
 
-Level by level it takes every action of every state of the level, in the fixed order, and holds the
-properties against each new state and each step. The first path to a state is therefore the shortest,
-and among the shortest the first in the order of actions. When something is violated, the level is
-finished, so that the counts do not depend on where in it the violation was; then the search stops.
+States are expanded level by level, with actions in a fixed order, and the properties are checked on every
+step and every new state. The first path found to a state is therefore the shortest, with ties broken by
+action order. After a violation the search finishes the level, so that the counts do not depend on the
+violation's position in it.
 """
 
 from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
-from seatrial.checker.search.budget import (
-    STOPPED,
-    Budget,
-    raise_if_interrupted,
-    stop_reason,
-)
+from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normal_of
 from seatrial.checker.search.verdict import (
@@ -34,70 +29,81 @@ from seatrial.core.system import Action, System, World
 ENGINE = "reference"
 
 LOOK_UP_EVERY = 500
-"""After so many states, the search checks its memory and tells its progress."""
+"""The number of expanded states between memory checks and progress reports."""
 
 CameFrom = dict[World, tuple[World, Action] | None]
-"""For each state the one that it was found from, and by which action; None for the initial state."""
+"""Maps each visited state to its predecessor and the action taken; the initial state maps to None."""
 
 
-def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this file is for
+def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one piece
     system: System,
     properties: Sequence[Property],
     limits: Limits = Limits(),
     tell: Tell = untold,
     until: str | None = None,
 ) -> Result:
-    """Explore every reachable state, or as many as the limits allow.
+    """Explore every reachable state within the limits.
 
-    With `until`, the search also ends with the level in which that witness is reached.
+    Args:
+        system: The system to explore.
+        properties: The safety and reachability properties to check.
+        limits: When to stop early, and whether to check for deadlocks.
+        on_progress: Called periodically with the current counts.
+        until: The name of a witness. The search ends with the level that reaches it.
+
+    Returns:
+        The verdict, the counts and, after a violation, a shortest counterexample.
+
+    Raises:
+        WrongUsage: The model or a property is invalid.
     """
     inspector = Inspector(properties, refuses=True)
-    began, budget = monotonic(), Budget(limits)
-    normal = normal_of(system)
-    came_from: CameFrom = {}
+    started, budget = monotonic(), Budget(limits)
+    normalize = normal_of(system)
+    parents: CameFrom = {}
     depth = 0
-    taken = Counter[str]()
-    violated: dict[str, tuple[str, World, Action | None]] = {}  # property → finding, state, last action
+    action_counts = Counter[str]()
+    violated: dict[str, tuple[str, World, Action | None]] = {}  # property → message, state, last action
     witnesses: dict[str, str] = {}
     bounds_reached: set[str] = set()
     stopped_by, interrupted = None, False
 
-    def note(said: Observations, world: World, action: Action | None) -> None:
-        for one in said:
-            if one.is_violation:
-                violated.setdefault(one.stated.name, (one.finding, world, action))
+    def record(observations: Observations, state: World, action: Action | None) -> None:
+        for observation in observations:
+            if observation.is_violation:
+                violated.setdefault(observation.stated.name, (observation.finding, state, action))
             else:
-                witnesses.setdefault(one.stated.name, one.finding)
+                witnesses.setdefault(observation.stated.name, observation.finding)
 
     def explore() -> None:
         nonlocal depth, stopped_by
-        first = normal(system.initial())
-        came_from[first], frontier = None, [first]
-        note(inspector.of_world(first), first, None)
+        initial = normalize(system.initial())
+        parents[initial], frontier = None, [initial]
+        record(inspector.of_world(initial), initial, None)
         while frontier and not violated and until not in witnesses and not stopped_by:
-            level: list[World] = []
-            for number, world in enumerate(frontier):
-                if is_due := number % LOOK_UP_EVERY == 0:
-                    seconds = monotonic() - began
-                    tell(Progress(len(came_from), taken.total(), depth, len(frontier) - number, seconds))
-                if stopped_by := budget.reached(len(came_from), depth, 0 if is_due else None):
+            next_frontier: list[World] = []
+            for index, state in enumerate(frontier):
+                if should_poll := index % LOOK_UP_EVERY == 0:
+                    seconds = monotonic() - started
+                    tell(Progress(len(parents), action_counts.total(), depth, len(frontier) - index, seconds))
+                if stopped_by := budget.reached(len(parents), depth, 0 if should_poll else None):
                     break
-                for action, after, beyond in system.actions(world):
-                    if beyond:
-                        bounds_reached.update(beyond)
+                for action, successor, exceeded_bounds in system.actions(state):
+                    if exceeded_bounds:
+                        bounds_reached.update(exceeded_bounds)
                         continue
-                    taken[action.kind] += 1
-                    note(inspector.of_step(world, after), world, action)
-                    after = normal(after)  # noqa: PLW2901  # from here on, the state that stands for it
-                    if after not in came_from:
-                        came_from[after] = (world, action)
-                        level.append(after)
-                        note(inspector.of_world(after), after, None)
-                if limits.deadlock and system.is_deadlocked(world):
+                    action_counts[action.kind] += 1
+                    record(inspector.of_step(state, successor), state, action)
+                    successor = normalize(successor)  # noqa: PLW2901
+                    if successor not in parents:
+                        parents[successor] = (state, action)
+                        next_frontier.append(successor)
+                        record(inspector.of_world(successor), successor, None)
+                if limits.deadlock and system.is_deadlocked(state):
                     raise_if_interrupted()
-                    violated.setdefault(DEADLOCK, ("no action is enabled", world, None))
-            frontier = level
-            depth += bool(level)
+                    violated.setdefault(DEADLOCK, ("no action is enabled", state, None))
+            frontier = next_frontier
+            depth += bool(next_frontier)
         if until in witnesses:
             stopped_by = f"{until} was reached"
 
@@ -110,33 +116,33 @@ def search(  # noqa: C901, PLR0915  # the whole loop on one screen is what this 
 
     violation = None
     if violated:
-        # The first found, but a deadlock is found one step before what the same level's steps lead to.
+        # Prefer a deadlock: its run is one step shorter than the others found while expanding this level.
         name = DEADLOCK if DEADLOCK in violated else next(iter(violated))
-        finding, world, last = violated[name]
-        run = [*_path(came_from, world), *([] if last is None else [last])]
-        violation = Violation(name, finding, lifted(system, run))
+        message, state, last = violated[name]
+        run = [*_path(parents, state), *([] if last is None else [last])]
+        violation = Violation(name, message, lifted(system, run))
     return Result(
         verdict=verdict_of(violation, stopped_by),
         engine=ENGINE,
-        states=len(came_from),
-        transitions=taken.total(),
+        states=len(parents),
+        transitions=action_counts.total(),
         depth=depth,
-        seconds=monotonic() - began,
+        seconds=monotonic() - started,
         violation=violation,
         violated=tuple(sorted(violated)),
         bounds_reached=tuple(sorted(bounds_reached)),
         witnesses=witnesses,
         stopped_by=stopped_by,
         interrupted=interrupted,
-        taken=taken,
+        taken=action_counts,
         asked=frozenset(inspector.asked),
     )
 
 
-def _path(came_from: CameFrom, world: World) -> list[Action]:
+def _path(parents: CameFrom, state: World) -> list[Action]:
     """Return the actions that lead from the initial state to this one."""
     actions: list[Action] = []
-    while (step := came_from[world]) is not None:
-        world, action = step
+    while (step := parents[state]) is not None:
+        state, action = step
         actions.append(action)
     return actions[::-1]

@@ -1,4 +1,4 @@
-"""The program that searches: its stack, and Ctrl-C, held back while figures are changed."""
+"""Interpreter-level support for searches: a contiguous frame stack, and deferred Ctrl-C."""
 
 import signal
 import threading
@@ -8,21 +8,21 @@ from functools import wraps
 from types import FrameType
 from typing import ParamSpec, TypeVar
 
-Given = ParamSpec("Given")
+P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def with_large_stack(function: Callable[Given, T]) -> Callable[Given, T]:
-    """Let all that a function calls have its frames in one piece of memory.
+def with_large_stack(function: Callable[P, T]) -> Callable[P, T]:
+    """Decorate a function so that the frames of its callees fit in one chunk of memory.
 
-    CPython keeps frames in pieces of 16 KB, and gives a piece back to the system as soon as it is empty. A
-    loop that happens to run at the end of one pays for two system calls and a page fault with each call. A
-    frame of 256 KB gets a piece of twice its size, whose rest is for the frames above it.
+    CPython allocates frames in 16 KB chunks and frees a chunk as soon as it is empty. A loop that runs at a
+    chunk boundary pays two system calls and a page fault per call. A 256 KB frame gets a chunk of twice its
+    size, which leaves the rest for its callees.
     """
 
     @wraps(function)
-    def call(*given: Given.args, **named: Given.kwargs) -> T:
-        return function(*given, **named)
+    def call(*args: P.args, **kwargs: P.kwargs) -> T:
+        return function(*args, **kwargs)
 
     call.__code__ = call.__code__.replace(co_stacksize=1 << 15)  # type: ignore[attr-defined]
     return call
@@ -30,24 +30,24 @@ def with_large_stack(function: Callable[Given, T]) -> Callable[Given, T]:
 
 @contextmanager
 def held_back() -> Iterator[None]:
-    """Let a Ctrl-C wait for the end of the block, and raise KeyboardInterrupt there.
+    """Defer Ctrl-C until the end of the block. A second Ctrl-C interrupts immediately.
 
-    A second one does not wait. Outside of the main thread nothing is done: Python raises it elsewhere.
+    Does nothing outside the main thread, which is the only one that handles signals.
     """
-    before = signal.getsignal(signal.SIGINT)
-    if threading.current_thread() is not threading.main_thread() or not callable(before):
+    previous_handler = signal.getsignal(signal.SIGINT)
+    if threading.current_thread() is not threading.main_thread() or not callable(previous_handler):
         yield
         return
-    came: list[tuple[int, FrameType | None]] = []
+    pending: list[tuple[int, FrameType | None]] = []
 
-    def note(number: int, frame: FrameType | None) -> None:
-        came.append((number, frame))
-        signal.signal(signal.SIGINT, before)
+    def defer(signum: int, frame: FrameType | None) -> None:
+        pending.append((signum, frame))
+        signal.signal(signal.SIGINT, previous_handler)
 
-    signal.signal(signal.SIGINT, note)
+    signal.signal(signal.SIGINT, defer)
     try:
         yield
     finally:
-        signal.signal(signal.SIGINT, before)
-    for number, frame in came:
-        before(number, frame)
+        signal.signal(signal.SIGINT, previous_handler)
+    for signum, frame in pending:
+        previous_handler(signum, frame)

@@ -1,4 +1,4 @@
-"""What a simulation is given, and what it returns: `seatrial.checker.search.compiled.walks` walks it."""
+"""The settings and results of a random simulation. `walks` runs it."""
 
 from collections.abc import Mapping
 from enum import Enum
@@ -9,7 +9,7 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.core.system import System, World
 
 SELDOM = 0.1
-"""The weight of a kind of action that would use up its bound at once."""
+"""The weight of an action kind that would otherwise exhaust its bound early in a run."""
 
 
 class Strategy(Enum):
@@ -20,16 +20,23 @@ class Strategy(Enum):
     UNIFORM = "uniform"
     """Each enabled action is as likely as any other."""
     SWARM = "swarm"
-    """As `UNIFORM`, but each run leaves out each kind with a probability of one quarter."""
+    """Like `UNIFORM`, but each run disables each kind with probability 1/4."""
 
 
 @frozen
 class Plan:
-    """How much to walk: `runs` of up to `steps` steps each, drawn from `seed`.
+    """The settings of a simulation.
 
-    `weights` are factors for the kinds of action, by name; a kind that is not named has 1, and what
-    `usual_weights` says in every other run. If no run fails, calm searches follow, with no message late,
-    then with one, up to `late` (`seatrial.checker.search.compiled.calm`); None: no such search.
+    Attributes:
+        runs: The number of random walks.
+        steps: The maximum length of each.
+        seed: The random seed.
+        strategy: How actions are drawn.
+        weights: Relative weights by action kind. Other kinds alternate between 1 and `default_weights` from
+            run to run.
+        seconds: The time limit.
+        late: If no run fails, macro-step searches follow with 0 to `late` delayed messages. None disables
+            them.
     """
 
     runs: int = 10_000
@@ -42,18 +49,18 @@ class Plan:
 
 
 def usual_weights(system: System) -> dict[str, float]:
-    """Return `SELDOM` for each kind of which an action uses up a bound in the initial state already.
+    """Return `LOW_WEIGHT` for each action kind that can consume a bound in the initial state.
 
-    Time-outs, crashes: they are possible at any moment, and the bound would be reached long before anything
-    that takes preparation. Every other run has these weights, as some mistakes need many of them at once.
+    Timeouts and crashes are always enabled, so they would reach their bounds before anything else happens.
+    Only alternate runs use these weights, because some bugs need several faults in quick succession.
     """
-    first = system.initial()
-    stepped = ((action.kind, system.step(first, action)) for action in system.candidates(first))
-    return {kind: SELDOM for kind, after in stepped if after and _uses_up(system, first, after[0])}
+    initial = system.initial()
+    successors = ((action.kind, system.step(initial, action)) for action in system.candidates(initial))
+    return {kind: SELDOM for kind, after in successors if after and _consumes_bound(system, initial, after[0])}
 
 
-def _uses_up(system: System, before: World, after: World) -> bool:
-    """Return whether a step raises the most that a bound measures in any process."""
+def _consumes_bound(system: System, before: World, after: World) -> bool:
+    """Return whether a step increases the maximum of a bounded quantity over all processes."""
     return any(
         max(map(bound.measured, after.locals)) > max(map(bound.measured, before.locals))
         for bound in system.bounds
@@ -62,7 +69,7 @@ def _uses_up(system: System, before: World, after: World) -> bool:
 
 @frozen
 class Calm:
-    """What came of a calm search with so many `late` messages: the `states` that it kept, and its `depth`."""
+    """The result of a macro-step search that allowed `late` delayed messages."""
 
     late: int
     states: int
@@ -75,11 +82,13 @@ class Calm:
 
 @frozen
 class Simulation:
-    """What came of a simulation.
+    """The result of a simulation.
 
-    `runs` and `steps` were walked; `kinds` counts the actions taken by kind; `witnesses` counts the runs
-    that reached each; `asked` names the properties that were asked. `failed_run` is the number of the run
-    (from 0) that `violation` is from.
+    Attributes:
+        kinds: The number of actions taken, by kind.
+        witnesses: The number of runs that reached each witness.
+        asked: The names of the properties that were evaluated.
+        failed_run: The zero-based index of the run that produced `violation`.
     """
 
     runs: int

@@ -1,7 +1,7 @@
-"""A digest of the source code, by which a simulation or the zoo can skip verifying its checkpoint.
+"""Hash the source code, so that ``simulate`` and ``zoo`` can trust a checkpoint written by the same code.
 
-Neither stores what it asked the model, so the only way to verify their results is to compute them again. A
-different digest never refuses a checkpoint: it only causes that work.
+These commands do not store their calls to the model, so they can only verify a checkpoint by repeating its
+work. A different digest triggers that verification; it never rejects a checkpoint by itself.
 """
 
 import re

@@ -1,16 +1,15 @@
-"""A Hypothesis state machine out of any system: one rule for each kind of action.
+"""Build a Hypothesis state machine for any system, with one rule per action kind.
 
-A rule takes one action of its kind that is enabled and within the bounds, or a burst of them; Hypothesis
-draws which. After each action the properties are held against the step and the state.
+A rule draws enabled actions of its kind that stay within the bounds. The properties are checked after each.
 
-Left to themselves, random runs stay shallow: faults use up their budgets before anything has
-happened that they could break. Three things make them deep, none of which knows the system:
+Uniformly random runs stay shallow, because faults exhaust their budgets before there is anything to break.
+Three protocol-independent heuristics make them deeper:
 
-- *Bursts.* One application of a rule delivers many messages, each drawn from those in flight by then.
-- *Rests.* Each run begins by drawing, for each kind, for how many applications it rests after one.
-  Kinds are in order, mild first, and the wilder may rest the longer. Rests shrink to none.
-- *One name.* Hypothesis switches rules off for whole runs, by the names of their functions ("swarm
-  testing"). Without deliveries no run gets anywhere, so all rules have one name. Rests vary runs instead.
+- Bursts. One rule application takes several actions, such as many deliveries in a row.
+- Cooldowns (``rests``). Each run draws, per kind, how many rule applications must pass between uses. Kinds
+  are ordered from least to most disruptive, and later ones may wait longer. Cooldowns shrink to zero.
+- No swarm testing. Hypothesis disables rules for whole runs by function name, but a run without deliveries
+  makes no progress. All rules therefore share one name, and cooldowns vary the runs instead.
 """
 
 import re
@@ -36,24 +35,24 @@ from seatrial.core.errors import CheckFailed
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System, World
 
-DELIVERIES = 20
-"""The most messages that arrive in one application of a rule, unless `bursts` says otherwise."""
+DELIVERY_BURST = 20
+"""The default maximum burst for message deliveries."""
 
-MILD = (4, 4)
-"""The most actions in one application for the first kinds in order."""
+LEADING_BURSTS = (4, 4)
+"""The default maximum bursts for the first, least disruptive action kinds."""
 
-WILD = 2
-"""The most for all others: two at once, that two act in the same moment, is what much goes wrong with."""
+DEFAULT_BURST = 2
+"""The default for other kinds. Many bugs need two processes to act at the same moment."""
 
-REST = 4
-"""A kind's longest rest is this much longer than that of the kind before it."""
+COOLDOWN_INCREMENT = 4
+"""Each kind's maximum cooldown exceeds that of the previous kind by this much."""
 
-GO_ON = st.integers(0, 9)
-"""Whether a burst goes on: it ends at 0, towards which Hypothesis shrinks."""
+CONTINUE_BURST = st.integers(0, 9)
+"""A burst ends when this draws 0, the value towards which Hypothesis shrinks."""
 
 
-class Violated(CheckFailed):  # the property is violated, nothing is in error
-    """A run came to a state, or took a step, that violates a property."""
+class Violated(CheckFailed):
+    """A state or a step of a fuzzed run violated a property."""
 
     def __init__(self, violation: Violation) -> None:
         super().__init__(violation)
@@ -65,7 +64,7 @@ class Violated(CheckFailed):  # the property is violated, nothing is in error
 
 @frozen
 class Run:
-    """What came about in one run: its actions, and the witnesses that it reached."""
+    """The actions of one run, and the witnesses that it reached."""
 
     actions: tuple[Action, ...]
     witnesses: frozenset[str]
@@ -76,7 +75,7 @@ class Run:
 
 
 class Chosen(tuple[Action, ...]):
-    """The actions that a rule takes, in order; in Hypothesis's report they are their sentences."""
+    """The actions of one rule application. Hypothesis prints their descriptions."""
 
     __slots__ = ()
 
@@ -85,13 +84,13 @@ class Chosen(tuple[Action, ...]):
 
 
 class Machine(RuleBasedStateMachine):
-    """One run of a system. `machine_of` adds the rules, and what they need to know."""
+    """One run of a system. `make_state_machine` adds the rules and sets the class variables."""
 
     system: ClassVar[System]
     inspector: ClassVar[Inspector]
     bursts: ClassVar[Mapping[str, int]]
-    mild: ClassVar[Mapping[str, int]]
-    ended: ClassVar[Callable[[Run], None]]
+    leading_bursts: ClassVar[Mapping[str, int]]
+    on_run_end: ClassVar[Callable[[Run], None]]
 
     def __init__(self) -> None:
         super().__init__()
@@ -105,34 +104,34 @@ class Machine(RuleBasedStateMachine):
         self.awake: set[str] = set()
 
     def begin(self, rests: Mapping[str, int]) -> None:
-        """Draw the rests; then even the initial state must satisfy the properties."""
+        """Store the drawn cooldowns and check the initial state."""
         self.rests, self.wakes = rests, dict(rests)
-        self._inspect(self.world)
-        self._look()
+        self._check_properties(self.world)
+        self._update_enabled()
 
     def take(self, kind: str, chosen: Chosen) -> None:
-        """Take some actions of a kind, one after the other; the kind then rests."""
+        """Execute a burst of actions, then start the cooldown of their kind."""
         for action in chosen:
-            stepped = self.system.step(self.world, action)
-            assert stepped is not None, f"not enabled: {action}"
-            before, self.world = self.world, stepped[0]
+            result = self.system.step(self.world, action)
+            assert result is not None, f"not enabled: {action}"
+            before, self.world = self.world, result[0]
             self.actions.append(action)
-            self._inspect(before)
+            self._check_properties(before)
         self.applications += 1
         self.wakes[kind] = self.applications + self.rests[kind]
-        self._look()
+        self._update_enabled()
 
     def burst(self, action: Action) -> int:
-        """Return how many actions of this one's kind may be taken at once."""
+        """Return the maximum length of a burst that includes this action."""
         message = action.message if action.consumes else None
-        arrives = message is not None and message.destination in dict(action.parts)
-        return self.bursts.get(action.kind) or (DELIVERIES if arrives else self.mild.get(action.kind, WILD))
+        is_delivery = message is not None and message.destination in dict(action.parts)
+        return self.bursts.get(action.kind) or (DELIVERY_BURST if is_delivery else self.leading_bursts.get(action.kind, DEFAULT_BURST))
 
-    def offers(self, world: World, kind: str) -> list[Action]:
+    def offers(self, state: World, kind: str) -> list[Action]:
         """Return the enabled actions of one kind that keep within the bounds."""
-        named = (action for action in self.system.candidates(world) if action.kind == kind)
-        steps = ((action, self.system.step(world, action)) for action in named)
-        return [action for action, stepped in steps if stepped is not None and not stepped[1]]
+        candidates = (action for action in self.system.candidates(state) if action.kind == kind)
+        steps = ((action, self.system.step(state, action)) for action in candidates)
+        return [action for action, result in steps if result is not None and not result[1]]
 
     def teardown(self) -> None:
         run = Run(tuple(self.actions), frozenset(self.witnesses))
@@ -141,23 +140,23 @@ class Machine(RuleBasedStateMachine):
         for kind in sorted(run.kinds()):
             event(f"taken: {kind}")
         event(f"actions: {len(run.actions) // 25 * 25} or more")
-        type(self).ended(run)
+        type(self).on_run_end(run)
 
-    def _inspect(self, before: World) -> None:
-        for one in (*self.inspector.of_step(before, self.world), *self.inspector.of_world(self.world)):
-            if one.is_violation:
-                raise Violated(Violation(one.stated.name, one.finding, tuple(self.actions)))
-            self.witnesses.add(one.stated.name)
+    def _check_properties(self, before: World) -> None:
+        for observation in (*self.inspector.of_step(before, self.world), *self.inspector.of_world(self.world)):
+            if observation.is_violation:
+                raise Violated(Violation(observation.stated.name, observation.finding, tuple(self.actions)))
+            self.witnesses.add(observation.stated.name)
 
-    def _look(self) -> None:
-        """See which actions are enabled now, and which kinds of them are awake.
+    def _update_enabled(self) -> None:
+        """Recompute the enabled actions, and the kinds whose cooldown has ended.
 
-        If all of them rest, those are woken that would be the first to wake. If nothing is enabled at
-        all, the run has ended, and idles until Hypothesis ends it.
+        If every enabled kind is cooling down, skip ahead until one is ready. If nothing is enabled, the first
+        rule idles until Hypothesis ends the run.
         """
         self.menu = {}
-        for action, _, beyond in self.system.actions(self.world):
-            if not beyond:
+        for action, _, exceeded_bounds in self.system.actions(self.world):
+            if not exceeded_bounds:
                 self.menu.setdefault(action.kind, []).append(action)
         now = max(self.applications, min((self.wakes[kind] for kind in self.menu), default=0))
         self.awake = {kind for kind in self.menu if self.wakes[kind] <= now} or {self.system.kinds[0].name}
@@ -170,27 +169,32 @@ def machine_of(
     name: str = "SeaTrial",
     rests: Mapping[str, int] | None = None,
     bursts: Mapping[str, int] | None = None,
-    ended: Callable[[Run], None] = lambda _: None,
+    on_run_end: Callable[[Run], None] = lambda _: None,
 ) -> type[Machine]:
-    """Return the state machine of a system: exactly one rule for each kind of action.
+    """Return a state machine class with one rule per action kind.
 
-    For each kind, `rests` can say how long it may rest, and `bursts` how many actions it may take at
-    once. `ended` is told of each run. Hypothesis keeps failures under the name.
+    Args:
+        system: The system to fuzz.
+        properties: The properties to check after each action.
+        name: The class name, under which Hypothesis stores failing examples.
+        rests: The maximum cooldown by action kind, in rule applications.
+        bursts: The maximum number of actions per rule application, by kind.
+        on_run_end: Called with each finished run.
     """
     kinds = [kind.name for kind in system.kinds]
-    longest = {kind: place * REST for place, kind in enumerate(kinds)} | dict(rests or {})
-    drawn = st.fixed_dictionaries({kind: st.integers(0, longest[kind]) for kind in kinds})
+    longest = {kind: index * COOLDOWN_INCREMENT for index, kind in enumerate(kinds)} | dict(rests or {})
+    cooldowns = st.fixed_dictionaries({kind: st.integers(0, longest[kind]) for kind in kinds})
     members: dict[str, Any] = {
         "system": system,
         "inspector": Inspector(properties, refuses=True),
         "bursts": dict(bursts or {}),
-        "mild": dict(zip(kinds, MILD, strict=False)),
-        "ended": staticmethod(ended),
-        "begin": initialize(rests=drawn)(Machine.begin),
+        "leading_bursts": dict(zip(kinds, LEADING_BURSTS, strict=False)),
+        "on_run_end": staticmethod(on_run_end),
+        "begin": initialize(rests=cooldowns)(Machine.begin),
     }
-    for place, kind in enumerate(kinds):
-        # Hypothesis takes rules of one name in the order of their attributes: mild first, here too.
-        members[f"rule_{place:03}_{re.sub(r'[^0-9A-Za-z]', '_', kind)}"] = _rule_for(kind)
+    for index, kind in enumerate(kinds):
+        # Hypothesis orders rules with the same name by attribute, so the index preserves the kinds' order.
+        members[f"rule_{index:03}_{re.sub(r'[^0-9A-Za-z]', '_', kind)}"] = _rule_for(kind)
     return type(name, (Machine,), members)
 
 
@@ -200,7 +204,7 @@ def sample(system: System, properties: Sequence[Property], *, runs: int, steps: 
     The same seed makes the same runs. Raises Violated if one violates a property.
     """
     sampled: list[Run] = []
-    machine = machine_of(system, properties, ended=sampled.append)
+    machine = machine_of(system, properties, on_run_end=sampled.append)
     run_state_machine_as_test(
         hypothesis.seed(seed)(machine),
         settings=hypothesis.settings(
@@ -225,15 +229,15 @@ def _rule_for(kind: str) -> Callable[..., None]:
 
 @st.composite
 def _choices(draw: st.DrawFn, kind: str) -> Chosen:
-    """Draw an action that the state offers, and while the burst goes on, one that the next state offers."""
+    """Draw a burst in which each action is enabled after the previous one."""
     machine: Machine = draw(st.runner())
-    world, offered = machine.world, machine.menu.get(kind, [])
+    state, enabled = machine.world, machine.menu.get(kind, [])
     actions: list[Action] = []
-    while offered:
-        action = draw(st.sampled_from(offered))
+    while enabled:
+        action = draw(st.sampled_from(enabled))
         actions.append(action)
-        if len(actions) >= machine.burst(action) or not draw(GO_ON):
+        if len(actions) >= machine.burst(action) or not draw(CONTINUE_BURST):
             break
-        world = machine.system.step(world, action)[0]  # type: ignore[index]  # it was offered
-        offered = machine.offers(world, kind)
+        state = machine.system.step(state, action)[0]  # type: ignore[index]  # the action is enabled
+        enabled = machine.offers(state, kind)
     return Chosen(actions)

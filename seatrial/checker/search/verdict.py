@@ -1,4 +1,4 @@
-"""What a search is given, and what it returns: limits, the verdict, what was covered, the run to show."""
+"""The limits, progress reports and results shared by all search engines."""
 
 from collections.abc import Callable, Mapping, Sequence
 from enum import Enum
@@ -17,15 +17,15 @@ DEADLOCK = "deadlock"
 
 
 class Verdict(Enum):
-    """The answer. Only an exhausted space *holds*."""
+    """The outcome of a search. HOLDS requires that the whole state space was explored."""
 
     HOLDS = "holds"
     VACUOUS = "vacuous"
-    """The space was exhausted and nothing is violated, but something that should happen never did."""
+    """No property is violated, but an expected action or state never occurred."""
     VIOLATED = "violated"
     DEADLOCK = "deadlock"
     UNDETERMINED = "undetermined"
-    """What decides a liveness property lies beyond a bound: see `seatrial.checker.search.liveness.settle`."""
+    """A liveness property depends on steps pruned by a bound; see `liveness.check`."""
     INCOMPLETE = "incomplete"
 
     @property
@@ -34,7 +34,7 @@ class Verdict(Enum):
 
 
 def exit_code(*, is_wrong: bool, is_open: bool) -> int:
-    """Return the code of a verdict on several statements: one that is wrong outweighs what is open."""
+    """Return the exit code for several results. A violation takes precedence over an undecided result."""
     if is_wrong:
         return Verdict.VIOLATED.exit_code
     return (Verdict.INCOMPLETE if is_open else Verdict.HOLDS).exit_code
@@ -42,11 +42,14 @@ def exit_code(*, is_wrong: bool, is_open: bool) -> int:
 
 @frozen
 class Limits:
-    """When a search gives up (None: never), and whether it looks for deadlocks.
+    """Resource limits for a whole search. Reaching one stops the search, even in the middle of a level.
 
-    `states`, `seconds`, `memory` (bytes, of the whole program) and `depth` (actions) are for the whole
-    search; the level that is being explored when one is reached is not finished. Memory is always limited:
-    None selects a default that fits the machine.
+    Attributes:
+        states: The maximum number of distinct states, or None for no limit.
+        seconds: The maximum running time, or None for no limit.
+        memory: The maximum memory of the process, in bytes. None selects a default that fits the machine.
+        depth: The maximum number of actions in a run, or None for no limit.
+        deadlock: Whether to report deadlocks.
     """
 
     states: int | None = None
@@ -66,7 +69,7 @@ class Limits:
 
 @frozen
 class Progress:
-    """How far a search is: what a progress line shows."""
+    """The current counts of a running search."""
 
     states: int
     transitions: int
@@ -76,20 +79,23 @@ class Progress:
 
 
 Tell = Callable[[Progress], None]
-"""Whom a search tells how far it is."""
 
 
 def untold(_: Progress) -> None:
-    """Tell nobody."""
+    """Discard a progress report."""
 
 
 @frozen
 class Violation:
-    """A property that was violated, what it says, and the shortest run of actions that shows it.
+    """A violated property and its counterexample.
 
-    For a liveness property the run is a lasso: it goes on for ever as after `loop` of its actions (all of
-    them: then nothing happens any more). `returns` says how the state differs then from what it was, if at
-    all. Without a loop the run is one that a bound turns back, so that the property is undetermined.
+    Attributes:
+        property: The name of the property.
+        finding: The violation message.
+        actions: The run from the initial state.
+        loop: For liveness, ``actions[loop:]`` repeats forever; an empty loop stays in the last state. None
+            for safety, and for an undetermined liveness property, whose run ends at a bound.
+        returns: How the state changes per iteration of the loop, if the system has a quotient.
     """
 
     property: str
@@ -101,18 +107,19 @@ class Violation:
 
 @frozen
 class Result:
-    """What a search found out about a system.
+    """The verdict and statistics of a search.
 
-    `states` counts distinct states; `transitions` the steps taken between them; `depth` the actions
-    on the longest shortest path. `violated` names every property violated at the depth of the
-    violation; the search finishes that level and stops. `stopped_by` says in words which limit, or
-    who, stopped the search before its end.
-
-    After a search under symmetry that visited everything, `stands_for` says how many states there are
-    with all renamings; else it is None. `liveness` says how each liveness property stands that was settled;
-    `uncalled` names those that hold as nothing ever called for them.
-
-    `taken` says how many of the transitions are of each kind of action, `asked` which properties were asked.
+    Attributes:
+        states: The number of distinct states.
+        depth: The largest distance from the initial state, in actions.
+        violated: All properties violated at the depth of `violation`, where the search stops.
+        witnesses: The message of each witness reached.
+        stopped_by: Why the search ended early, if it did.
+        stands_for: After a complete search with symmetry reduction, the unreduced number of states.
+        liveness: The status of each liveness property.
+        uncalled: The leads-to properties that hold vacuously, because they were never triggered.
+        taken: The number of transitions, by action kind.
+        asked: The names of the properties that were evaluated.
     """
 
     verdict: Verdict
@@ -155,7 +162,7 @@ def not_started(reason: str, engine: str) -> Result:
 
 
 def verdict_of(violation: Violation | None, stopped_by: str | None) -> Verdict:
-    """Return the verdict of a search that found a violation or none, and was stopped early or not."""
+    """Return the verdict of a search. A violation counts even if the search stopped early."""
     if violation is not None:
         return Verdict.DEADLOCK if violation.property == DEADLOCK else Verdict.VIOLATED
     return Verdict.INCOMPLETE if stopped_by else Verdict.HOLDS
@@ -163,4 +170,4 @@ def verdict_of(violation: Violation | None, stopped_by: str | None) -> Verdict:
 
 def witnesses_missed(properties: Sequence[Property], reached: Mapping[str, str]) -> tuple[str, ...]:
     """Name the witnesses that were not reached."""
-    return tuple(stated.name for stated in properties if stated.is_witness and stated.name not in reached)
+    return tuple(prop.name for prop in properties if prop.is_witness and prop.name not in reached)

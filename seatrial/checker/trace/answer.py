@@ -1,4 +1,4 @@
-"""What a rule returns: as text, beside what the correct rule returns, and held to its annotation."""
+"""Format, compare and type-check the return values of mutated rules."""
 
 import inspect
 import re
@@ -17,14 +17,14 @@ from seatrial.core.encoding import Json, words
 from seatrial.core.text import joined, say
 
 LENGTH = 90
-"""How long the text of an argument, an answer or a state may be."""
+"""The maximum number of characters shown for an argument, a result or a state."""
 
 
 @frozen
 class WrongAnswer:
-    """A mutated rule returned something else than the correct rule: its arguments, and both answers.
+    """A call in which the mutated and the correct rule returned different results, as text.
 
-    `process` is the one that asked, where that is known.
+    `process` is the caller, if known.
     """
 
     rule: str
@@ -35,13 +35,13 @@ class WrongAnswer:
 
     @property
     def question(self) -> str:
-        """The rule with its arguments: ``goes_on (number 0)``."""
+        """The rule with its arguments, such as ``is_quorum (votes 1)``."""
         return f"{self.rule} ({in_a_row(self.arguments)})" if self.arguments else self.rule
 
 
 @frozen
 class Tally:
-    """How many different questions a mutated rule was asked, and to how many its answer was wrong."""
+    """The number of distinct calls to a mutated rule, and how many deviated from the correct rule."""
 
     rule: str
     asked: int
@@ -49,38 +49,38 @@ class Tally:
     first: WrongAnswer | None
 
     def as_json(self) -> Json:
-        """Return the tally as one JSON object."""
-        one = self.first
-        first = one and {"arguments": dict(one.arguments), "wrong": one.mutated, "right": one.correct}
+        """Return the statistics as a JSON object."""
+        call = self.first
+        first = call and {"arguments": dict(call.arguments), "wrong": call.mutated, "right": call.correct}
         return {"name": self.rule, "asked": self.asked, "otherwise": self.otherwise, "first": first}
 
 
 def told(value: Any) -> str:
-    """Return an argument or an answer as text; a record without a text of its own, by its fields."""
+    """Format an argument or a result. A record without its own ``__str__`` is shown by its fields."""
     if value is None or isinstance(value, bool):
         return str(value)
     if attrs.has(type(value)) and "__str__" not in vars(type(value)):
-        names = [one.name for one in attrs.fields(type(value)) if one.eq and not one.name.endswith("_")]
+        names = [field.name for field in attrs.fields(type(value)) if field.eq and not field.name.endswith("_")]
         return in_a_row((name, told(getattr(value, name))) for name in names)
     return short(words(value)) or "nothing"
 
 
-def apart(one: object, other: object) -> tuple[str, str]:
-    """Return two answers as text: of two records of one class, only the fields that differ."""
-    found = changes("", one, other) if type(one) is type(other) and attrs.has(type(one)) else ()
-    if not found:
-        return told(one), told(other)
-    before = in_a_row((change.field, change.before) for change in found)
-    return before, in_a_row((change.field, change.after) for change in found)
+def apart(left: object, right: object) -> tuple[str, str]:
+    """Format two results. For records of the same class, show only the fields that differ."""
+    changed = changes("", left, right) if type(left) is type(right) and attrs.has(type(left)) else ()
+    if not changed:
+        return told(left), told(right)
+    before = in_a_row((change.field, change.before) for change in changed)
+    return before, in_a_row((change.field, change.after) for change in changed)
 
 
-def in_a_row(named: Iterable[tuple[str, str]]) -> str:
-    """Return values in a row, each behind its name."""
-    return short(joined(", ", (say("{} {}", name, value) for name, value in named)))
+def in_a_row(fields: Iterable[tuple[str, str]]) -> str:
+    """Format (name, value) pairs on one line."""
+    return short(joined(", ", (say("{} {}", name, value) for name, value in fields)))
 
 
 def short(text: str) -> str:
-    """Return a text, cut if it is too long for a line."""
+    """Truncate text to `MAX_LENGTH` characters."""
     return text if len(text) <= LENGTH else shorten(text, LENGTH, placeholder=" …")
 
 
@@ -94,44 +94,44 @@ def return_type(method: Any, owner: type) -> Any:
 
 
 def mismatch(value: Any, expected: Any) -> str | None:
-    """Say that a value, or a field of a record, has another type than expected; None if it has that type."""
-    # Loaded only where a mutant is watched.
+    """Describe a type error in a value or one of its fields, or return None."""
+    # Imported lazily, because only mutants need it.
     from typeguard import CollectionCheckStrategy, ForwardRefPolicy, TypeCheckError, check_type  # noqa: PLC0415
 
-    # A mutant may put a record of its own into a set: a vote that is there twice, say.
-    plain = frozenset(one for one in value if not attrs.has(type(one))) if type(value) is frozenset else value
+    # A mutant may add its own records to a set, for example to count a vote twice.
+    plain = frozenset(item for item in value if not attrs.has(type(item))) if type(value) is frozenset else value
     try:
         if isinstance(value, bool) and expected in {int, float}:
             raise TypeCheckError("")  # noqa: TRY301  # to Python, a bool is an int
         check_type(
             plain,
-            _with_plain_text(expected),
+            _widen_str_types(expected),
             forward_ref_policy=ForwardRefPolicy.IGNORE,
             collection_check_strategy=CollectionCheckStrategy.ALL_ITEMS,
         )
     except TypeCheckError:
-        said = re.sub(r"\b(\w+\.)+", "", inspect.formatannotation(expected))  # without modules
-        return f"{short(repr(value))} (expected {said})"
-    for name, kind in _fields_of(value):
-        found = mismatch(getattr(value, name), kind)
-        if found is not None:
-            return f"a {type(value).__name__} with {name} {found}"
+        type_name = re.sub(r"\b(\w+\.)+", "", inspect.formatannotation(expected))  # without modules
+        return f"{short(repr(value))} (expected {type_name})"
+    for name, field_type in _field_types(value):
+        error = mismatch(getattr(value, name), field_type)
+        if error is not None:
+            return f"a {type(value).__name__} with {name} {error}"
     return None
 
 
-def _with_plain_text(expected: Any) -> Any:
-    """Return a type with `str` in place of its subclasses: a rule may name a process by a plain text."""
+def _widen_str_types(expected: Any) -> Any:
+    """Replace subclasses of `str` in a type with `str`, since a rule may return a plain string as an id."""
     if isinstance(expected, type) and issubclass(expected, str) and not issubclass(expected, Enum):
         return str
-    arguments = tuple(map(_with_plain_text, get_args(expected)))
+    arguments = tuple(map(_widen_str_types, get_args(expected)))
     if not arguments:
         return Any if expected is Self else expected
     origin = get_origin(expected)
     return (Union if origin is UnionType else origin)[arguments]
 
 
-def _fields_of(record: Any) -> Iterator[tuple[str, Any]]:
-    """Yield the fields of a record and their types; nothing of what is no record, or cannot be resolved."""
+def _field_types(record: Any) -> Iterator[tuple[str, Any]]:
+    """Yield the names and types of an attrs instance's fields, if they can be resolved."""
     kind = type(record)
     if attrs.has(kind):
         with suppress(NameError, TypeError, SyntaxError, AttributeError):

@@ -1,7 +1,4 @@
-"""Citing a trace: by its id, which anyone can recompute, and by the command that finds it again.
-
-Only what can be seen again is cited. So the trace is replayed, and all that its file says is compared.
-"""
+"""Cite a trace by its id and the command that reproduces it, after verifying the whole file by replay."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,17 +16,18 @@ from seatrial.checker.trace.step import Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
 from seatrial.core.modules import typed_reference
+from seatrial.core.plural import plural
 from seatrial.core.scenario import Scenario
 
 AUTHOR = "The seatrial authors"
 
 YEAR = 2026
-"""The year of this version in CHANGELOG.md, and not the clock's: a citation is for ever."""
+"""The release year from CHANGELOG.md. It is fixed so that citations do not change over time."""
 
 
 @frozen
 class Citation:
-    """A trace's id, the command that finds it again, and its citation as text and for BibTeX."""
+    """A trace's id, the command that reproduces it, and its citation as plain text and BibTeX."""
 
     id: str
     command: str
@@ -38,74 +36,71 @@ class Citation:
 
 
 def citation_of(trace: Trace, path: Path) -> Citation:
-    """Return how to cite a trace. Raises WrongUsage if its file says what a replay does not show."""
-    again = replay(trace)
-    wrong = tuple(differences(trace, again))
-    if again.finding is None and not wrong:
-        gone = again.why_gone or holds(trace.property, again.kind)
-        raise WrongUsage(f"{path} cannot be cited: with the current model, {gone}")
-    for difference in (*_other_steps(again.scenario, trace.steps, again.trace.steps), *wrong):
+    """Return the citation of a trace. Raises WrongUsage if a replay does not match the file."""
+    replayed = replay(trace)
+    mismatches = tuple(differences(trace, replayed))
+    if replayed.finding is None and not mismatches:
+        reason = replayed.why_gone or holds(trace.property, replayed.kind)
+        raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
+    for difference in (*_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps), *mismatches):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {WHY}")
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
-    steps = f"{len(trace.steps)} step{'' if len(trace.steps) == 1 else 's'}"
-    shown = shows(trace.property, again.kind, trace.loop)
-    title = f"{trace.scenario}{with_mutant} {shown} in {steps}: {again.finding}"
-    command = command_of(trace, again.scenario)
-    text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; found again by: {command}"
+    steps = plural(len(trace.steps), "step")
+    outcome = shows(trace.property, replayed.kind, trace.loop)
+    title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
+    command = command_of(trace, replayed.scenario)
+    text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
     return Citation(trace.id, command, text, _bibtex(trace.id, title, command))
 
 
-def _other_steps(scenario: Scenario, written: Sequence[Step], done: Sequence[Step]) -> Iterator[str]:
-    """Yield where a file tells other steps than a replay."""
-    yield from unlike("number of steps", len(written), len(done))
-    for number, (one, other) in enumerate(zip(written, done, strict=False), start=1):
-        if scenario.is_stable_text(one.sentence) and not is_reworded(one.sentence, other.sentence):
-            yield from unlike(f"step {number}", one.sentence, other.sentence)
-        for what, said, shown in (("changes", one.changes, other.changes), ("sent", one.sent, other.sent)):
-            if scenario.is_stable_text(text := "; ".join(map(str, said))):
-                yield from unlike(f"step {number}, {what}", text, "; ".join(map(str, shown)))
+def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
+    """Yield the differences between the stored and the replayed steps."""
+    yield from unlike("number of steps", len(stored), len(replayed))
+    for number, (old, new) in enumerate(zip(stored, replayed, strict=False), start=1):
+        if scenario.is_stable_text(old.sentence) and not is_reworded(old.sentence, new.sentence):
+            yield from unlike(f"step {number}", old.sentence, new.sentence)
+        for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
+            if scenario.is_stable_text(text := "; ".join(map(str, expected))):
+                yield from unlike(f"step {number}, {field}", text, "; ".join(map(str, actual)))
 
 
 def command_of(trace: Trace, scenario: Scenario) -> str:
-    """Return the command that searches for what a trace shows: the shortest run to it.
+    """Return the command that finds the shortest counterexample for a trace's property.
 
-    A trace that is not the shortest, as random walks may leave one, can only be replayed from its file; but
-    where no search gets as far as a mutant of the zoo, the zoo finds its trace again.
+    A longer trace from a random walk can only be replayed from its file. For a built-in mutant too deep for
+    exhaustive search, ``seatrial zoo`` reproduces the trace.
     """
-    if any(hunt.mutant.name == trace.mutant and hunt.late is not None for hunt in scenario.hunts):
+    if any(test.mutant.name == trace.mutant and test.late is not None for test in scenario.hunts):
         return f"seatrial zoo {trace.mutant}"
-    searched = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
-    return searched if trace.fair else f"{searched} --no-fairness"
+    command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
+    return command if trace.fair else f"{command} --no-fairness"
 
 
 def search_command(
-    scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, stated: str
+    scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, prop: str
 ) -> str:
-    """Return the command that searches a scenario, which goes by a name, for what is stated."""
-    words = [
+    """Return the ``seatrial check`` command for one property of the scenario called `name`."""
+    arguments = [
         "seatrial",
         "check",
         typed_reference(name),
         *(() if mutant is None else ("--mutant", typed_reference(mutant))),
     ]
-    words += ["--deadlock"] if stated == DEADLOCK else ["--property", stated]
-    return " ".join(map(quote, (*words, *options_of(scenario, parameters, mutant))))
+    arguments += ["--deadlock"] if prop == DEADLOCK else ["--property", prop]
+    return " ".join(map(quote, (*arguments, *options_of(scenario, parameters, mutant))))
 
 
 def options_of(scenario: Scenario, parameters: Mapping[str, Any], mutant: str | None = None) -> Iterator[str]:
-    """Yield the options of those parameters that do not have the value that they have by default.
-
-    With a mutant, its hunt gives some of them.
-    """
-    hunted_with = find_mutant(scenario, mutant)[1] if mutant is not None else {}
+    """Yield command-line options for the parameters that differ from the scenario's or mutant's defaults."""
+    mutant_defaults = find_mutant(scenario, mutant)[1] if mutant is not None else {}
     values: dict[str, Any] = {}
     for parameter in scenario.parameters:
         name, default = parameter.name, parameter.by_default(values)
         value = values[name] = parameters.get(name, default)
-        if value == hunted_with.get(name, default):
+        if value == mutant_defaults.get(name, default):
             continue
-        shown = parameter.shown(value, values)
-        text = "none" if shown is None else str(shown)
+        display_value = parameter.shown(value, values)
+        text = "none" if display_value is None else str(display_value)
         if parameter.option.startswith("--set "):
             yield from ("--set", f"{name}={text}")
         else:
@@ -120,28 +115,28 @@ def _program() -> str:
         return "seatrial"
 
 
-def _bibtex(identity: str, title: str, command: str) -> str:
+def _bibtex(identifier: str, title: str, command: str) -> str:
     fields = {
         "author": f"{{{_tex(AUTHOR)}}}",
         "title": f"{{{_tex(title)}}}",
         "year": str(YEAR),
-        "howpublished": f"Trace {identity} of {_tex(_program())}",
-        "note": f"Found again by \\texttt{{{_tex(command)}}}",
+        "howpublished": f"Trace {identifier} of {_tex(_program())}",
+        "note": f"Reproduce with \\texttt{{{_tex(command)}}}",
     }
     lines = (f"  {name:12} = {{{value}}}," for name, value in fields.items())
-    return "\n".join([f"@misc{{{identity},", *lines, "}"])
+    return "\n".join([f"@misc{{{identifier},", *lines, "}"])
 
 
-_SIGNS = {
+_TEX_ESCAPES = {
     "\\": r"\textbackslash{}",
     "~": r"\textasciitilde{}",
     "^": r"\textasciicircum{}",
     "→": r"$\rightarrow$",
-    **{sign: f"\\{sign}" for sign in "&%$#_{}"},
+    **{char: f"\\{char}" for char in "&%$#_{}"},
 }
 
 
 def _tex(text: str) -> str:
-    """Return text as TeX prints it as it is; two hyphens stay two."""
-    signs = "".join(_SIGNS.get(sign, sign) for sign in text)
-    return re.sub(r"-(?=-)", "-{}", signs)
+    """Escape text for TeX, and keep ``--`` from becoming a dash."""
+    escaped = "".join(_TEX_ESCAPES.get(char, char) for char in text)
+    return re.sub(r"-(?=-)", "-{}", escaped)

@@ -1,7 +1,7 @@
-"""Which rules of a protocol are called, and how often.
+"""Record which rules of a protocol a search calls, and optionally how often.
 
-What is built is a subclass of the protocol, which notes when one of its rules is looked up. From then on the
-rule is the protocol's own again: a search is as fast as without, unless it is to count.
+A subclass of the protocol intercepts each rule with a descriptor. Unless calls are counted, the descriptor
+removes itself on first use, so coverage does not slow the search.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,82 +17,80 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 AT_FIRST, EVERY = 100, 1_000
-"""So many reactions are held against the protocol itself, and then one in so many."""
+"""The first 100 reactions are compared with the uninstrumented system, and then one in 1,000."""
 
 
 class RuleCoverage:
-    """The rules of a protocol, and which of them are called: `protocol` is to be built in its place.
+    """Rule coverage for a protocol. Build the system with the instrumented subclass `protocol`.
 
-    Engines remember answers, and put some questions twice. So what is counted, if it `counts`, is with how
-    many different sets of arguments each rule is called.
+    Engines memoize some calls and repeat others, so `counts` counts distinct argument lists, not calls.
     """
 
     def __init__(self, correct: type, *, counts: bool = False) -> None:
         self.counts = counts
-        self._questions: dict[str, set[object]] = {name: set() for name in rules_of(correct)}
-        # It has the name and the module of the one that it stands for.
-        same = {name: getattr(correct, name) for name in ("__module__", "__doc__", "__qualname__")}
-        self.protocol = type(correct.__name__, (correct,), same)
-        for name in self._questions:
+        self._calls: dict[str, set[object]] = {name: set() for name in rules_of(correct)}
+        metadata = {name: getattr(correct, name) for name in ("__module__", "__doc__", "__qualname__")}
+        self.protocol = type(correct.__name__, (correct,), metadata)
+        for name in self._calls:
             setattr(self.protocol, name, _Lookup(self, name))
 
     def called(self) -> Mapping[str, int]:
-        """Return how often each rule was called so far; unless it `counts`, 1 stands for any number."""
-        return {name: len(questions) for name, questions in self._questions.items()}
+        """Return the number of distinct calls per rule. Without `counts`, it is 0 or 1."""
+        return {name: len(calls) for name, calls in self._calls.items()}
 
     def never_called(self) -> tuple[str, ...]:
         """Name the rules that were not called so far."""
         return tuple(name for name, count in self.called().items() if not count)
 
     def note(self, name: str, rule: Callable[..., Any]) -> Callable[..., Any]:
-        """Note that a rule is looked up; return what is to be called."""
-        questions = self._questions[name]
+        """Record the lookup of a rule, and return the function to call."""
+        calls = self._calls[name]
         if not self.counts:
-            questions.add(name)
+            calls.add(name)
             delattr(self.protocol, name)
             return rule
 
-        def counted(*given: Any, **named: Any) -> Any:
-            questions.add(Question(None, given, named).key)
-            return rule(*given, **named)
+        def counted(*args: Any, **kwargs: Any) -> Any:
+            calls.add(Question(None, args, kwargs).key)
+            return rule(*args, **kwargs)
 
         return counted
 
 
 class _Lookup:
-    """Stands in the place of a rule, whatever kind of method that is."""
+    """A descriptor that intercepts an instance, class or static method."""
 
     def __init__(self, coverage: RuleCoverage, name: str) -> None:
         self._coverage, self._name = coverage, name
 
     def __get__(self, rules: Any, owner: type) -> Callable[..., Any]:
-        asked = owner if rules is None else rules
-        rule = getattr(super(self._coverage.protocol, asked), self._name)
+        receiver = owner if rules is None else rules
+        rule = getattr(super(self._coverage.protocol, receiver), self._name)
         return self._coverage.note(self._name, rule)
 
 
 def covered(
     scenario: Scenario, parameters: Mapping[str, Any], protocol: type, *, counts: bool = False
 ) -> tuple[System, RuleCoverage]:
-    """Build a scenario's system with the rules of its `protocol` under coverage.
+    """Build a scenario's system with coverage of the rules of `protocol`.
 
-    The system raises WrongUsage where it reacts otherwise than the one that is built without a protocol:
-    then that follows another one, and what is searched would not be what the scenario says.
+    The system raises WrongUsage if it reacts differently from the scenario's default system, since the search
+    would then check the wrong protocol.
     """
     coverage = RuleCoverage(protocol, counts=counts)
-    (system, _), (correct, _) = (built(scenario, parameters, None, one) for one in (coverage.protocol, None))
-    asked = 0
+    (system, _), (correct, _) = (built(scenario, parameters, None, cls) for cls in (coverage.protocol, None))
+    reactions = 0
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        nonlocal asked
-        asked += 1
+        nonlocal reactions
+        reactions += 1
         outcome = system.react(process, local, event)
-        is_sampled = asked <= AT_FIRST or not asked % EVERY
+        is_sampled = reactions <= AT_FIRST or not reactions % EVERY
         if is_sampled and correct.react(process, local, event) != outcome:
             raise WrongUsage(
-                f"{process} reacts to {type(event).__name__} by other rules than those of the protocol "
-                f"{protocol.__name__} (expected the class that build of {scenario.name} uses if it is given "
-                "None)"
+                f"{process} does not follow the protocol {protocol.__name__} when it handles "
+                f"{type(event).__name__}. Set the protocol of {scenario.name} to the class that its build "
+                "function uses when given None."
             )
         return outcome
 

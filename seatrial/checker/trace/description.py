@@ -1,4 +1,4 @@
-"""Describing the values of a scenario: as its `Description` says, else by their fields."""
+"""Format a scenario's states, messages and actions with its `Description`, or by their fields."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any, get_args
@@ -16,18 +16,18 @@ from seatrial.core.system import Action, Part, System, World
 from seatrial.core.text import Text, say
 
 LABEL = 32
-"""How long the label of a message may be: it stands on an arrow."""
+"""The maximum length of a default message label, which must fit on an arrow in a diagram."""
 
 
 def parts_of(
-    system: System, world: World, action: Action, watch: RuleWatch | None
+    system: System, state: World, action: Action, monitor: RuleWatch | None
 ) -> Iterator[tuple[Part, tuple[WrongAnswer, ...]]]:
-    """Take an action part by part, until a process refuses its event; with the wrong answers of its rule."""
-    if watch is not None:
-        watch.taken()  # what was asked before is of no part of this action
-    for part in system.parts(world, action):
-        answers = () if watch is None else (evolve(one, process=part.process) for one in watch.taken())
-        yield part, tuple(answers)
+    """Yield each process's part of an action with its rule deviations, until a process rejects its event."""
+    if monitor is not None:
+        monitor.taken()  # discard deviations from before this action
+    for part in system.parts(state, action):
+        deviations = () if monitor is None else (evolve(deviation, process=part.process) for deviation in monitor.taken())
+        yield part, tuple(deviations)
 
 
 class Describer:
@@ -36,10 +36,10 @@ class Describer:
     def __init__(self, scenario: Scenario) -> None:
         self._description = scenario.description
 
-    def process(self, identity: ProcessId) -> Process:
+    def process(self, process_id: ProcessId) -> Process:
         """Describe a process by its id."""
-        name, background = self._description.process(identity), self._description.is_background(identity)
-        return Process(str(identity), name, background)
+        name, background = self._description.process(process_id), self._description.is_background(process_id)
+        return Process(str(process_id), name, background)
 
     def state(self, process: ProcessId, local: Local, before: Local) -> State:
         """Describe a process in a state; `before` is its state one step ago."""
@@ -56,7 +56,7 @@ class Describer:
         return State(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
 
     def label(self, message: Message) -> str:
-        """Return a few words for a message."""
+        """Return a short label for a message."""
         label = self._description.message(message)
         if label is not None:
             return label
@@ -64,14 +64,14 @@ class Describer:
         return kind.__name__ if len(text) > LABEL and attrs.has(kind) else text
 
     def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
-        """Return the links that are cut, each as its two ends, or as one process that reaches nobody."""
+        """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""
         return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
 
     def fate(self, action: Action) -> str | None:
-        """Return what becomes of the message of an action; None if it has none.
+        """Return the effect of an action on its message, or None if it has no message.
 
-        It is ``received``, ``lost``, ``duplicated`` (a copy arrives, or is in flight) or ``read`` (it is
-        acted on, and stays in flight).
+        One of ``received``, ``lost``, ``duplicated`` (a copy is delivered or put in flight) and ``read``
+        (handled, but left in flight).
         """
         if action.message is None:
             return None
@@ -84,52 +84,52 @@ class Describer:
     def plainly(
         self, action: Action, system: System, before: World, after: World, sends: Sequence[Message]
     ) -> str:
-        """Say in a few words what comes of an action; of a message, by its label."""
-        message, said = action.message, action.sentence
+        """Return a short summary of an action's effect, with messages shown by their labels."""
+        message, description = action.message, action.sentence
         if message is None:
             return str(action)
         if self.fate(action) == "received" and message.destination in system.processes:
-            place = system.processes.index(message.destination)
-            sent = [one for one in sends if one.source == message.destination]
-            told = self._description.plainly(message, before.locals[place], after.locals[place], sent)
-            if told is not None:
-                return told
-        if not isinstance(said, Text):
+            index = system.processes.index(message.destination)
+            sent = [reply for reply in sends if reply.source == message.destination]
+            summary = self._description.plainly(message, before.locals[index], after.locals[index], sent)
+            if summary is not None:
+                return summary
+        if not isinstance(description, Text):
             return str(action)
         label = say("“{}”", self.label(message))
-        whole = say("{} from {} to {}", label, message.source, message.destination)
+        full_label = say("{} from {} to {}", label, message.source, message.destination)
         arguments = (
-            label if one is message.payload else whole if one is message else one for one in said.arguments
+            label if argument is message.payload else full_label if argument is message else argument for argument in description.arguments
         )
-        return say(said.template, *arguments, **said.named)
+        return say(description.template, *arguments, **description.named)
 
-    def account(self, stated: str, worlds: Sequence[World], run: Sequence[Action]) -> str:
-        """Say more of how a property came to be violated; nothing by default."""
-        return self._description.account(stated, [world.locals for world in worlds], run) or ""
+    def account(self, prop: str, states: Sequence[World], run: Sequence[Action]) -> str:
+        """Return the scenario's explanation of a violation, or an empty string."""
+        return self._description.account(prop, [state.locals for state in states], run) or ""
 
-    def refusal(self, system: System, world: World, action: Action) -> str | None:
-        """Say why an action is not enabled; None if it is."""
-        said = None
-        if action.message is None or action.message in world.messages:
-            for part in system.parts(world, action):
+    def refusal(self, system: System, state: World, action: Action) -> str | None:
+        """Return why an action is disabled, or None if it is enabled."""
+        reason = None
+        if action.message is None or action.message in state.messages:
+            for part in system.parts(state, action):
                 if part.outcome is None:
-                    said = self._description.refusal(part.process, part.local, part.event)
-        return said or system.refusal(world, action)
+                    reason = self._description.refusal(part.process, part.local, part.event)
+        return reason or system.refusal(state, action)
 
     def _fields(self, process: ProcessId, local: Local) -> Iterator[tuple[str, str]]:
-        """Yield the fields of a state: the described ones, else all, by the last part of their names."""
+        """Yield the fields that the description selects, or else all, with unambiguous names shortened."""
         described = self._description.fields(local)
         if described is not None:
             yield from ((name, words(value)) for name, value in described)
             return
-        fields = [(path, value) for path, value in _flat((), local) if (path, value) != (("id",), process)]
+        fields = [(path, value) for path, value in _flatten((), local) if (path, value) != (("id",), process)]
         last = [path[-1] for path, _ in fields]
         for path, value in fields:
             yield path[-1] if last.count(path[-1]) == 1 else ".".join(path), words(value)
 
 
-def _flat(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:
-    """Yield the fields of a record and of those in it; what may be one of several records, as a whole."""
+def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:
+    """Yield (path, value) for nested fields. A union of several record types is not expanded."""
     if not attrs.has(type(value)):
         yield path or ("state",), value
         return
@@ -139,11 +139,11 @@ def _flat(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], 
             if sum(isinstance(kind, type) and attrs.has(kind) for kind in kinds) > 1:
                 yield (*path, field.name), inner
             else:
-                yield from _flat((*path, field.name), inner)
+                yield from _flatten((*path, field.name), inner)
 
 
 def _summary(local: Local, fields: Sequence[Field]) -> str:
-    """Return one line about a local state: its own text if it has one, else its fields."""
+    """Summarize a local state on one line, with its ``__str__`` or else its fields."""
     has_text = not attrs.has(type(local)) or "__str__" in vars(type(local))
     text = short(words(local)) if has_text else in_a_row((field.name, field.value) for field in fields)
     return text or type(local).__name__

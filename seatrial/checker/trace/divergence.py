@@ -1,4 +1,4 @@
-"""Where the correct protocol diverges from a mutant under the same actions, and what a mutant never does."""
+"""Run the correct protocol on a mutant's counterexample, to show where the two diverge."""
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
@@ -11,91 +11,90 @@ from seatrial.core.system import Action, System, World
 from seatrial.core.text import joined, say
 
 Told = tuple[tuple[Moment, ...], tuple[Flight, ...]]
-"""A run, told: its moments, and the flights of its messages."""
 
 
-def divergence_of(  # noqa: PLR0917  # two runs, and how they are told
+def divergence_of(  # noqa: PLR0917  # describes two runs
     describer: Describer,
-    tell: Callable[[System, Sequence[Action]], Told],
+    narrate_run: Callable[[System, Sequence[Action]], Told],
     correct: System,
     run: Sequence[Action],
-    worlds: Sequence[World],
-    told: Told,
+    states: Sequence[World],
+    narrated: Told,
 ) -> Divergence | None:
-    """Lead the correct protocol through a run of a mutant, as far as it goes; None if they never diverge.
+    """Execute a mutant's run on the correct protocol for as long as possible. Return None if they agree.
 
-    `worlds` are the states of the mutant's run, and `told` is that run, told.
+    `states` and `narrated` describe the mutant's run.
     """
-    followed, why = [correct.initial()], None
+    correct_states, reason = [correct.initial()], None
     for action in run:
-        after = _follow(describer, correct, followed[-1], action)
+        after = _follow(describer, correct, correct_states[-1], action)
         if isinstance(after, str):
-            why = after
+            reason = after
             break
-        followed.append(after)
-    pairs = enumerate(zip(followed, worlds, strict=False))
-    at = next((number for number, (here, there) in pairs if here != there), None)
+        correct_states.append(after)
+    pairs = enumerate(zip(correct_states, states, strict=False))
+    at = next((number for number, (expected, actual) in pairs if expected != actual), None)
     if at is None:
-        if why is None:
+        if reason is None:
             return None
-        at = len(followed)
-    moments, flights = tell(correct, run[: len(followed) - 1])
-    differences = tuple(_differences(told[0][at], told[1], moments[at], flights)) if moments[at:] else ()
-    stopped_at = None if why is None else len(followed)
-    return Divergence(at, moments[at:], flights, differences, stopped_at, why)
+        at = len(correct_states)
+    moments, flights = narrate_run(correct, run[: len(correct_states) - 1])
+    differences = tuple(_differences(narrated[0][at], narrated[1], moments[at], flights)) if moments[at:] else ()
+    stopped_at = None if reason is None else len(correct_states)
+    return Divergence(at, moments[at:], flights, differences, stopped_at, reason)
 
 
-def _follow(describer: Describer, correct: System, world: World, action: Action) -> World | str:
+def _follow(describer: Describer, correct: System, state: World, action: Action) -> World | str:
     """Return the state after an action, or why the correct protocol does not take it."""
-    is_there = action.message is None or action.message in world.messages
-    if is_there and action not in correct.candidates(world):
+    is_in_flight = action.message is None or action.message in state.messages
+    if is_in_flight and action not in correct.candidates(state):
         return say("the correct protocol has no such action")
-    stepped = correct.step(world, action)
-    if stepped is None:
-        return describer.refusal(correct, world, action) or say("it is not enabled")
-    after, beyond = stepped
-    return say("it goes beyond the bound on {}", beyond) if beyond else after
+    result = correct.step(state, action)
+    if result is None:
+        return describer.refusal(correct, state, action) or say("it is not enabled")
+    after, exceeded_bounds = result
+    return say("it exceeds the bound on {}", exceeded_bounds) if exceeded_bounds else after
 
 
 def _differences(
-    mutated: Moment, its_flights: tuple[Flight, ...], correct: Moment, flights: tuple[Flight, ...]
+    mutated: Moment, mutated_flights: tuple[Flight, ...], correct: Moment, flights: tuple[Flight, ...]
 ) -> Iterator[Difference]:
-    """Yield in what two moments differ: fields of processes, and what was sent."""
-    for one, other in zip(mutated.states, correct.states, strict=True):
-        before, after = one.values, other.values
+    """Yield the fields and sent messages in which two moments differ."""
+    for actual, expected in zip(mutated.states, correct.states, strict=True):
+        before, after = actual.values, expected.values
         for name in dict.fromkeys((*after, *before)):
             if before.get(name) != after.get(name):
-                yield Difference(one.process, name, before.get(name, NONE), after.get(name, NONE))
+                yield Difference(actual.process, name, before.get(name, NONE), after.get(name, NONE))
     for state in correct.states:
-        pair = _sent(state.process, mutated, its_flights), _sent(state.process, correct, flights)
-        only = (pair[0] - pair[1], pair[1] - pair[0])  # what both send is no news
-        if any(only):
-            said = (joined(", ", sorted(sent.elements())) if sent else say("nothing") for sent in only)
-            yield Difference(state.process, "sent", *said)
+        pair = _sent(state.process, mutated, mutated_flights), _sent(state.process, correct, flights)
+        exclusive = (pair[0] - pair[1], pair[1] - pair[0])
+        if any(exclusive):
+            texts = (joined(", ", sorted(sent.elements())) if sent else say("nothing") for sent in exclusive)
+            yield Difference(state.process, "sent", *texts)
 
 
 def _sent(process: str, moment: Moment, flights: tuple[Flight, ...]) -> Counter[str]:
-    """Return what a process sent in the step that led to a moment."""
-    mine = [one for one in flights if one.id in moment.sent and one.sender == process]
-    return Counter(say("{} to {}", one.label, one.destination) for one in mine)
+    """Count the messages that a process sent in one step."""
+    sent = [flight for flight in flights if flight.id in moment.sent and flight.sender == process]
+    return Counter(say("{} to {}", flight.label, flight.destination) for flight in sent)
 
 
 def prevented_in(
-    correct: System, watched: System, watch: RuleWatch, run: Sequence[Action], loop: int
+    correct: System, mutated: System, monitor: RuleWatch, run: Sequence[Action], loop: int
 ) -> Iterator[Prevented]:
     """Yield the actions that only the correct protocol enables in the states of a mutant's loop, each once.
 
-    A rule can be wrong in that nothing is done. Then no step shows it, but what the rule returns when it is
-    asked for such an action. What no wrong answer prevents is left out.
+    A bug that disables an action shows in no step of the trace, only in the rule's result for that action.
+    Actions without such a deviation are omitted.
     """
-    told = set[Action]()
-    for number, world in enumerate(states_of(watched, run)[loop:], start=loop):
-        enabled = {action for action, _, _ in watched.actions(world)}
-        for action, _, beyond in correct.actions(world):
-            if beyond or action in enabled | told:
+    reported = set[Action]()
+    for number, state in enumerate(states_of(mutated, run)[loop:], start=loop):
+        enabled = {action for action, _, _ in mutated.actions(state)}
+        for action, _, exceeded_bounds in correct.actions(state):
+            if exceeded_bounds or action in enabled | reported:
                 continue
-            parts = parts_of(watched, world, action, watch)
-            answers = tuple(dict.fromkeys(answer for _, wrong in parts for answer in wrong))
-            if answers:
-                told.add(action)
-                yield Prevented(number, str(action), answers)
+            parts = parts_of(mutated, state, action, monitor)
+            deviations = tuple(dict.fromkeys(deviation for _, in_part in parts for deviation in in_part))
+            if deviations:
+                reported.add(action)
+                yield Prevented(number, str(action), deviations)

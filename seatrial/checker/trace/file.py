@@ -1,16 +1,17 @@
-"""A trace: the actions that lead from the initial state to a violation, as a file that replays.
+"""Read and write trace files, which record a run so that it can be replayed and cited.
 
-The id is ``ST-`` and the first 10 characters of base32(sha256(canonical JSON of scenario, parameters,
-mutant and actions)), so that anyone can recompute it; canonical JSON has sorted keys, no white space,
-and is UTF-8. What the steps say is for readers: a replay makes them anew.
+A trace's id is ``ST-`` and the first 10 characters of base32(sha256(canonical JSON of scenario, parameters,
+mutant and actions)). Canonical JSON is UTF-8 with sorted keys and no whitespace. Step descriptions are not
+part of the id; a replay regenerates them.
 """
 
 import json
 from base64 import b32encode
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any, get_args
 
 import attrs
 from attrs import frozen
@@ -19,26 +20,33 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.library import find_trace, is_trace_id
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
-from seatrial.checker.trace.trust import importing as importing  # noqa: PLC0414  # re-exported
-from seatrial.checker.trace.trust import modules_of as modules_of  # noqa: PLC0414  # re-exported
+from seatrial.core.catalogue import recorded_scenario
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import WrongUsage
 from seatrial.core.files import read_text
 from seatrial.core.system import Action, System
 
+if TYPE_CHECKING:
+    from cattrs import Converter
+
 FORMAT_VERSION = 3
-"""Written as ``format_version``, which is no part of the id. Versions 1 and 2 lack that key."""
+"""Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
 SHOWS_NOTHING = ("holds", "survived", "not reached", "never seen", "incomplete")
-"""Verdicts of reports that have no trace in them; ``never seen`` is of older ones."""
+"""The verdicts of reports that contain no trace. Only older releases write ``never seen``."""
 
 
 @frozen
 class Trace:
-    """A run of a scenario, up to the violation of a property, or to a witness.
-    `actions` are JSON objects: a kind, and the message that the action is about, or its parts. With a `loop`
-    it is a lasso, as `seatrial.checker.search.verdict.Violation` has it; `fair` says whether it violates the
-    liveness property under its fairness, or only under none.
+    """A run of a scenario that violates a property or reaches a witness.
+
+    Attributes:
+        finding: The violation or witness message.
+        actions: JSON objects with the action's ``kind`` and either its ``message`` or its ``parts``.
+        steps: The readable form of each action and its effects.
+        loop: For a liveness counterexample, ``actions[loop:]`` repeats forever.
+        returns: How the state changes per iteration of the loop, if at all.
+        fair: False if the counterexample was found with ``--no-fairness``.
     """
 
     id: str
@@ -54,16 +62,16 @@ class Trace:
     fair: bool = True
 
     def as_json(self) -> Json:
-        """Return the trace as the JSON object that a trace file holds; what a loop is, only of a lasso."""
-        of_a_lasso = () if self.loop is not None else ("loop", "returns", "fair")
-        fields = attrs.asdict(self, filter=lambda field, _: field.name not in of_a_lasso)
+        """Return the content of a trace file. The loop fields are included only for a lasso."""
+        omitted = () if self.loop is not None else ("loop", "returns", "fair")
+        fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
         return {"format_version": FORMAT_VERSION, **fields}
 
 
 def trace_id(
     scenario: str, parameters: Mapping[str, Any], mutant: str | None, actions: Sequence[Json]
 ) -> str:
-    """Return the id of a trace. A mutant of ours goes without the package's name, as in traces of before."""
+    """Return the id of a trace. A mutant's ``seatrial.`` prefix is dropped, so that old ids stay valid."""
     content = {
         "scenario": scenario,
         "parameters": dict(parameters),
@@ -74,12 +82,12 @@ def trace_id(
 
 
 def canonical(content: Json) -> str:
-    """Return the canonical JSON of something, as ids are made of it."""
+    """Return the canonical JSON text from which ids are computed."""
     return json.dumps(content, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
 def encode_action(action: Action) -> dict[str, Json]:
-    """Return the JSON of an action: enough to find it again among those of a state."""
+    """Return the JSON that identifies an action among the candidates of a state."""
     if action.message is not None:
         return {"kind": action.kind, "message": encode(action.message)}
     return {"kind": action.kind, "parts": [[process, encode(event)] for process, event in action.parts]}
@@ -123,12 +131,12 @@ def load(path: Path, drivers: Collection[str] = ()) -> Trace:
         content = find_trace(str(path)) if is_cited else json.loads(read_text(path))
     except UnicodeDecodeError as error:
         raise WrongUsage(
-            f"{path} is no trace file: it is not JSON (unknown encoding; save it as UTF-8)"
+            f"{path} is not a trace file: it is not JSON (unknown encoding; save it as UTF-8)"
         ) from error
     except OSError as error:
         raise WrongUsage(f"{path} cannot be read: {error.strerror}") from error
-    except (ValueError, RecursionError) as error:  # RecursionError: brackets a thousand deep
-        raise WrongUsage(f"{path} is no trace file: it is not JSON ({error})") from error
+    except (ValueError, RecursionError) as error:  # RecursionError: deeply nested JSON
+        raise WrongUsage(f"{path} is not a trace file: it is not JSON ({error})") from error
     return read(content, str(path), drivers)
 
 
@@ -137,8 +145,6 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
 
     Raises WrongUsage if it is damaged, or names a module that is not imported or a command not in `drivers`.
     """
-    from seatrial.checker.trace.structure import structured  # noqa: PLC0415  # cattrs is slow to load
-
     verdict = None
     if isinstance(content, dict) and "verdict" in content and "trace" in content:
         verdict, content = content["verdict"], content["trace"]
@@ -148,16 +154,16 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
         content = dict(content)
         _check_version(content.pop("format_version", FORMAT_VERSION), path)
     if not isinstance(content, dict) or not isinstance(content.get("actions"), list):
-        raise WrongUsage(f"{path} is no trace file (expected an object with id, scenario, actions, …)")
+        raise WrongUsage(f"{path} is not a trace file: it must be an object with id, scenario, actions, …")
     scenario, mutant = content.get("scenario"), content.get("mutant")
     if isinstance(scenario, str):  # any other type is refused below, without being looked up
         check_names(path, scenario, mutant if isinstance(mutant, str) else None, drivers)
     try:
         trace = structured(content)
-        if verdict in SHOWS_NOTHING:
-            raise WrongUsage(f"its verdict is {verdict!r}, and it has a trace")  # noqa: TRY301  # as others
     except WrongUsage as error:
         raise WrongUsage(f"{path} is damaged: {error}") from error
+    if verdict in SHOWS_NOTHING:
+        raise WrongUsage(f"{path} is damaged: its verdict is {verdict!r}, but it has a trace")
     return trace
 
 
@@ -169,3 +175,63 @@ def _check_version(version: object, path: str) -> None:
             f"{path} has trace format {version}, but this release reads only 1 to {FORMAT_VERSION}; "
             "upgrade seatrial"
         )
+
+
+def structured(content: Json) -> Trace:
+    """Convert a JSON object to a trace and verify its id. Raises WrongUsage with the first error."""
+    import cattrs  # noqa: PLC0415  # slow to import
+
+    def format_error(error: BaseException, kind: type | None) -> str:
+        if isinstance(error, AttributeError):
+            return "expected an object"
+        # Since Python 3.14 every union has the name "Union", which cattrs prefers to its members.
+        return cattrs.v.format_exception(error, kind).replace("expected Union", f"expected {kind}")
+
+    try:
+        trace = _strict_converter().structure(_with_numeric_parameters(content), Trace)
+        actual_id = trace_id(trace.scenario, trace.parameters, trace.mutant, trace.actions)
+    except cattrs.BaseValidationError as error:
+        first, *more = cattrs.transform_error(error, format_exception=format_error)
+        raise WrongUsage(f"{first}{f', and {len(more)} more' if more else ''}") from error
+    except UnicodeEncodeError as error:
+        raise WrongUsage("it contains an unpaired Unicode surrogate") from error
+    if actual_id != trace.id:
+        raise WrongUsage(
+            f"its id is {trace.id}, but its scenario, parameters, mutant and actions hash to {actual_id}"
+        )
+    return trace
+
+
+def _with_numeric_parameters(content: Json) -> Json:
+    """Convert set-valued parameters from names, as reports show them, to the numbers that the id uses."""
+    parameters, scenario = content.get("parameters"), content.get("scenario")
+    if not isinstance(scenario, str) or not isinstance(parameters, dict):
+        return content
+    if not any(isinstance(value, str) for value in parameters.values()):
+        return content
+    numbers = recorded_scenario(scenario).complete(parameters)
+    return {**content, "parameters": {name: numbers[name] for name in parameters}}
+
+
+@cache
+def _strict_converter() -> "Converter":
+    """Return a converter that coerces nothing: ``true`` is not an integer, and only a list is a tuple."""
+    from cattrs import Converter  # noqa: PLC0415  # slow to import
+
+    def exact_type(value: Json, kind: Any) -> Json:
+        if type(value) not in (get_args(kind) or (kind,)):
+            raise ValueError
+        return value
+
+    def list_as_tuple(value: Json, kind: Any) -> tuple[Any, ...]:
+        if not isinstance(value, list):
+            raise TypeError
+        list_type: Any = list.__class_getitem__(get_args(kind)[0])
+        return tuple(converter.structure(value, list_type))
+
+    converter = Converter(forbid_extra_keys=True)
+    for scalar in (str, int, bool, str | None, int | None):
+        converter.register_structure_hook(scalar, exact_type)
+    converter.register_structure_hook(Any, lambda value, _: value)
+    converter.register_structure_hook_func(lambda kind: getattr(kind, "__origin__", None) is tuple, list_as_tuple)
+    return converter

@@ -1,7 +1,7 @@
-"""Following messages through a run: which copy of which message is sent, arrives, is lost, is copied.
+"""Track each copy of a message through a run, so that diagrams can connect sends to deliveries.
 
-A state has its messages as a sorted tuple, in which equal ones cannot be told apart. Here each copy has an
-id. Of equal copies, the one that has been in flight for longest is taken first.
+Equal messages in a state are indistinguishable. The tracker gives each copy an id and a `Flight` record, and
+assumes that the oldest copy is consumed first.
 """
 
 from collections import Counter, defaultdict
@@ -17,7 +17,7 @@ from seatrial.core.system import Action, World
 
 @frozen
 class Passage:
-    """What a step did to messages, by the ids of their flights; see `Moment`."""
+    """The ids of the messages that one step affected. See `Moment` for the fields."""
 
     received: str | None = None
     lost: str | None = None
@@ -28,14 +28,14 @@ class Passage:
 
 
 class Flights:
-    """The flights of a run, in the order in which they began, as far as it has been followed."""
+    """Collects the flights of a run in `all`, in the order of sending."""
 
     def __init__(self, label: Callable[[Message], str]) -> None:
         self.all: dict[str, Flight] = {}
         self._label = label
         self._in_flight: defaultdict[Message, list[str]] = defaultdict(list)
 
-    def follow(  # noqa: PLR0917  # what there is to a step
+    def follow(  # noqa: PLR0917  # all of them describe the step
         self,
         number: int,
         before: World,
@@ -44,34 +44,34 @@ class Flights:
         fate: str | None,
         sends: Sequence[tuple[ProcessId, Message]],
     ) -> Passage:
-        """Follow a step, given the fate of its message, and what processes sent, each with its sender."""
-        left, message = Counter(before.messages), action.message
+        """Record a step. `fate` is its effect on its message, and `sends` has (sender, message) pairs."""
+        remaining, message = Counter(before.messages), action.message
         if message is not None and action.consumes:
-            left[message] -= 1
-        passage = self._of_message(number, action, fate)
-        new = Counter(after.messages) - left
+            remaining[message] -= 1
+        events = self._apply_fate(number, action, fate)
+        new = Counter(after.messages) - remaining
         sent, resent = [], []
-        for sender, one in sends:
-            if passage.duplicated is not None and one == message:
-                continue  # the network's copy, whoever's step it is made in
-            if new[one] > 0:
-                new[one] -= 1
-                sent.append(self._send(one, sender, number))
-            elif self._in_flight[one]:
-                resent.append(self._in_flight[one][0])
-        copied = list(new.elements())  # what nobody sent, the network made
-        for one in copied:
-            self._in_flight[one].append(self._copy(one, number))
-        if message is not None and passage.duplicated is not None and not copied:
-            # The copy arrives in the very step in which it is made.
+        for sender, outgoing in sends:
+            if events.duplicated is not None and outgoing == message:
+                continue  # duplicates are attributed to the network
+            if new[outgoing] > 0:
+                new[outgoing] -= 1
+                sent.append(self._send(outgoing, sender, number))
+            elif self._in_flight[outgoing]:
+                resent.append(self._in_flight[outgoing][0])
+        copied = list(new.elements())  # new messages without a sender are duplicates
+        for duplicate in copied:
+            self._in_flight[duplicate].append(self._copy(duplicate, number))
+        if message is not None and events.duplicated is not None and not copied:
+            # The duplicate is created and delivered in the same step.
             arrived = self._copy(message, number, ended_at=number, ending="received")
-            passage = evolve(passage, received=arrived)
-        for one in (left - Counter(after.messages)).elements():  # what vanished, though no action took it
-            self._end(one, number, "lost")
-        return evolve(passage, sent=tuple(sent), resent=tuple(dict.fromkeys(resent)))
+            events = evolve(events, received=arrived)
+        for dropped in (remaining - Counter(after.messages)).elements():  # removed without being consumed
+            self._end(dropped, number, "lost")
+        return evolve(events, sent=tuple(sent), resent=tuple(dict.fromkeys(resent)))
 
-    def _of_message(self, number: int, action: Action, fate: str | None) -> Passage:
-        """Return what becomes of the message that an action is about."""
+    def _apply_fate(self, number: int, action: Action, fate: str | None) -> Passage:
+        """Record the effect of an action on its own message."""
         message = action.message
         if message is None:
             return Passage()
@@ -84,21 +84,21 @@ class Flights:
 
     def _send(self, message: Message, sender: ProcessId, number: int) -> str:
         ends = str(message.source), str(message.destination), str(sender)
-        identity = self._add(Flight("", self._label(message), str(message.payload), *ends, number))
-        self._in_flight[message].append(identity)
-        return identity
+        flight_id = self._add(Flight("", self._label(message), str(message.payload), *ends, number))
+        self._in_flight[message].append(flight_id)
+        return flight_id
 
-    def _copy(self, message: Message, number: int, **ended: Any) -> str:
+    def _copy(self, message: Message, number: int, **end_fields: Any) -> str:
         original = self.all[self._in_flight[message][0]]
-        return self._add(evolve(original, copy_of=original.copy_of or original.id, copied_at=number, **ended))
+        return self._add(evolve(original, copy_of=original.copy_of or original.id, copied_at=number, **end_fields))
 
     def _add(self, flight: Flight) -> str:
-        identity = f"m{len(self.all) + 1}"
-        self.all[identity] = evolve(flight, id=identity)
-        return identity
+        flight_id = f"m{len(self.all) + 1}"
+        self.all[flight_id] = evolve(flight, id=flight_id)
+        return flight_id
 
     def _end(self, message: Message, number: int, ending: Literal["received", "lost"]) -> str:
         """End the oldest flight of a message."""
-        identity = self._in_flight[message].pop(0)
-        self.all[identity] = evolve(self.all[identity], ended_at=number, ending=ending)
-        return identity
+        flight_id = self._in_flight[message].pop(0)
+        self.all[flight_id] = evolve(self.all[flight_id], ended_at=number, ending=ending)
+        return flight_id

@@ -1,11 +1,10 @@
-"""Watching the rule of a mutant: what it is asked, what it returns, and what the correct rule returns.
+"""Monitor the calls to a mutated rule, and compare each result with the correct rule's.
 
-A mutant overrides one method of its protocol. A subclass of the mutant calls both methods with the same
-arguments, and notes where they differ.
+A mutant overrides one method of its protocol. The monitor subclasses the mutant, calls both versions with the
+same arguments, and records the calls in which they deviate.
 
-Engines remember answers, so a rule must be a function of its arguments alone. What shows that it is not: two
-answers to one question. So each question is put twice when it is new, again whenever it is asked again, and
-once more in the end (`RuleWatch.confirm`).
+Engines memoize rules, so a rule must be a pure function. To detect nondeterminism, each new call is evaluated
+twice, again whenever it recurs, and once more after the search.
 """
 
 import inspect
@@ -24,16 +23,16 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 OFTEN = 1_000
-"""In the end, so many questions are put at least: what is drawn at random seldom shows in few."""
+"""Roughly the minimum number of calls in the final check, since a few calls may not reveal randomness."""
 
-TWICE = "expected what can be read twice, as a tuple can"
+TWICE = "use a collection that can be iterated twice, such as a tuple"
 
-PURE = "a rule must be a function of its arguments alone, as engines remember its answers"
+PURE = "a rule must be a function of its arguments alone, because engines memoize it"
 
 
 @frozen
 class Question:
-    """The arguments that a rule is called with; `rules` is the protocol that is asked."""
+    """The arguments of a call to a rule. `rules` is the protocol instance."""
 
     rules: Any
     given: tuple[Any, ...]
@@ -41,11 +40,11 @@ class Question:
 
     @property
     def key(self) -> object:
-        """What two equal questions have in common."""
+        """A hashable value that is equal for equal calls."""
         key = (self.rules, self.given, tuple(sorted(self.named.items())))
         try:
             hash(key)
-        except TypeError:  # a list, say
+        except TypeError:  # an argument is unhashable
             return str(self)
         return key
 
@@ -54,68 +53,67 @@ class Question:
 
 
 @frozen
-class _Answer:
-    """What the mutated rule returned, and the correct one; or how that `fails`."""
+class _Comparison:
+    """The results of both versions of a rule. `failure` describes an exception in the correct one."""
 
-    question: Question
+    call: Question
     mutated: Any
     correct: Any
-    fails: str | None
-    is_wrong: bool
+    failure: str | None
+    deviates: bool
 
 
 class RuleWatch:
-    """A mutant under watch: `protocol` is to be built, `taken` returns the wrong answers since its last call.
+    """Monitors a mutant's rule. Build the system with the instrumented subclass `protocol`.
 
-    Where the rule returns what the correct rule never could, or two answers to one question, whoever runs the
-    protocol gets a WrongUsage.
+    The monitored rule raises WrongUsage if it returns the wrong type or is nondeterministic.
     """
 
     def __init__(self, mutant: Mutant) -> None:
-        self._answers: dict[object, _Answer] = {}
-        self._noted: dict[object, _Answer] = {}
+        self._comparisons: dict[object, _Comparison] = {}
+        self._pending: dict[object, _Comparison] = {}
         self._raised: dict[object, WrongAnswer] = {}
-        self._asking = False
+        self._in_call = False
         self.stopped_by: str | None = None
-        """The limit that interrupted `confirm`, if any."""
+        """The limit that interrupted `check_determinism`, if any."""
         self._mutant = mutant
         self._owner = next(base for base in mutant.protocol.__mro__[1:] if mutant.rule in vars(base))
         self._correct_method = vars(self._owner)[mutant.rule]
-        self._expected = return_type(self._correct_method, self._owner)
-        self.protocol = self._watched()
+        self._return_type = return_type(self._correct_method, self._owner)
+        self.protocol = self._make_subclass()
 
     def taken(self) -> tuple[WrongAnswer, ...]:
-        """Return the wrong answers, each once, and forget them."""
-        noted = tuple(dict.fromkeys([*map(self._in_words, self._noted.values()), *self._raised.values()]))
-        self._noted.clear()
-        return noted
+        """Return the distinct deviations since the previous call."""
+        deviations = tuple(dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()]))
+        self._pending.clear()
+        return deviations
 
     def tally(self) -> Tally:
-        """Return how often the rule was asked, and how often it was wrong, since the watch began."""
-        wrong = [answer for answer in self._answers.values() if answer.is_wrong]
-        said = [*map(self._in_words, wrong[:1]), *self._raised.values()]
-        asked, otherwise = (len(one) + len(self._raised) for one in (self._answers, wrong))
-        return Tally(self._mutant.rule, asked, otherwise, said[0] if said else None)
+        """Count all distinct calls and deviations so far."""
+        deviating = [comparison for comparison in self._comparisons.values() if comparison.deviates]
+        examples = [*map(self._to_deviation, deviating[:1]), *self._raised.values()]
+        calls, deviations = (len(group) + len(self._raised) for group in (self._comparisons, deviating))
+        return Tally(self._mutant.rule, calls, deviations, examples[0] if examples else None)
 
     def confirm(self) -> None:
-        """Put every question once more, few of them often. Raises WrongUsage if an answer differs."""
+        """Repeat every recorded call. Raises WrongUsage if a result changes."""
 
         def repeat() -> None:
-            for _ in range(max(1, OFTEN // max(1, len(self._answers)))):
-                for answer in self._answers.values():
-                    self._hold_against(answer.question, answer.mutated, self._ask(answer.question))
+            for _ in range(max(1, OFTEN // max(1, len(self._comparisons)))):
+                for comparison in self._comparisons.values():
+                    self._check_same_result(comparison.call, comparison.mutated, self._call_mutated(comparison.call))
 
-        self._asking = True
+        self._in_call = True
         try:
             Budget().call(repeat)
         except LimitReached as error:
             self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
         finally:
-            self._asking = False
+            self._in_call = False
 
     @contextmanager
     def confirming(self) -> Iterator[None]:
-        """Confirm the answers in the end; and where something failed, as that may be the cause."""
+        """Check determinism after a block, even if it fails: nondeterminism may have caused the failure."""
         try:
             yield
         except WrongUsage:
@@ -125,108 +123,107 @@ class RuleWatch:
             raise
         self.confirm()
 
-    def _watched(self) -> type:
-        def ask(rules: Any, *given: Any, **named: Any) -> Any:
-            question = Question(rules, given, named)
-            if self._asking:  # what either rule asks of other rules is no question of the run
-                return self._ask(question)
-            self._asking = True
+    def _make_subclass(self) -> type:
+        def monitored_rule(rules: Any, *args: Any, **kwargs: Any) -> Any:
+            call = Question(rules, args, kwargs)
+            if self._in_call:  # nested calls are not recorded
+                return self._call_mutated(call)
+            self._in_call = True
             try:
-                return self._answered(question)
+                return self._record_call(call)
             finally:
-                self._asking = False
+                self._in_call = False
 
-        # A watched class has the name and the module of the one that it stands for.
         mutated = self._mutant.protocol
-        same = {name: getattr(mutated, name) for name in ("__module__", "__doc__", "__qualname__")}
-        return type(mutated.__name__, (mutated,), {self._mutant.rule: ask, **same})
+        metadata = {name: getattr(mutated, name) for name in ("__module__", "__doc__", "__qualname__")}
+        return type(mutated.__name__, (mutated,), {self._mutant.rule: monitored_rule, **metadata})
 
-    def _answered(self, question: Question) -> Any:
-        key = question.key
-        known = self._answers.get(key)
-        if known is None:
-            known = self._answers[key] = self._first_answer(question)
-        answer = self._ask(question)
-        self._hold_against(question, known.mutated, answer)
-        if known.is_wrong:
-            self._noted[key] = known
-        return answer
+    def _record_call(self, call: Question) -> Any:
+        key = call.key
+        comparison = self._comparisons.get(key)
+        if comparison is None:
+            comparison = self._comparisons[key] = self._compare(call)
+        result = self._call_mutated(call)
+        self._check_same_result(call, comparison.mutated, result)
+        if comparison.deviates:
+            self._pending[key] = comparison
+        return result
 
-    def _first_answer(self, question: Question) -> _Answer:
-        """Return both answers to a new question. Raises WrongUsage where the mutated one cannot be used."""
-        before = str(question)
-        if any(isinstance(one, Iterator) for one in (*question.given, *question.named.values())):
+    def _compare(self, call: Question) -> _Comparison:
+        """Call both versions of the rule. Raises WrongUsage if the mutated one is invalid."""
+        before = str(call)
+        if any(isinstance(argument, Iterator) for argument in (*call.given, *call.named.values())):
             raise WrongUsage(f"{self._name} was called with an iterator, {before}; {TWICE}")
         try:
-            mutated = self._ask(question)
+            mutated = self._call_mutated(call)
         except WrongUsage:
             raise
-        except Exception as error:  # it is a counterexample, found by whoever runs the protocol
-            said = f"an exception ({type(error).__name__})"
-            arguments = tuple(self._arguments(question))
+        except Exception as error:  # the caller reports it as a counterexample
+            actual = f"an exception ({type(error).__name__})"
+            arguments = tuple(self._arguments(call))
             try:
-                expected = told(self._ask_correct(question))
-            except Exception:  # noqa: BLE001  # as above
+                expected = told(self._call_correct(call))
+            except Exception:  # noqa: BLE001  # the correct rule may fail too
                 expected = "none"
-            self._raised[question.key] = WrongAnswer(self._mutant.rule, arguments, said, expected)
+            self._raised[call.key] = WrongAnswer(self._mutant.rule, arguments, actual, expected)
             raise
         if isinstance(mutated, Iterator):
-            raise WrongUsage(f"{self._name} returned an iterator{self._called_with(question)}; {TWICE}")
-        if str(question) != before:
+            raise WrongUsage(f"{self._name} returned an iterator{self._called_with(call)}; {TWICE}")
+        if str(call) != before:
             raise WrongUsage(f"{self._name} changed its arguments, {before}; {PURE}")
-        correct, fails = None, None
+        correct, failure = None, None
         try:
-            correct = self._ask_correct(question)
-        except Exception as error:  # noqa: BLE001  # a state that the correct protocol never comes to
-            fails = f"none: it fails ({type(error).__name__})"
-        if fails is not None or mismatch(correct, self._expected) is None:
-            self._check(question, mismatch(mutated, self._expected))
+            correct = self._call_correct(call)
+        except Exception as error:  # noqa: BLE001  # the correct protocol may never reach this state
+            failure = f"none: it fails ({type(error).__name__})"
+        if failure is not None or mismatch(correct, self._return_type) is None:
+            self._check_type(call, mismatch(mutated, self._return_type))
         if isinstance(correct, bool):
-            self._check(question, mismatch(mutated, bool))
-        return _Answer(question, mutated, correct, fails, fails is not None or bool(mutated != correct))
+            self._check_type(call, mismatch(mutated, bool))
+        return _Comparison(call, mutated, correct, failure, failure is not None or bool(mutated != correct))
 
-    def _ask_correct(self, question: Question) -> Any:
-        rule = getattr(super(self._mutant.protocol, question.rules), self._mutant.rule)
-        return rule(*question.given, **question.named)
+    def _call_correct(self, call: Question) -> Any:
+        rule = getattr(super(self._mutant.protocol, call.rules), self._mutant.rule)
+        return rule(*call.given, **call.named)
 
-    def _ask(self, question: Question) -> Any:
+    def _call_mutated(self, call: Question) -> Any:
         try:
-            rule = getattr(super(self.protocol, question.rules), self._mutant.rule)
-            return rule(*question.given, **question.named)
+            rule = getattr(super(self.protocol, call.rules), self._mutant.rule)
+            return rule(*call.given, **call.named)
         except SystemExit as error:
-            raise WrongUsage(f"{self._name} raised SystemExit: it ends the program") from error
+            raise WrongUsage(f"{self._name} raised SystemExit; remove the call to exit") from error
 
-    def _check(self, question: Question, found: str | None) -> None:
-        if found is not None:
-            raise WrongUsage(f"{self._name} returned {found}{self._called_with(question)}")
+    def _check_type(self, call: Question, type_error: str | None) -> None:
+        if type_error is not None:
+            raise WrongUsage(f"{self._name} returned {type_error}{self._called_with(call)}")
 
-    def _hold_against(self, question: Question, before: Any, now: Any) -> None:
-        """Raise WrongUsage if the same question was answered in two ways."""
-        compares: object = type(before).__eq__
-        if before != now and (type(before) is not type(now) or compares is not object.__eq__):
+    def _check_same_result(self, call: Question, before: Any, now: Any) -> None:
+        """Raise WrongUsage if equal calls returned different results."""
+        equality: object = type(before).__eq__
+        if before != now and (type(before) is not type(now) or equality is not object.__eq__):
             first, second = apart(before, now)
-            twice = f"{first} and then {second} to the same question"
-            raise WrongUsage(f"{self._name} returned {twice}{self._called_with(question)}; {PURE}")
+            twice = f"{first} and then {second} for the same arguments"
+            raise WrongUsage(f"{self._name} returned {twice}{self._called_with(call)}; {PURE}")
 
     @property
     def _name(self) -> str:
         return f"{self._mutant.rule} of the mutant {self._mutant.name}"
 
-    def _called_with(self, question: Question) -> str:
-        arguments = in_a_row(self._arguments(question))
+    def _called_with(self, call: Question) -> str:
+        arguments = in_a_row(self._arguments(call))
         return f" (called with {arguments})" if arguments else ""
 
-    def _in_words(self, answer: _Answer) -> WrongAnswer:
-        if answer.fails is None:
-            mutated, correct = apart(answer.mutated, answer.correct)
+    def _to_deviation(self, comparison: _Comparison) -> WrongAnswer:
+        if comparison.failure is None:
+            mutated, correct = apart(comparison.mutated, comparison.correct)
         else:
-            mutated, correct = told(answer.mutated), answer.fails
-        return WrongAnswer(self._mutant.rule, tuple(self._arguments(answer.question)), mutated, correct)
+            mutated, correct = told(comparison.mutated), comparison.failure
+        return WrongAnswer(self._mutant.rule, tuple(self._arguments(comparison.call)), mutated, correct)
 
-    def _arguments(self, question: Question) -> Iterator[tuple[str, str]]:
-        """Yield the arguments by their names, all but the rules themselves."""
+    def _arguments(self, call: Question) -> Iterator[tuple[str, str]]:
+        """Yield the name and formatted value of each argument except ``self``."""
         signature = inspect.signature(self._correct_method)
-        bound = signature.bind(question.rules, *question.given, **question.named)
+        bound = signature.bind(call.rules, *call.given, **call.named)
         (_, *arguments) = bound.arguments.items()
         for name, value in arguments:
             yield name, told(value).removeprefix(f"{name} ")  # not "node node w1"
@@ -238,13 +235,13 @@ def built(
     mutant: Mutant | None,
     correct: type | None = None,
 ) -> tuple[System, RuleWatch | None]:
-    """Build a scenario's system, with the rule of the mutant under watch; no message may go astray in it.
+    """Build a scenario's system with model-error checks, and a monitor if the mutant overrides a rule.
 
-    Without a mutant, it follows the `correct` protocol, or what `build` itself chooses.
+    Without a mutant, the system uses the protocol `correct`, or the scenario's default.
     """
-    is_watched = mutant is not None and mutant.rule in rules_of(mutant.protocol)
-    watch = RuleWatch(mutant) if mutant is not None and is_watched else None
-    protocol = watch.protocol if watch else mutant.protocol if mutant else correct
+    is_rule = mutant is not None and mutant.rule in rules_of(mutant.protocol)
+    monitor = RuleWatch(mutant) if mutant is not None and is_rule else None
+    protocol = monitor.protocol if monitor else mutant.protocol if mutant else correct
     try:
         system: object = scenario.build(parameters, protocol)
     except WrongUsage:
@@ -252,5 +249,5 @@ def built(
     except Exception as error:
         raise WrongUsage(f"{scenario.name} cannot be built: {raised(error)}") from error
     if not isinstance(system, System):
-        raise WrongUsage(f"build of {scenario.name} returned {system!r} (expected a System)")
-    return guarded(system, mutant), watch
+        raise WrongUsage(f"build of {scenario.name} returned {system!r}; it must return a System")
+    return guarded(system, mutant), monitor

@@ -1,4 +1,4 @@
-"""The source of a rule, right and wrong: what a mutant overrides, and with what."""
+"""Extract and lay out the source code of a mutated rule and of the rule that it overrides."""
 
 import ast
 import inspect
@@ -11,12 +11,12 @@ from attrs import frozen
 
 from seatrial.core.rule import Mutant
 
-_FOR_A_LINTER = re.compile(r"\s*# (noqa|type:).*$")
+_LINTER_COMMENT = re.compile(r"\s*# (noqa|type:).*$")
 
 
 @frozen
 class Source:
-    """A rule as it is written in one class: its lines, without decorator, docstring and linter's notes."""
+    """A rule as one class defines it: the class name, and the rule's description, citation and code."""
 
     owner: str
     sentence: str
@@ -28,62 +28,62 @@ NOWHERE = Source("", "", "", ())
 
 
 def right_and_wrong(mutant: Mutant) -> tuple[Source, Source]:
-    """Return the rule as the protocol has it, and as the mutant has it."""
-    written = [source_of(one, mutant.rule) for one in mutant.protocol.__mro__ if mutant.rule in vars(one)]
-    wrong, right, *_ = [*written, NOWHERE, NOWHERE]  # a field may have no value in its class
-    return right, wrong
+    """Return the source of the correct rule and of the mutated rule."""
+    sources = [source_of(cls, mutant.rule) for cls in mutant.protocol.__mro__ if mutant.rule in vars(cls)]
+    mutated, correct, *_ = [*sources, NOWHERE, NOWHERE]  # a field may have no value in its class
+    return correct, mutated
 
 
 def source_of(owner: type, rule: str) -> Source:
-    """Return the source of a rule as a class writes it; no lines if that is nowhere to be read."""
+    """Return a rule as `owner` defines it. `lines` is empty if the source is unavailable."""
     method = vars(owner)[rule]
-    stated = getattr(method, "__rule__", None)
+    metadata = getattr(method, "__rule__", None)
     try:
         text = dedent(inspect.getsource(method))
     except (OSError, TypeError):
         text = ""
-    return Source(owner.__name__, getattr(stated, "sentence", ""), getattr(stated, "cites", ""), _bare(text))
+    return Source(owner.__name__, getattr(metadata, "sentence", ""), getattr(metadata, "cites", ""), _strip_source(text))
 
 
-def _bare(text: str) -> tuple[str, ...]:
-    """Leave out what only a linter or the documentation reads."""
+def _strip_source(text: str) -> tuple[str, ...]:
+    """Remove decorators, the docstring and linter comments."""
     lines = text.splitlines()
     try:
         (function,) = ast.parse(text).body
-    except (SyntaxError, ValueError):  # a lambda in the middle of something, or nothing
+    except (SyntaxError, ValueError):  # an inline lambda, or no source
         return tuple(lines)
     if not isinstance(function, ast.FunctionDef):
         return tuple(lines)
     first, *_ = function.body
-    left_out = set(range(1, function.lineno))
+    omitted = set(range(1, function.lineno))
     if ast.get_docstring(function) is not None and len(function.body) > 1:
-        left_out |= set(range(first.lineno, (first.end_lineno or first.lineno) + 1))
-    kept = [line for number, line in enumerate(lines, start=1) if number not in left_out]
-    return tuple(_FOR_A_LINTER.sub("", line).rstrip() for line in kept)
+        omitted |= set(range(first.lineno, (first.end_lineno or first.lineno) + 1))
+    remaining = [line for number, line in enumerate(lines, start=1) if number not in omitted]
+    return tuple(_LINTER_COMMENT.sub("", line).rstrip() for line in remaining)
 
 
 def beside(left: Sequence[str], right: Sequence[str], width: int, gap: str = "   ") -> list[str] | None:
-    """Return two texts side by side, or None where they are too wide for that, even with broken heads."""
-    for one, other in ((left, right), (_head_broken(left), _head_broken(right))):
-        widest = max(map(len, one), default=0)
-        if widest + len(gap) + max(map(len, other), default=0) <= width:
-            pairs = zip_longest(one, other, fillvalue="")
+    """Lay out two listings in columns. Return None if they do not fit, even with wrapped signatures."""
+    for left_lines, right_lines in ((left, right), (_wrap_signature(left), _wrap_signature(right))):
+        widest = max(map(len, left_lines), default=0)
+        if widest + len(gap) + max(map(len, right_lines), default=0) <= width:
+            pairs = zip_longest(left_lines, right_lines, fillvalue="")
             return [f"{first.ljust(widest)}{gap}{second}".rstrip() for first, second in pairs]
     return None
 
 
 def within(lines: Sequence[str], width: int) -> tuple[str, ...]:
-    """Return a text; if it is too wide, with the head of its function broken: one parameter a line."""
-    return tuple(lines) if max(map(len, lines), default=0) <= width else _head_broken(lines)
+    """Wrap a listing's signature, one parameter per line, if the listing is too wide."""
+    return tuple(lines) if max(map(len, lines), default=0) <= width else _wrap_signature(lines)
 
 
-def _head_broken(lines: Sequence[str]) -> tuple[str, ...]:
-    broken: list[str] = []
+def _wrap_signature(lines: Sequence[str]) -> tuple[str, ...]:
+    wrapped: list[str] = []
     for line in lines:
-        head = re.fullmatch(r"(def \w+\()(.*)(\).*:)", line)
-        if head is None:
-            broken.append(line)
+        signature = re.fullmatch(r"(def \w+\()(.*)(\).*:)", line)
+        if signature is None:
+            wrapped.append(line)
         else:
-            parameters = re.findall(r"(?:\[[^]]*\]|[^,[])+", head[2])  # a comma in brackets is of a type
-            broken += [head[1], *(f"    {one.strip()}," for one in parameters), head[3]]
-    return tuple(broken)
+            parameters = re.findall(r"(?:\[[^]]*\]|[^,[])+", signature[2])  # ignore commas inside brackets
+            wrapped += [signature[1], *(f"    {parameter.strip()}," for parameter in parameters), signature[3]]
+    return tuple(wrapped)

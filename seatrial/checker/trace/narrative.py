@@ -1,8 +1,7 @@
-"""The narrative of a trace: all that a renderer shows of it, as text, and of no protocol in particular.
+"""The view model of a trace: protocol-independent text that every renderer displays.
 
-`seatrial.checker.trace.narrator.narrate` makes it. A moment is a state of the run, with the step that led to
-it; moment 0 is the initial state, so moment k is the one after step k. A *flight* is one copy of a message,
-from its sending to its end.
+`narrator.narrate` builds a `Narrative`. It has one `Moment` per state: moment 0 is the initial state, and
+moment k follows step k. A `Flight` is one copy of a message, from sending to delivery or loss.
 """
 
 from collections.abc import Mapping
@@ -20,9 +19,10 @@ NONE = "none"
 
 @frozen
 class Process:
-    """A process: its id, a name for readers, and whether it is in the *background*, as an environment is.
+    """The id and display name of a process.
 
-    What is in the background acts in many steps (it pays for a crash, say), and no step is about it.
+    A `background` process, such as the environment that counts crashes, takes part in many steps without
+    being their subject.
     """
 
     id: str
@@ -32,10 +32,7 @@ class Process:
 
 @frozen
 class Field:
-    """A field of a process, its value, and whether this step changed it.
-
-    One that `is_gone` the process had before this step, and has no longer.
-    """
+    """The value of a field, and whether the last step changed or removed it."""
 
     name: str
     value: str
@@ -45,9 +42,9 @@ class Field:
 
 @frozen
 class State:
-    """The local state of a process: one line, its fields, and whether it is down (crashed, dead).
+    """A local state: a one-line summary, its fields, and whether the process is down.
 
-    Where `is_raw`, the scenario's description has the line, and no fields. It may have a `figure`, too.
+    `is_raw` is true if the scenario's description supplies the summary but does not select the fields.
     """
 
     process: str
@@ -70,11 +67,10 @@ class State:
 
 @frozen
 class Standing:
-    """How a property stands at a moment.
+    """The status of a property at one point in a run.
 
-    `holds` says whether it was kept so far; of a witness, whether it was reached so far; of a liveness
-    property, whether nothing is lacking at this moment, as only a loop violates it. `finding` is what it last
-    said, and `since` the first moment at which it said anything.
+    `holds` means not yet violated for a safety property, already reached for a witness, and that the goal is
+    currently met for a liveness property. `finding` is the latest message, and `since` the step of the first.
     """
 
     property: str
@@ -86,12 +82,13 @@ class Standing:
 
 @frozen
 class Flight:
-    """One copy of a message: ``m1`` is the first that was sent.
+    """One copy of a message. Ids start at ``m1``.
 
-    `source` and `destination` are what its envelope says; `sender` is the process whose step sent it, which
-    is another where one sends in another's name. It is in flight after the moment `sent_after`, until the
-    moment `ended_at` (None: to the end). A copy that the network made is a `copy_of` another, from
-    `copied_at` on.
+    Attributes:
+        sender: The process that sent it. It differs from `source` when sending on another's behalf.
+        sent_after: The step that sent it.
+        ended_at: The step that delivered or lost it, or None if it is still in flight.
+        copy_of: For a duplicate created in step `copied_at`, the id of the original.
     """
 
     id: str
@@ -109,19 +106,20 @@ class Flight:
 
 @frozen
 class Moment:
-    """A state of the run, and the step that led to it; of the initial moment, `kind` is ``initial``.
+    """A state of the run and the step that led to it. Messages are given by their `Flight` ids.
 
-    `sentence` names the step exactly, and `plain` says in a few words what comes of it. The first step that
-    is none of the proof of the protocol has a `departure`, which says why.
-
-    `actors` are the processes that the step is about: those that change, send, or take the message; those in
-    the background only where nobody else does, and nobody where the network by itself loses or copies a
-    message. `others` had to take part, too. Of messages, by the ids of flights: `received` arrived; `lost`
-    vanished; `duplicated` was copied, and `read` was acted on, and both are in flight still; `sent` were
-    sent; `resent` were in flight already (a network that is a set keeps one).
-
-    `cuts` are the links that are cut: two processes, or one that reaches nobody. `same_as` is the first
-    moment with exactly this state, messages included; None if it is new.
+    Attributes:
+        sentence: The exact description of the action.
+        kind: The action kind, or ``initial``.
+        actors: The processes that change state, send or receive. Background processes are listed only if
+            there are no others. Empty if the network alone loses or duplicates a message.
+        others: The remaining participants.
+        read: A message that was handled but, like a `duplicated` one, stays in flight.
+        resent: Messages that were already in flight, on a network that keeps only one copy.
+        cuts: Partitioned links as pairs, and isolated processes as 1-tuples.
+        same_as: The first moment with the same global state, or None if the state is new.
+        plain: A short summary of the step's effect.
+        departure: On the first step that the protocol's proof does not allow, the reason.
     """
 
     number: int
@@ -148,13 +146,13 @@ class Moment:
         return next(state for state in self.states if state.process == process)
 
     def standing(self, name: str) -> Standing | None:
-        """Return how a property stands; None if there is none of that name."""
-        return next((one for one in self.standings if one.property == name), None)
+        """Return the status of the named property, or None."""
+        return next((status for status in self.standings if status.property == name), None)
 
 
 @frozen
 class Prevented:
-    """An action that only the correct protocol enables at a moment, and the answers that prevent it."""
+    """An action that only the correct protocol enables, and the rule deviations that disable it."""
 
     number: int
     sentence: str
@@ -163,7 +161,7 @@ class Prevented:
 
 @frozen
 class Difference:
-    """A field of a process, or what it sent, in the mutated run and in the correct one."""
+    """A field, or the sent messages, in which the mutated and the correct run differ."""
 
     process: str
     what: str
@@ -173,11 +171,13 @@ class Difference:
 
 @frozen
 class Divergence:
-    """The correct protocol under the same actions: where it diverges, and how it goes on.
+    """The behaviour of the correct protocol on a mutant's actions.
 
-    `at` is the first moment that differs. `moments` and `flights` are of the correct run, the moments from
-    there on; none where its step `at` is not enabled. `differences` are those at that moment. `stopped_at` is
-    the first step that the correct protocol does not take, and `why`; None if it takes all.
+    Attributes:
+        at: The first step that differs.
+        moments: The correct run from that step on; empty if the step is disabled.
+        differences: The differences after that step.
+        stopped_at: The first step that the correct protocol cannot take, if any. `why` is the reason.
     """
 
     at: int
@@ -190,16 +190,16 @@ class Divergence:
 
 @frozen(kw_only=True)
 class Narrative:
-    """A trace for any renderer.
+    """Everything that a renderer displays. Fields shared with `Trace` have the same meaning.
 
-    `finding` is what its property says, and `account` how that came about. `is_there` says whether the model
-    still does so, and if not, `why_gone`. `mistake` and `rule` are the mutant's, with the source of the
-    correct rule and of the mutated one. `command` finds the trace again.
-
-    With a `loop` it is a lasso: it returns from its last moment to that one, the same but for what `returns`
-    says; if that is the last moment itself, nothing happens any more. `fair` says whether the liveness
-    property could assume its fairness, and `undetermined` whether only a bound keeps the run from violating
-    it.
+    Attributes:
+        sentence: The scenario's description. The property and the rule each have a description
+            (``_sentence``) and a citation (``_cites``) too.
+        explanation: The scenario's explanation of the violation.
+        reproduces: Whether the current model still shows the violation. If not, see `why_gone`.
+        undetermined: Whether a bound prevents a verdict on the liveness property.
+        command: The command that reproduces the trace.
+        bug: The description of the mutant, which overrides `rule`.
     """
 
     id: str
@@ -237,10 +237,10 @@ class Narrative:
         """Return the moments that a step led to: all but the initial one."""
         return self.moments[1:]
 
-    def flight(self, identity: str) -> Flight:
+    def flight(self, flight_id: str) -> Flight:
         """Return a flight by its id."""
-        return next(flight for flight in self.flights if flight.id == identity)
+        return next(flight for flight in self.flights if flight.id == flight_id)
 
     def name(self, process: str) -> str:
-        """Return the name of a process for readers."""
-        return next((one.name for one in self.processes if one.id == process), process)
+        """Return the display name of a process."""
+        return next((info.name for info in self.processes if info.id == process), process)

@@ -1,6 +1,6 @@
-"""Making the narrative of a trace: its run once more, with everything that a reader asks about.
+"""Build the `Narrative` of a trace by re-executing its run.
 
-The rule of a mutant is watched in each step, and the correct protocol is led through the same actions.
+For a mutant, this also records the rule's deviations and runs the correct protocol on the same actions.
 """
 
 from collections.abc import Iterator, Sequence
@@ -29,163 +29,163 @@ from seatrial.core.system import Action, System, World
 from seatrial.core.text import say
 
 
-def narrate(again: Replay) -> Narrative:
+def narrate(replayed: Replay) -> Narrative:
     """Return the narrative of a replayed trace."""
-    trace, scenario, is_there = again.trace, again.scenario, again.finding is not None
+    trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
     parameters = scenario.complete(trace.parameters)
-    stated = next((one for one in scenario.statements if one.name == trace.property), None)
+    prop = next((candidate for candidate in scenario.statements if candidate.name == trace.property), None)
     describer = Describer(scenario)
-    teller = Teller(describer, scenario.properties, stated if isinstance(stated, LivenessProperty) else None)
-    worlds, of_mutant = states_of(again.system, again.run), dict[str, Any]()
+    narrator = Teller(describer, scenario.properties, prop if isinstance(prop, LivenessProperty) else None)
+    states, mutant_fields = states_of(replayed.system, replayed.run), dict[str, Any]()
     if trace.mutant is None:
-        moments, flights = teller.tell(again.system, again.run)
+        moments, flights = narrator.tell(replayed.system, replayed.run)
     else:
         mutant = find_mutant(scenario, trace.mutant)[0]
-        (watched, watch), correct = built(scenario, parameters, mutant), scenario.build(parameters, None)
-        moments, flights = teller.tell(watched, again.run, watch)
-        of_mutant = {
-            **_about(mutant),
+        (mutated, monitor), correct = built(scenario, parameters, mutant), scenario.build(parameters, None)
+        moments, flights = narrator.tell(mutated, replayed.run, monitor)
+        mutant_fields = {
+            **_describe_mutant(mutant),
             "divergence": divergence_of(
-                describer, teller.tell, correct, again.run, worlds, (moments, flights)
+                describer, narrator.tell, correct, replayed.run, states, (moments, flights)
             ),
         }
-        if trace.loop is not None and is_there and watch is not None:
-            of_mutant["prevented"] = tuple(prevented_in(correct, watched, watch, again.run, trace.loop))
+        if trace.loop is not None and reproduces and monitor is not None:
+            mutant_fields["prevented"] = tuple(prevented_in(correct, mutated, monitor, replayed.run, trace.loop))
     return Narrative(
         id=trace.id,
         scenario=trace.scenario,
         sentence=scenario.sentence,
         parameters=scenario.shown(parameters),
         property=trace.property,
-        property_sentence=stated.sentence if stated else say("In every state, some action is enabled."),
-        property_cites=stated.cites if stated else "",
-        property_kind=again.kind,
+        property_sentence=prop.sentence if prop else say("In every state, some action is enabled."),
+        property_cites=prop.cites if prop else "",
+        property_kind=replayed.kind,
         finding=trace.finding,
-        account=describer.account(trace.property, worlds, again.run) if is_there else "",
-        is_there=is_there,
-        why_gone=again.why_gone,
-        undetermined=again.undetermined,
-        processes=tuple(map(describer.process, again.system.processes)),
+        account=describer.account(trace.property, states, replayed.run) if reproduces else "",
+        is_there=reproduces,
+        why_gone=replayed.why_gone,
+        undetermined=replayed.undetermined,
+        processes=tuple(map(describer.process, replayed.system.processes)),
         moments=moments,
         flights=flights,
-        loop=trace.loop if is_there else None,
+        loop=trace.loop if reproduces else None,
         returns=trace.returns,
         fair=trace.fair,
         command=command_of(trace, scenario),
-        **of_mutant,
+        **mutant_fields,
     )
 
 
-def _about(mutant: Mutant) -> dict[str, Any]:
-    """Return what a narrative says of a mutant: its mistake, and its rule, right and wrong."""
-    right, wrong = right_and_wrong(mutant)
+def _describe_mutant(mutant: Mutant) -> dict[str, Any]:
+    """Return the `Narrative` fields that describe a mutant."""
+    correct, mutated = right_and_wrong(mutant)
     return {
         "mutant": mutant.name,
-        # A class without a docstring of its own has its ancestor's, which tells no mistake.
+        # An inherited docstring describes the protocol, not the bug.
         "mistake": mutant.sentence if mutant.protocol.__doc__ else "",
         "mistake_cites": mutant.cites,
         "rule": mutant.rule,
-        "rule_sentence": right.sentence,
-        "rule_cites": right.cites,
-        "rule_right": right.lines,
-        "rule_wrong": wrong.lines,
+        "rule_sentence": correct.sentence,
+        "rule_cites": correct.cites,
+        "rule_right": correct.lines,
+        "rule_wrong": mutated.lines,
     }
 
 
 @frozen
 class Teller:
-    """Tells runs of a scenario, and how its properties stand; of liveness, only the one asked about."""
+    """Describes runs of a scenario, tracking its safety properties and at most one liveness property."""
 
     describer: Describer
     properties: tuple[Property, ...]
     liveness: LivenessProperty | None = None
 
-    def tell(self, system: System, run: Sequence[Action], watch: RuleWatch | None = None) -> Told:
-        """Tell a run, each action of which must be enabled; a `watch` must be of the system's protocol."""
-        worlds, flights = states_of(system, run), Flights(self.describer.label)
-        first, moments = dict[World, int](), list[Moment]()
-        for number, (world, standings) in enumerate(zip(worlds, self._standings(worlds), strict=True)):
-            before = worlds[max(number - 1, 0)]
-            local_states = zip(system.processes, world.locals, before.locals, strict=True)
+    def tell(self, system: System, run: Sequence[Action], monitor: RuleWatch | None = None) -> Told:
+        """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
+        states, flights = states_of(system, run), Flights(self.describer.label)
+        first_visit, moments = dict[World, int](), list[Moment]()
+        for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
+            before = states[max(number - 1, 0)]
+            local_states = zip(system.processes, state.locals, before.locals, strict=True)
             moment = Moment(
                 number=number,
                 sentence=say("the beginning"),
                 kind="initial",
                 actors=(),
-                states=tuple(self.describer.state(*state) for state in local_states),
-                standings=standings,
-                cuts=self.describer.cuts(world.locals),
-                same_as=first.get(world),
+                states=tuple(self.describer.state(*local) for local in local_states),
+                standings=statuses,
+                cuts=self.describer.cuts(state.locals),
+                same_as=first_visit.get(state),
             )
-            first.setdefault(world, number)
+            first_visit.setdefault(state, number)
             if number:
                 action = run[number - 1]
                 fate = self.describer.fate(action)
-                taken = _Taken(system, before, action, fate, watch)
-                actors, others = self._parties(taken)
-                passage = flights.follow(number, before, world, action, fate, taken.sends)
+                effects = _StepEffects(system, before, action, fate, monitor)
+                actors, others = self._split_participants(effects)
+                events = flights.follow(number, before, state, action, fate, effects.sends)
                 moment = evolve(
                     moment,
                     sentence=str(action),
                     plain=self.describer.plainly(
-                        action, system, before, world, [message for _, message in taken.sends]
+                        action, system, before, state, [message for _, message in effects.sends]
                     ),
                     kind=action.kind,
                     actors=actors,
                     others=others,
-                    wrong_answers=tuple(dict.fromkeys(taken.wrong_answers)),
-                    **asdict(passage),
+                    wrong_answers=tuple(dict.fromkeys(effects.deviations)),
+                    **asdict(events),
                 )
             moments.append(moment)
         return tuple(moments), tuple(flights.all.values())
 
-    def _parties(self, taken: "_Taken") -> tuple[tuple[str, ...], tuple[str, ...]]:
-        """Return whom a step is about, and who else had to take part; see `Moment.actors`."""
-        aside = [one for one in taken.parties if self.describer.process(one).background]
-        parties = [one for one in taken.parties if one not in aside]
-        actors = [one for one in parties if one in taken.concerned]
+    def _split_participants(self, effects: "_StepEffects") -> tuple[tuple[str, ...], tuple[str, ...]]:
+        """Return `Moment.actors` and `Moment.others`."""
+        background = [process for process in effects.participants if self.describer.process(process).background]
+        foreground = [process for process in effects.participants if process not in background]
+        actors = [process for process in foreground if process in effects.active]
         if not actors:
-            actors = aside if taken.by_network else parties or aside
-        return tuple(actors), tuple(one for one in taken.parties if one not in actors)
+            actors = background if effects.by_network else foreground or background
+        return tuple(actors), tuple(process for process in effects.participants if process not in actors)
 
-    def _standings(self, worlds: Sequence[World]) -> Iterator[tuple[Standing, ...]]:
-        """Yield how the properties stand in each state of a run."""
+    def _statuses(self, states: Sequence[World]) -> Iterator[tuple[Standing, ...]]:
+        """Yield the status of the properties in each state of a run."""
         inspector = Inspector(self.properties)
-        known = {one.name: Standing(one.name, one.kind, not one.is_witness) for one in self.properties}
-        for number, world in enumerate(worlds):
-            findings = dict[str, str]()
-            for seen in (*inspector.of_step(worlds[max(number - 1, 0)], world), *inspector.of_world(world)):
-                findings.setdefault(seen.stated.name, seen.finding)
-            for name, finding in findings.items():
-                old = known[name]
+        by_name = {prop.name: Standing(prop.name, prop.kind, not prop.is_witness) for prop in self.properties}
+        for number, state in enumerate(states):
+            messages = dict[str, str]()
+            for observation in (*inspector.of_step(states[max(number - 1, 0)], state), *inspector.of_world(state)):
+                messages.setdefault(observation.stated.name, observation.finding)
+            for name, message in messages.items():
+                old = by_name[name]
                 since = number if old.since is None else old.since
-                known[name] = evolve(old, holds=old.kind is Kind.SOMETIMES, finding=finding, since=since)
-            standings = tuple(known.values())
+                by_name[name] = evolve(old, holds=old.kind is Kind.SOMETIMES, finding=message, since=since)
+            statuses = tuple(by_name.values())
             if self.liveness is not None:
-                one = self.liveness
-                lack = one.lack(seen_by(one, world.locals))
-                standings += (Standing(one.name, one.kind, lack is None, lack),)
-            yield standings
+                prop = self.liveness
+                unmet = prop.lack(seen_by(prop, state.locals))
+                statuses += (Standing(prop.name, prop.kind, unmet is None, unmet),)
+            yield statuses
 
 
-class _Taken:
-    """An action, taken part by part: who sends what, who is concerned, and the wrong answers of the rule."""
+class _StepEffects:
+    """The participants, sent messages and rule deviations of one action."""
 
-    def __init__(  # a step
-        self, system: System, world: World, action: Action, fate: str | None, watch: RuleWatch | None
+    def __init__(
+        self, system: System, state: World, action: Action, fate: str | None, monitor: RuleWatch | None
     ) -> None:
         self.by_network = fate == "lost"
-        self.parties = tuple(dict.fromkeys(process for process, _ in action.parts))
-        self.concerned = set[ProcessId]()
+        self.participants = tuple(dict.fromkeys(process for process, _ in action.parts))
+        self.active = set[ProcessId]()
         self.sends = list[tuple[ProcessId, Message]]()
-        self.wrong_answers = list[WrongAnswer]()
-        for part, wrong_answers in parts_of(system, world, action, watch):
+        self.deviations = list[WrongAnswer]()
+        for part, deviations in parts_of(system, state, action, monitor):
             assert part.outcome is not None, f"not enabled: {action}"
             sends = part.outcome.sends
-            self.wrong_answers += wrong_answers
+            self.deviations += deviations
             self.sends += [(part.process, message) for message in sends]
-            # A copy that is put in flight, and a loss, are the network's, whoever's step they are.
+            # Losses and duplicates are attributed to the network, whichever process executes them.
             self.by_network |= fate == "duplicated" and action.message in sends
-            takes = action.message is not None and holds(part.event, action.message)
-            if part.outcome.local != part.local or ((takes or sends) and not self.by_network):
-                self.concerned.add(part.process)
+            receives = action.message is not None and holds(part.event, action.message)
+            if part.outcome.local != part.local or ((receives or sends) and not self.by_network):
+                self.active.add(part.process)

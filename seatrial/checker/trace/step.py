@@ -1,4 +1,7 @@
-"""The steps of a run as text: what each is, which fields it changed, and what it sent."""
+"""Describe the steps of a run as text: the action, the changed fields and the sent messages.
+
+``seatrial cite`` compares changes and messages with stored traces exactly, so their format is fixed.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -33,7 +36,7 @@ class Change:
 
 @frozen
 class Step:
-    """One step of a trace: the sentence of its action, what it changed, and what it sent."""
+    """One step of a trace: the action's description (`sentence`), its changes and the messages it sent."""
 
     sentence: str
     changes: tuple[Change, ...]
@@ -45,61 +48,61 @@ def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
     steps = []
     for action, (before, after) in zip(run, pairwise(states_of(system, run)), strict=True):
         locals_ = zip(system.processes, before.locals, after.locals, strict=True)
-        found = [change for process, old, new in locals_ for change in changes(process, old, new)]
-        left = Counter(before.messages)
+        changed = [change for process, old, new in locals_ for change in changes(process, old, new)]
+        remaining = Counter(before.messages)
         if action.message is not None and action.consumes:
-            left[action.message] -= 1
-        sent = (Counter(after.messages) - left).elements()
-        steps.append(Step(str(action), tuple(found), tuple(map(str, sent))))
+            remaining[action.message] -= 1
+        sent = (Counter(after.messages) - remaining).elements()
+        steps.append(Step(str(action), tuple(changed), tuple(map(str, sent))))
     return tuple(steps)
 
 
 def changes(process: str, before: object, after: object) -> tuple[Change, ...]:
     """Return the fields in which two local states of a process differ."""
-    return tuple(Change(process, *found) for found in _changes((), before, after))
+    return tuple(Change(process, *changed) for changed in _changes((), before, after))
 
 
 def _changes(
-    path: tuple[str, ...], before: Any, after: Any, *, is_whole: bool = False
+    path: tuple[str, ...], before: Any, after: Any, *, as_unit: bool = False
 ) -> Iterator[tuple[str, str, str]]:
-    """Yield the fields that differ; a record that `is_whole` is one field, unless its text is the same."""
+    """Yield (field, before, after). With `as_unit`, show a record as one value if its text differs."""
     if before == after:
         return
-    names = _names(before)
+    names = _record_ids(before)
     if isinstance(before, Opaque):
         yield from _opaque_changes(path, before, after)
-    elif is_whole and words(before) != words(after):
+    elif as_unit and words(before) != words(after):
         yield ".".join(path), words(before), words(after)
     elif type(before) is type(after) and attrs.has(type(before)):
         for field in attrs.fields(type(before)):
-            if field.eq and not field.name.endswith("_"):  # that is the engine's own
-                one, other = getattr(before, field.name), getattr(after, field.name)
-                # In a member of a list, what comes and goes is another one each time.
-                comes_and_goes = "[" in "".join(path) and NoneType in get_args(field.type)
-                yield from _changes((*path, field.name), one, other, is_whole=comes_and_goes)
-    elif names and names == _names(after):
-        for name, one, other in zip(names, before, after, strict=True):
-            yield from _changes((*path[:-1], f"{''.join(path[-1:])}[{name}]"), one, other)
+            if field.eq and not field.name.endswith("_"):  # a trailing underscore marks an internal field
+                old, new = getattr(before, field.name), getattr(after, field.name)
+                # An optional record in a list item is replaced rather than modified.
+                is_optional = "[" in "".join(path) and NoneType in get_args(field.type)
+                yield from _changes((*path, field.name), old, new, as_unit=is_optional)
+    elif names and names == _record_ids(after):
+        for name, old, new in zip(names, before, after, strict=True):
+            yield from _changes((*path[:-1], f"{''.join(path[-1:])}[{name}]"), old, new)
     elif isinstance(before, frozenset) and isinstance(after, frozenset) and before - after and after - before:
-        # Where members of a set were replaced, only those: the others are no news.
+        # Show only the replaced members.
         yield ".".join(path), words(before - after), words(after - before)
     else:
         yield ".".join(path), words(before), words(after)
 
 
 def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterator[tuple[str, str, str]]:
-    """Yield the named parts that differ, if both have the same; else the values as a whole."""
-    parts, others = before.named(), after.named() if isinstance(after, Opaque) else {}
-    if parts and parts.keys() == others.keys():
-        for name, one in parts.items():
-            yield from _changes((*path, name), one, others[name])
+    """Compare two opaque values part by part if they have the same parts, and otherwise as a whole."""
+    parts, new_parts = before.named(), after.named() if isinstance(after, Opaque) else {}
+    if parts and parts.keys() == new_parts.keys():
+        for name, old in parts.items():
+            yield from _changes((*path, name), old, new_parts[name])
     else:
         yield ".".join(path), words(before), words(after)
 
 
-def _names(value: object) -> tuple[str, ...]:
-    """Return the ids of the records in a tuple, if each has one of its own; else nothing."""
-    if not isinstance(value, tuple) or not all(attrs.has(type(one)) and hasattr(one, "id") for one in value):
+def _record_ids(value: object) -> tuple[str, ...]:
+    """Return the ids of a tuple of records with distinct ids, or an empty tuple for any other value."""
+    if not isinstance(value, tuple) or not all(attrs.has(type(item)) and hasattr(item, "id") for item in value):
         return ()
-    names = tuple(str(one.id) for one in value)
+    names = tuple(str(item.id) for item in value)
     return names if len(set(names)) == len(names) else ()

@@ -46,7 +46,7 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
         )
     if missing:
         raise WrongUsage(
-            f"{source} needs a module that is no part of seatrial, and its code would run (if you trust "
+            f"{source} needs a module that is not part of seatrial, and its code would run (if you trust "
             f"it, add{importing(missing)}); the path of its file works too, if the module's name is the same"
         )
     for module, attribute in references:

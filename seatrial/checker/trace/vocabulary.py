@@ -1,7 +1,7 @@
-"""The vocabulary of a model: does it still know what a trace names, or was something renamed?
+"""Distinguish a fixed bug from a rename when a trace no longer replays.
 
-Where a mistake was corrected, the model may refuse a step of its trace, or not send a message of it. It does
-the same where the message has another name now, and then a test with the trace guards against nothing.
+Both make a step impossible. After a rename, however, a regression test with that trace would pass without
+testing anything, so unknown actions and messages are reported as errors.
 """
 
 import sys
@@ -20,83 +20,83 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 ENOUGH = Limits(states=10_000)
-"""Where a text is looked for among the messages."""
+"""The limit of the search that checks whether the model ever sends a message."""
 
 
 def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]]) -> None:
-    """Raise WrongUsage if a trace has an action that a model never offers, or a message of no such form."""
+    """Raise WrongUsage if a trace contains an action or a message shape that the model does not have."""
     kinds = {kind.name: kind for kind in system.kinds}
     static = {canonical(encode_action(action)) for kind in system.kinds for action in kind.static}
-    texts: dict[str, str] = {}
-    for number, wanted in enumerate(actions, start=1):
-        kind, message = wanted.get("kind"), wanted.get("message")
+    unmatched: dict[str, str] = {}
+    for number, encoded in enumerate(actions, start=1):
+        kind, message = encoded.get("kind"), encoded.get("message")
         if not isinstance(kind, str) or kind not in kinds:
             known = ", ".join(kinds)
-            raise WrongUsage(f"step {number} has an unknown kind: {kind!r} (expected one of {known})")
-        where = f"step {number} is not enabled ({kind})"
+            raise WrongUsage(f"step {number} has an unknown kind: {kind!r}; the model has {known}")
+        prefix = f"step {number} is not enabled ({kind})"
         if message:
             try:
-                said = scenario.said(message)
+                payload = scenario.said(message)
             except WrongUsage as error:
-                raise WrongUsage(f"{where}: {error}") from error
-            if _form(said) is not None and not _is_record(said):
-                unknown = f"{where}: the model sends no message like this one: {canonical(message)}"
-                texts.setdefault(canonical(_form(said)), unknown)
-        elif kinds[kind].about is None and canonical(wanted) not in static:
-            raise WrongUsage(f"{where}: {_missing(system, wanted)}")
-    if texts:
-        _look_for(texts, scenario, system)
-    for unknown in texts.values():
+                raise WrongUsage(f"{prefix}: {error}") from error
+            if _shape(payload) is not None and not _is_record(payload):
+                unknown = f"{prefix}: the model sends no message like this one: {canonical(message)}"
+                unmatched.setdefault(canonical(_shape(payload)), unknown)
+        elif kinds[kind].about is None and canonical(encoded) not in static:
+            raise WrongUsage(f"{prefix}: {_describe_missing(system, encoded)}")
+    if unmatched:
+        _discard_sent(unmatched, scenario, system)
+    for unknown in unmatched.values():
         raise WrongUsage(unknown)
 
 
-def _missing(system: System, wanted: Mapping[str, Any]) -> str:
-    """Say what an action names that a model does not have: a process, or what is done there."""
-    match wanted.get("parts"):
+def _describe_missing(system: System, encoded: Mapping[str, Any]) -> str:
+    """Describe the process, method or action that the model lacks."""
+    match encoded.get("parts"):
         case [*parts] if all(isinstance(part, list) and len(part) == 2 for part in parts):
             for process, _ in parts:
                 if process not in system.processes:
                     return f"there is no process {process} ({expected(str(process), system.processes)})"
             for _, event in parts:
-                call = event.get("event", event) if isinstance(event, dict) else None  # of what is shared
+                call = event.get("event", event) if isinstance(event, dict) else None  # unwrap a Shared event
                 if isinstance(call, dict) and "method" in call:
                     at = f" at {call['at']!r}" if call.get("at") else ""
                     return f"no process has the step {call['method']}{at}"
-    said = canonical({name: part for name, part in wanted.items() if name != "kind"})
-    return f"there is no such action: {said}"
+    details = canonical({name: part for name, part in encoded.items() if name != "kind"})
+    return f"there is no such action: {details}"
 
 
 def _is_record(value: Json) -> bool:
-    """Return whether there is a class for a value, and for those in its fields, with just these fields."""
+    """Return whether an encoded record, and each nested one, matches the fields of a loaded class."""
     if not isinstance(value, dict) or "type" not in value:
         return False
-    named = (getattr(module, "__dict__", {}).get(value["type"]) for module in [*sys.modules.values()])
-    return any(_is_of(value, kind) for kind in named if isinstance(kind, type)) and all(
+    candidates = (getattr(module, "__dict__", {}).get(value["type"]) for module in [*sys.modules.values()])
+    return any(_matches_class(value, kind) for kind in candidates if isinstance(kind, type)) and all(
         _is_record(part) for part in value.values() if isinstance(part, dict) and "type" in part
     )
 
 
-def _is_of(value: dict[str, Json], kind: type) -> bool:
+def _matches_class(value: dict[str, Json], kind: type) -> bool:
     if issubclass(kind, Enum):
         return value in map(encode, kind)
     fields = fields_of(kind)
     return fields is not None and value.keys() - {"type", "type_"} == {*fields} - {"type"}
 
 
-def _look_for(texts: dict[str, str], scenario: Scenario, system: System) -> None:
-    """Remove the forms of those messages that are sent in some state."""
+def _discard_sent(unmatched: dict[str, str], scenario: Scenario, system: System) -> None:
+    """Search the model, removing from `unmatched` each message shape that it sends."""
 
     def check(message: Message) -> str | None:
-        texts.pop(canonical(_form(scenario.said(encode(message)))), None)
-        return None if texts else "all are sent"
+        unmatched.pop(canonical(_shape(scenario.said(encode(message)))), None)
+        return None if unmatched else "all are sent"
 
     search(system, [Property("sent", "", "", Kind.ALWAYS, Shape.MESSAGE, object, check)], ENOUGH)
 
 
-def _form(payload: Json) -> Json:
-    """Return a message without its numbers: what counts is its words."""
+def _shape(payload: Json) -> Json:
+    """Return a payload's structure and strings, with all other values replaced by None."""
     if isinstance(payload, dict):
-        return {name: _form(value) for name, value in payload.items()}
+        return {name: _shape(value) for name, value in payload.items()}
     if isinstance(payload, list):
-        return [*map(_form, payload)]
+        return [*map(_shape, payload)]
     return payload if isinstance(payload, str) else None

@@ -1,7 +1,6 @@
-"""Liveness: whether every fair run reaches its goal, decided on the graph of an exhausted space.
+"""Liveness checking: decide on the complete state graph whether every fair run satisfies a property.
 
-A `graph` has all states and steps as arrays; `fairness` finds the parts of it in which a fair run can stay
-for ever; `lasso` makes of one the run to show: a stem, and a loop that is repeated for ever. `settle` asks,
-for each liveness property, whether a fair run can stay where it is violated, and `judge` confirms the run
-by the model alone.
+`graph` stores the states and transitions as arrays. `fairness` finds the components in which a fair run can
+stay forever, and `lasso` builds a counterexample from one. `check` combines them for each property, and
+`validation` confirms the counterexample against the model.
 """

@@ -1,15 +1,14 @@
-"""What fairness demands of a run, and the parts of a graph in which a run can meet that for ever.
+"""Find the fair strongly connected components (SCCs) of a state graph.
 
-A run stays, from some time on, in a set of states that it visits again and again; between any two of
-them there is a way. So every fair run ends in a strongly connected part, and a part is *fair* if the
-run that takes every step inside it again and again is. `fair_parts` looks for the largest such parts, as
-is known for Streett conditions (Emerson and Lei, 1987): split a region into strongly connected parts. A
-part that owes a weak action everywhere, and never takes it inside, is no home for a fair run, nor is
-any smaller one within. In a part that owes a strong action somewhere, and never takes it inside, a fair
-run can at most stay away from where it is enabled: those states go, and what is left is split anew.
+Every infinite run eventually stays in one SCC. An SCC is fair if a run that takes all of its transitions
+infinitely often is fair. The maximal fair SCCs are found as for Streett conditions (Emerson and Lei, 1987):
 
-Nothing need ever happen: to stay in one state for ever is a run, too, fair if no owed action is
-enabled there. All of it is done on arrays, for all parts at once.
+- If a weakly fair action is enabled throughout an SCC but never taken in it, discard the SCC.
+- If a strongly fair action is enabled in an SCC but never taken in it, remove the states that enable it and
+  decompose the rest again.
+
+Staying in one state forever is also a run, which is fair if that state enables no fair action. All SCCs are
+processed together with array operations.
 """
 
 from collections.abc import Hashable
@@ -27,22 +26,22 @@ NOT_FAIR = -1
 
 
 class Owed(Enum):
-    """What fairness is owed to: the units of `Units`."""
+    """How actions are grouped into fairness units."""
 
     ACTIONS = "actions"
-    """Each action for itself; under a quotient, by its name in the states that stand for others."""
+    """One unit per action. With a quotient, actions are identified as in the representative states."""
     CLASSES = "classes"
-    """The same, but messages of one class on one link together: see `unit_key`."""
+    """Like `ACTIONS`, but messages of one class on one link share a unit; see `unit_key`."""
     NO_MESSAGES = "no messages"
-    """Each action that is about no message."""
+    """Like `ACTIONS`, but actions on messages have no fairness."""
 
 
 @frozen(eq=False)
 class Units:
-    """For each action of a graph the unit that it belongs to, or -1; and what each unit is owed.
+    """Groups of actions that share a fairness obligation, which taking any one of them satisfies.
 
-    `strong` (bool) tells of each unit whether it is owed strong fairness, else it is owed weak.
-    `are_actions` says that each unit is one action.
+    `by_action` maps each action to its unit or `NO_UNIT`. `strong` marks the strongly fair units; the others
+    are weakly fair. `are_actions` is true if every unit is a single action.
     """
 
     of_action: Array
@@ -54,27 +53,26 @@ class Units:
         return len(self.strong)
 
 
-def units_of(graph: Graph, fairness: Fairness, to: Owed = Owed.ACTIONS) -> Units:
-    """Return the units of a graph under a fairness."""
-    numbers: dict[Hashable, int] = {}
+def units_of(graph: Graph, fairness: Fairness, granularity: Owed = Owed.ACTIONS) -> Units:
+    """Group the actions of a graph into fairness units."""
+    indices: dict[Hashable, int] = {}
     strong: list[bool] = []
-    of_action = np.full(max(1, len(graph.actions)), NOT_FAIR, np.int32)
-    for number, action in enumerate(graph.actions):
-        if is_owed(fairness, action) and not (to is Owed.NO_MESSAGES and action.message is not None):
-            key = unit_key(action) if to is Owed.CLASSES else (action if action.unit is None else action.unit)
-            if key not in numbers:
-                numbers[key] = len(strong)
+    by_action = np.full(max(1, len(graph.actions)), NOT_FAIR, np.int32)
+    for index, action in enumerate(graph.actions):
+        if is_owed(fairness, action) and not (granularity is Owed.NO_MESSAGES and action.message is not None):
+            key = unit_key(action) if granularity is Owed.CLASSES else (action if action.unit is None else action.unit)
+            if key not in indices:
+                indices[key] = len(strong)
                 strong.append(action.kind in fairness.strong)
-            of_action[number] = numbers[key]
-    are_actions = int(np.count_nonzero(of_action != NOT_FAIR)) == len(strong)
-    return Units(of_action, np.array(strong, bool), are_actions)
+            by_action[index] = indices[key]
+    are_actions = int(np.count_nonzero(by_action != NOT_FAIR)) == len(strong)
+    return Units(by_action, np.array(strong, bool), are_actions)
 
 
 def unit_key(action: Action) -> Hashable:
-    """Return what tells the unit of an action from others.
+    """Return a key that groups actions by message class, source and destination.
 
-    Under a quotient an action goes by other names from one turn of a loop to the next, as its message has
-    a higher number. So there the messages of one class on one link, in one direction, are a unit.
+    With a quotient, a message's counters grow with each loop iteration, so its value cannot identify it.
     """
     message = action.message
     if message is None:
@@ -83,66 +81,66 @@ def unit_key(action: Action) -> Hashable:
 
 
 def classes_are_fair(graph: Graph, fairness: Fairness) -> bool:
-    """Return whether a run that is fair to each message is so to each class, taken together.
+    """Return whether fairness to every message implies fairness to every message class.
 
-    It is if messages are owed strong fairness in one kind of action only, and nothing else takes messages
-    out of the network again and again. For if the messages of a class are never taken from some time on, they
-    stay, and as the space is finite there are no new ones from some time on. If then the class is enabled
-    again and again, so is one of them, and the run puts it off. (A class that loses its messages to something
-    else can be enabled for ever, while each message is so for a moment only.)
+    It does if exactly one action kind on messages is fair, strongly so, and no other kind consumes messages
+    in a cycle. Suppose that a class is eventually never consumed. Its messages then stay in flight, and since
+    the state space is finite, eventually none is added. If the class is enabled infinitely often, so is one
+    of its messages, which the run starves. (If another kind could consume them, the class could be enabled
+    forever while each message is enabled only briefly.)
     """
-    about = [action for action in graph.actions if action.message is not None and is_owed(fairness, action)]
-    owed = {action.kind for action in about}
-    if not owed:
+    on_messages = [action for action in graph.actions if action.message is not None and is_owed(fairness, action)]
+    fair_kinds = {action.kind for action in on_messages}
+    if not fair_kinds:
         return True
-    if len(owed) > 1 or not owed <= set(fairness.strong) or not all(action.consumes for action in about):
+    if len(fair_kinds) > 1 or not fair_kinds <= set(fairness.strong) or not all(action.consumes for action in on_messages):
         return False
-    takes = np.array(
-        [one.message is not None and one.consumes and one.kind not in owed for one in graph.actions]
+    consumes_unfairly = np.array(
+        [action.message is not None and action.consumes and action.kind not in fair_kinds for action in graph.actions]
     )
     sources = graph.sources()
-    part = components(graph.size, sources, graph.targets)
-    goes_on = part[sources] == part[graph.targets]
-    return not bool((takes[graph.labels] & goes_on).any())
+    component = components(graph.size, sources, graph.targets)
+    is_in_cycle = component[sources] == component[graph.targets]
+    return not bool((consumes_unfairly[graph.labels] & is_in_cycle).any())
 
 
 def fair_parts(
     graph: Graph, units: Units, region: Array, *, owed: Array, visit: Array | None = None
 ) -> Array:
-    """Return for each state the number of the largest fair part within a region that it is in, or -1.
+    """Return each state's maximal fair SCC within the mask `region`, as an index or -1.
 
-    `region` (bool) is by state. `owed` are further pairs (state, unit) that count as enabled: what only a
-    bound forbids. With `visit` (bool, by state), a part must also have one of these states.
+    `pruned` lists (state, unit) pairs that a bound removed; they still count as enabled. If the mask `visit`
+    is given, an SCC must also contain one of its states.
     """
     sources = graph.sources()
     unit = units.of_action[graph.labels]
     enabled = _enabled(units, sources, unit, region, owed)
     steps = np.flatnonzero(region[sources] & region[graph.targets])
-    part_of = np.full(graph.size, -1, np.int32)
-    open_states = region.copy()
-    found = 0
-    while open_states.any():
+    fair_component = np.full(graph.size, -1, np.int32)
+    undecided = region.copy()
+    count = 0
+    while undecided.any():
         component = components(graph.size, sources[steps], graph.targets[steps])
         steps = steps[component[sources[steps]] == component[graph.targets[steps]]]
         taken = steps[unit[steps] != NOT_FAIR]
-        sizes = np.bincount(component[open_states], minlength=graph.size)
-        bad = open_states & _unfair(units, component, sizes, enabled, _Pairs(sources[taken], unit[taken]))
+        sizes = np.bincount(component[undecided], minlength=graph.size)
+        bad = undecided & _unfair(units, component, sizes, enabled, _Pairs(sources[taken], unit[taken]))
         if visit is not None:
-            has_one = np.zeros(graph.size, bool)
-            has_one[component[visit & open_states]] = True
-            bad |= open_states & ~has_one[component]
-        # A part that loses nothing is fair; one that lost states is looked at again.
-        is_touched = np.zeros(graph.size, bool)
-        is_touched[component[bad]] = True
-        settled = open_states & ~is_touched[component]
-        if settled.any():
-            _, numbers = np.unique(component[settled], return_inverse=True)
-            part_of[settled] = found + numbers
-            found += int(numbers.max()) + 1
-        open_states &= ~settled & ~bad
-        steps = steps[open_states[sources[steps]] & open_states[graph.targets[steps]]]
-        enabled = enabled.where(open_states[enabled.states])
-    return part_of
+            is_visited = np.zeros(graph.size, bool)
+            is_visited[component[visit & undecided]] = True
+            bad |= undecided & ~is_visited[component]
+        # An SCC that lost no state is fair. The others are decomposed again.
+        has_shrunk = np.zeros(graph.size, bool)
+        has_shrunk[component[bad]] = True
+        accepted = undecided & ~has_shrunk[component]
+        if accepted.any():
+            _, indices = np.unique(component[accepted], return_inverse=True)
+            fair_component[accepted] = count + indices
+            count += int(indices.max()) + 1
+        undecided &= ~accepted & ~bad
+        steps = steps[undecided[sources[steps]] & undecided[graph.targets[steps]]]
+        enabled = enabled.where(undecided[enabled.states])
+    return fair_component
 
 
 @frozen(eq=False)
@@ -160,36 +158,36 @@ class _Pairs:
         return component[self.states].astype(np.int64) * units.size + self.units
 
 
-def _enabled(units: Units, sources: Array, unit: Array, region: Array, owed: Array) -> _Pairs:
-    """Return the pairs (state, unit), each once, of what is enabled in a region."""
+def _enabled(units: Units, sources: Array, unit: Array, region: Array, pruned: Array) -> _Pairs:
+    """Return the distinct (state, unit) pairs enabled in a region."""
     fair = (unit != NOT_FAIR) & region[sources]
-    more = owed[region[owed[:, 0]]].astype(np.int32)
-    pairs = _Pairs(np.concatenate([sources[fair], more[:, 0]]), np.concatenate([unit[fair], more[:, 1]]))
+    extra = pruned[region[pruned[:, 0]]].astype(np.int32)
+    pairs = _Pairs(np.concatenate([sources[fair], extra[:, 0]]), np.concatenate([unit[fair], extra[:, 1]]))
     if units.are_actions:
-        return pairs  # an action is enabled in a state or not: there is nothing twice
+        return pairs  # single-action units cannot produce duplicates
     keys = _distinct(pairs.states.astype(np.int64) * units.size + pairs.units)
     return _Pairs((keys // units.size).astype(np.int32), (keys % units.size).astype(np.int32))
 
 
 def _unfair(units: Units, component: Array, sizes: Array, enabled: _Pairs, taken: _Pairs) -> Array:
-    """Return which states no fair run can visit for ever within their components (bool)."""
+    """Return a mask of the states that no fair run within their SCC can visit infinitely often."""
     bad = np.zeros(len(component), bool)
     if units.are_actions:
-        # Most components are one state: what is enabled there, and does not lead back to it, is put off.
-        alone = sizes[component] == 1
+        # Fast path: most SCCs are one state, which is fair only if all its fair actions are self-loops.
+        is_singleton = sizes[component] == 1
         count = np.bincount(enabled.states, minlength=len(component))
-        back = np.bincount(taken.states, minlength=len(component))
-        bad = alone & (count > back)
-        enabled, taken = enabled.where(~alone[enabled.states]), taken.where(~alone[taken.states])
+        self_loops = np.bincount(taken.states, minlength=len(component))
+        bad = is_singleton & (count > self_loops)
+        enabled, taken = enabled.where(~is_singleton[enabled.states]), taken.where(~is_singleton[taken.states])
     if not len(enabled.states):
         return bad
     key = enabled.keys(component, units)
-    among = np.append(_distinct(taken.keys(component, units)), -1)
-    is_put_off = among[np.searchsorted(among[:-1], key)] != key
+    taken_keys = np.append(_distinct(taken.keys(component, units)), -1)
+    is_starved = taken_keys[np.searchsorted(taken_keys[:-1], key)] != key
     is_strong = units.strong[enabled.units]
-    bad[enabled.states[is_put_off & is_strong]] = True
-    # A weak action is owed where it is enabled in as many states as the component has.
-    weak = np.sort(key[is_put_off & ~is_strong])
+    bad[enabled.states[is_starved & is_strong]] = True
+    # Weak fairness applies only if the unit is enabled in every state of the SCC.
+    weak = np.sort(key[is_starved & ~is_strong])
     keys = _distinct(weak)
     counts = np.searchsorted(weak, keys, side="right") - np.searchsorted(weak, keys)
     is_bad = np.zeros(len(component), bool)
@@ -198,6 +196,6 @@ def _unfair(units: Units, component: Array, sizes: Array, enabled: _Pairs, taken
 
 
 def _distinct(keys: Array) -> Array:
-    """Return keys in order, each once. (numpy's own `unique` takes ten times as long on many.)"""
+    """Return the sorted distinct keys. `np.unique` is ten times slower on large arrays."""
     keys = np.sort(keys)
     return keys[np.concatenate([[True], keys[1:] != keys[:-1]])] if len(keys) else keys

@@ -1,4 +1,4 @@
-"""The graph of an exhausted space: its states by number, the steps between them, and what bounds forbid."""
+"""The complete state graph of a system, as arrays for liveness checking."""
 
 from collections.abc import Callable, Sequence
 from functools import cache
@@ -10,10 +10,7 @@ from attrs import evolve, frozen
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
-from seatrial.checker.search.budget import (
-    Budget,
-    LimitReached,
-)
+from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.inspection import seen_by
 from seatrial.checker.search.runs import normal_of
 from seatrial.checker.search.verdict import Limits, Result, Verdict
@@ -23,7 +20,7 @@ from seatrial.core.system import Action, System
 Array = npt.NDArray[Any]
 
 Ask = Callable[[LivenessProperty, Goal], Array]
-"""Return in which states a goal, or a trigger, of a liveness property returns None (bool)."""
+"""Returns a mask of the states in which a liveness property's goal or trigger returns None."""
 
 BYTES_PER_TRANSITION = 90
 """The memory that liveness analysis needs, measured with three million transitions."""
@@ -31,13 +28,14 @@ BYTES_PER_TRANSITION = 90
 
 @frozen(eq=False)
 class Graph:
-    """States are numbered in the order of their discovery, breadth first; the initial one is 0.
+    """A state graph in compressed sparse row form. States are numbered breadth first from 0.
 
-    `starts` (int64, one more than there are states): the steps from state s are those from ``starts[s]``
-    to ``starts[s + 1]``, in the order of the actions. `targets` (int32) is where a step leads, `labels`
-    (int32) the number in `actions` of the action that makes it. `levels` (int32) is the length of the
-    shortest path to a state. `forbidden` (int64, two columns) are the state and the action of each
-    step that would go beyond a bound.
+    Attributes:
+        starts: The transitions of state s are ``starts[s]:starts[s + 1]``, in action order (int64).
+        targets: The target state of each transition (int32).
+        labels: The action of each transition, as an index into `actions` (int32).
+        levels: The distance of each state from the initial state (int32).
+        pruned: A (state, label) row for each transition pruned by a bound (int64).
     """
 
     system: System
@@ -51,11 +49,11 @@ class Graph:
 
     @property
     def size(self) -> int:
-        """How many states there are."""
+        """The number of states."""
         return len(self.starts) - 1
 
     def sources(self) -> Array:
-        """Return for each step the state that it starts from (int32)."""
+        """Return the source state of each transition (int32)."""
         return np.repeat(np.arange(self.size, dtype=np.int32), np.diff(self.starts))
 
 
@@ -80,35 +78,32 @@ def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tu
 
 
 def explore(system: System) -> Graph:
-    """Return the graph of a system whose space is finite, by the plain search.
-
-    Under a quotient its states are those that stand for all that are the same.
-    """
-    normal = normal_of(system)
-    worlds = [normal(system.initial())]
-    numbers, levels = {worlds[0]: 0}, [0]
+    """Build the graph of a finite system in plain Python. With a quotient, states are representatives."""
+    normalize = normal_of(system)
+    states = [normalize(system.initial())]
+    indices, levels = {states[0]: 0}, [0]
     actions: dict[Action, int] = {}
-    starts, targets, labels, forbidden = [0], [], [], []
-    # The list grows while it is gone through: that is the frontier.
-    for number, world in enumerate(worlds):
-        # Equal actions are one: fairness counts in how many states an action is enabled.
-        for action, after, beyond in dict.fromkeys(system.actions(world)):
+    starts, targets, labels, pruned = [0], [], [], []
+    # The list doubles as the queue: it grows during iteration.
+    for index, state in enumerate(states):
+        # Deduplicate equal actions, because fairness counts the states in which an action is enabled.
+        for action, after, exceeded_bounds in dict.fromkeys(system.actions(state)):
             label = actions.setdefault(action, len(actions))
-            if beyond:
-                forbidden.append((number, label))
+            if exceeded_bounds:
+                pruned.append((index, label))
                 continue
-            stands = normal(after)
-            target = numbers.setdefault(stands, len(worlds))
-            if target == len(worlds):
-                worlds.append(stands)
-                levels.append(levels[number] + 1)
+            successor = normalize(after)
+            target = indices.setdefault(successor, len(states))
+            if target == len(states):
+                states.append(successor)
+                levels.append(levels[index] + 1)
             targets.append(target)
             labels.append(label)
         starts.append(len(targets))
 
-    def ask(stated: LivenessProperty, goal: Goal) -> Array:
-        known = cache(goal)
-        return np.array([known(seen_by(stated, world.locals)) is None for world in worlds], bool)
+    def evaluate(prop: LivenessProperty, goal: Goal) -> Array:
+        cached_goal = cache(goal)
+        return np.array([cached_goal(seen_by(prop, state.locals)) is None for state in states], bool)
 
     return Graph(
         system=system,
@@ -116,7 +111,7 @@ def explore(system: System) -> Graph:
         targets=np.array(targets, np.int32),
         labels=np.array(labels, np.int32),
         levels=np.array(levels, np.int32),
-        forbidden=np.array(forbidden, np.int64).reshape(-1, 2),
+        forbidden=np.array(pruned, np.int64).reshape(-1, 2),
         actions=list(actions),
-        ask=ask,
+        ask=evaluate,
     )

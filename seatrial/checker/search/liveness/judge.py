@@ -1,6 +1,7 @@
-"""Judging a lasso by the model alone: it is a run, it closes, it is fair, and it violates the property.
+"""Validate a liveness counterexample against the model, independently of the state graph.
 
-What the search says is only shown after this has confirmed it, and a trace is replayed by it.
+A valid lasso is executable, closes its loop, is fair and violates the property. Both search results and
+replayed traces are validated here.
 """
 
 from collections.abc import Collection, Sequence
@@ -16,22 +17,21 @@ from seatrial.core.system import Action, System, World
 from seatrial.core.text import listed, say
 
 Seen = tuple[Any, ...]
-"""What a liveness property sees of the local states."""
+"""The local states as a liveness property receives them."""
 
 Standing = Literal["holds", "violated", "undetermined", "unchecked"]
-"""How a liveness property stands."""
 
-NO_FAIRNESS = Fairness("none: whatever can be put off for ever may be")
-"""The fairness that owes nothing: to do nothing for ever is a fair run."""
+NO_FAIRNESS = Fairness("none: any action may be postponed forever")
+"""Makes every run fair, including one that stops forever."""
 
 
-def without_fairness(stated: LivenessProperty) -> LivenessProperty:
+def without_fairness(prop: LivenessProperty) -> LivenessProperty:
     """Return a liveness property that assumes no fairness."""
-    return evolve(stated, fairness=NO_FAIRNESS)
+    return evolve(prop, fairness=NO_FAIRNESS)
 
 
 def is_owed(fairness: Fairness, action: Action) -> bool:
-    """Return whether a run must not put off an action for ever."""
+    """Return whether an action is weakly or strongly fair."""
     return (
         action.kind in fairness.weak
         or action.kind in fairness.strong
@@ -39,19 +39,22 @@ def is_owed(fairness: Fairness, action: Action) -> bool:
     )
 
 
-def _can_stutter(action: Action, world: World) -> bool:
+def _can_stutter(action: Action, state: World) -> bool:
     """Return whether fairness to an action can be satisfied without leaving a state."""
     stutter = action.stutter
-    return stutter is not None and stutter.is_possible(tuple(map(stutter.sees, world.locals)))
+    return stutter is not None and stutter.is_possible(tuple(map(stutter.sees, state.locals)))
 
 
 @frozen
 class Judgement:
-    """What a run shows: `standing` is ``violated``, ``undetermined`` or, if it shows nothing, None.
+    """The result of validating a run.
 
-    `finding` says what never comes about, or what a bound forbids before it could; `why_not`, if it shows
-    nothing, what is wrong with it. `returns` says of a lasso how the last state differs from that to which
-    it returns, if at all. A run that `starves` a message is fair to all others of its class.
+    Attributes:
+        status: ``violated``, ``undetermined``, or None if the run is not a counterexample.
+        finding: The message for either status.
+        reason: Why the run is not a counterexample.
+        returns: How the state changes per iteration of the loop, if at all.
+        starves: Whether the run is unfair because it starves a message.
     """
 
     standing: Standing | None
@@ -61,172 +64,172 @@ class Judgement:
     starves: bool = False
 
 
-def judge(system: System, stated: LivenessProperty, run: Sequence[Action], loop: int | None) -> Judgement:
-    """Judge a run: a lasso that returns to where it was after `loop` of its actions, or without a loop one
-    that a bound turns back.
-    """
-    worlds = states_of(system, run)
-    seen = [seen_by(stated, world.locals) for world in worlds]
-    lacks = [stated.lack(one) for one in seen]
+def judge(system: System, prop: LivenessProperty, run: Sequence[Action], loop: int | None) -> Judgement:
+    """Validate a lasso that repeats ``run[loop:]``, or, if `loop` is None, a run that ends at a bound."""
+    states = states_of(system, run)
+    projections = [seen_by(prop, state.locals) for state in states]
+    unmet = [prop.lack(projection) for projection in projections]
     if loop is None:
-        return _turned_back(system, stated, worlds[-1], _pending(stated, seen, lacks))
-    normal = normal_of(system)
-    if normal(worlds[-1]) != normal(worlds[loop]):
+        return _validate_pruned(system, prop, states[-1], _describe_pending(prop, projections, unmet))
+    normalize = normal_of(system)
+    if normalize(states[-1]) != normalize(states[loop]):
         return Judgement(None, why_not="its loop does not close")
-    finding = _finding(stated, seen, lacks, loop)
+    finding = _describe_violation(prop, projections, unmet, loop)
     if finding is None:
-        return Judgement(None, why_not=f"it satisfies {stated.name}")
-    renames = worlds[-1] != worlds[loop]
-    owed = _put_off(system, stated.fairness, worlds[loop:], run[loop:], renames=renames)
-    if owed is not None:
-        action, bounds = owed
-        forbids = f", which the bound on {' and '.join(sorted(bounds))} forbids" if bounds else ""
-        why_not = f"it is not fair: it puts off for ever that {action}{forbids}"
-        return Judgement(None, why_not=why_not, starves=action.message is not None)
+        return Judgement(None, why_not=f"it satisfies {prop.name}")
+    is_shifted = states[-1] != states[loop]
+    starvation = _find_starvation(system, prop.fairness, states[loop:], run[loop:], is_shifted=is_shifted)
+    if starvation is not None:
+        action, bounds = starvation
+        note = f", which the bound on {' and '.join(sorted(bounds))} prunes" if bounds else ""
+        reason = f"it is not fair: it never takes the step “{action}”{note}"
+        return Judgement(None, why_not=reason, starves=action.message is not None)
     returns = None
-    if system.quotient is not None and renames:
-        returns = system.quotient.told(worlds[loop], worlds[-1])
+    if system.quotient is not None and is_shifted:
+        returns = system.quotient.told(states[loop], states[-1])
     return Judgement("violated", finding, None, returns)
 
 
-def _turned_back(system: System, stated: LivenessProperty, last: World, pending: str | None) -> Judgement:
-    """Judge a run in whose last state, with the property pending, a bound forbids something that is owed."""
+def _validate_pruned(system: System, prop: LivenessProperty, last: World, pending: str | None) -> Judgement:
+    """Check that the property is still undecided in the last state, where a bound prunes a fair action."""
     if pending is None:
-        return Judgement(None, why_not="nothing is pending in its last state")
-    forbidden = {
-        str(action): beyond
-        for action, _, beyond in system.actions(last)
-        if beyond and is_owed(stated.fairness, action)
+        return Judgement(None, why_not="the property is already satisfied in its last state")
+    pruned = {
+        str(action): exceeded_bounds
+        for action, _, exceeded_bounds in system.actions(last)
+        if exceeded_bounds and is_owed(prop.fairness, action)
     }
-    if not forbidden:
-        return Judgement(None, why_not="no bound forbids what is owed in its last state")
-    first, *others = forbidden
+    if not pruned:
+        return Judgement(None, why_not="no bound prunes a fair action in its last state")
+    first, *others = pruned
     return Judgement(
         "undetermined",
         say(
-            "{pending} is not shown: the bound on {bounds} forbids what is owed then ({what})",
+            "{pending} is unknown: the bound on {bounds} prunes a fair action ({what})",
             pending=pending,
-            bounds=listed(sorted({name for beyond in forbidden.values() for name in beyond})),
+            bounds=listed(sorted({name for exceeded_bounds in pruned.values() for name in exceeded_bounds})),
             what=f"{first}, and {len(others)} more" if others else first,
         ),
     )
 
 
-def _pending(stated: LivenessProperty, seen: Sequence[Seen], lacks: Sequence[Lack]) -> str | None:
-    """Say what is pending after a run; None if nothing that comes after it can violate the property."""
-    here = f"after step {len(seen) - 1}" if len(seen) > 1 else "in the beginning"
-    is_there = lacks[-1] is None
-    match stated.when:
-        case When.EVENTUALLY if None in lacks:
+def _describe_pending(prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack]) -> str | None:
+    """Describe the open question after a run, or return None if no continuation can violate the property."""
+    when = f"after step {len(projections) - 1}" if len(projections) > 1 else "in the beginning"
+    goal_holds = unmet[-1] is None
+    match prop.when:
+        case When.EVENTUALLY if None in unmet:
             return None
-        case When.EVENTUALLY_ALWAYS if is_there:
-            return say("{here} the goal is there, and whether it stays", here=here)
-        case When.LEADS_TO if _triggered(stated, seen, lacks) is None:
-            return say("{here} nothing calls for the goal, and what comes next", here=here)
-        case When.ALWAYS_EVENTUALLY if is_there:
-            return say("{here} the goal is there, and whether it comes again", here=here)
-    return say("{here} {what}, and what comes next", here=here, what=lacks[-1])
+        case When.EVENTUALLY_ALWAYS if goal_holds:
+            return say("{here} the goal holds, and whether it keeps holding", here=when)
+        case When.LEADS_TO if _find_trigger(prop, projections, unmet) is None:
+            return say("{here} no trigger is pending, and what comes next", here=when)
+        case When.ALWAYS_EVENTUALLY if goal_holds:
+            return say("{here} the goal holds, and whether it holds again", here=when)
+    return say("{here} {what}, and what comes next", here=when, what=unmet[-1])
 
 
-def _triggered(
-    stated: LivenessProperty, seen: Sequence[Seen], lacks: Sequence[Lack]
+def _find_trigger(
+    prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack]
 ) -> tuple[int, str] | None:
-    """Return after which step what has triggered a property, since the goal was there for the last time."""
-    assert stated.trigger is not None, "what leads to something has a trigger"
-    for number in range(_lacking_since(lacks), len(seen)):
-        said = stated.trigger(seen[number])
-        if said is not None:
-            return number, said
+    """Return the step number and message of the first trigger since the goal last held."""
+    assert prop.trigger is not None, "a leads-to property has a trigger"
+    for number in range(_unmet_since(unmet), len(projections)):
+        trigger_message = prop.trigger(projections[number])
+        if trigger_message is not None:
+            return number, trigger_message
     return None
 
 
-def _lacking_since(lacks: Sequence[Lack]) -> int:
-    """Return the number of the state behind the last one in which the goal was there."""
-    return max((number for number, lack in enumerate(lacks, start=1) if lack is None), default=0)
+def _unmet_since(unmet: Sequence[Lack]) -> int:
+    """Return the index just after the last state in which the goal held."""
+    return max((number for number, message in enumerate(unmet, start=1) if message is None), default=0)
 
 
-def _finding(stated: LivenessProperty, seen: Sequence[Seen], lacks: Sequence[Lack], loop: int) -> Lack:
-    """Say what never comes about in a lasso, or None if it satisfies the property."""
-    is_left = None in lacks[loop:]
-    missing = next((lack for lack in lacks[loop:] if lack is not None), None)
-    if missing is None or (is_left and stated.when is not When.EVENTUALLY_ALWAYS):
+def _describe_violation(prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack], loop: int) -> Lack:
+    """Return the violation message of a lasso, or None if it satisfies the property.
+
+    Generated regression tests compare these messages exactly, so do not reword them.
+    """
+    reaches_goal = None in unmet[loop:]
+    missing = next((message for message in unmet[loop:] if message is not None), None)
+    if missing is None or (reaches_goal and prop.when is not When.EVENTUALLY_ALWAYS):
         return None
-    match stated.when:
+    match prop.when:
         case When.EVENTUALLY:
-            return None if None in lacks else _since(0, missing)
+            return None if None in unmet else _describe_since(0, missing)
         case When.ALWAYS_EVENTUALLY:
             return say("from some time on and for ever, {what}", what=missing)
-        case When.EVENTUALLY_ALWAYS if is_left:
+        case When.EVENTUALLY_ALWAYS if reaches_goal:
             return say("again and again, for ever, {what}", what=missing)
         case When.EVENTUALLY_ALWAYS:
-            return _since(_lacking_since(lacks), missing)
-    triggered = _triggered(stated, seen, lacks)
-    return None if triggered is None else _since(triggered[0], missing, triggered[1])
+            return _describe_since(_unmet_since(unmet), missing)
+    triggered = _find_trigger(prop, projections, unmet)
+    return None if triggered is None else _describe_since(triggered[0], missing, triggered[1])
 
 
-def _since(number: int, missing: str, trigger: str | None = None) -> str:
-    """Say from which step on something is missing for ever, and what else was so then."""
+def _describe_since(number: int, missing: str, trigger: str | None = None) -> str:
+    """Describe a goal that is never met from step `number` on, and its trigger."""
     if trigger in {None, missing}:
         since = (
             "from step {n} on and for ever, {what}" if number else "from the beginning and for ever, {what}"
         )
         return say(since, n=number, what=missing)
-    so = "after step {n} {what}, " if number else "in the beginning {what}, "
-    return say(so + "and from then on and for ever, {again}", n=number, what=trigger, again=missing)
+    prefix = "after step {n} {what}, " if number else "in the beginning {what}, "
+    return say(prefix + "and from then on and for ever, {again}", n=number, what=trigger, again=missing)
 
 
 Debt = tuple[Action, Collection[str]]
-"""What is owed and put off for ever, and which bounds forbid it."""
+"""A fair action that a loop never takes, and the bounds that prune it."""
 
 
-def _put_off(
-    system: System, fairness: Fairness, worlds: Sequence[World], run: Sequence[Action], *, renames: bool
+def _find_starvation(
+    system: System, fairness: Fairness, states: Sequence[World], run: Sequence[Action], *, is_shifted: bool
 ) -> Debt | None:
-    """Return what a loop owes and puts off for ever, what a bound forbids included; None if it is fair."""
-    lasting = None
-    if renames:
-        worlds, run, lasting = _turns(system, worlds, run)
-    moments = [
-        {action: beyond for action, _, beyond in system.actions(world) if is_owed(fairness, action)}
-        for world in worlds
+    """Return an action that a loop starves, or None if it is fair. Pruned actions count as enabled."""
+    persistent = None
+    if is_shifted:
+        states, run, persistent = _unroll(system, states, run)
+    enabled_by_state = [
+        {action: exceeded_bounds for action, _, exceeded_bounds in system.actions(state) if is_owed(fairness, action)}
+        for state in states
     ]
-    # Of the actions of one unit it is enough to take one.
-    units = [{one.unit or one for one in moment} for moment in moments]
-    taken = {one.unit or one for one in run}
-    for action in dict.fromkeys(action for moment in moments for action in moment):
+    # Taking any action of a unit satisfies the whole unit.
+    units = [{action.unit or action for action in enabled} for enabled in enabled_by_state]
+    taken = {action.unit or action for action in run}
+    for action in dict.fromkeys(action for enabled in enabled_by_state for action in enabled):
         unit = action.unit or action
-        is_due = action.kind in fairness.strong or all(unit in moment for moment in units)
-        stays = action.message is None or lasting is None or action.message in lasting
+        is_required = action.kind in fairness.strong or all(unit in enabled for enabled in units)
+        stays = action.message is None or persistent is None or action.message in persistent
         if (
-            is_due
+            is_required
             and stays
             and unit not in taken
-            and not any(_can_stutter(action, world) for world in worlds)
+            and not any(_can_stutter(action, state) for state in states)
         ):
-            return action, {name for moment in moments for name in moment.get(action, ())}
+            return action, {name for enabled in enabled_by_state for name in enabled.get(action, ())}
     return None
 
 
-def _turns(
-    system: System, worlds: Sequence[World], run: Sequence[Action]
+def _unroll(
+    system: System, states: Sequence[World], run: Sequence[Action]
 ) -> tuple[Sequence[World], Sequence[Action], set[Message]]:
-    """Repeat a loop that renames: return its states, its actions, and the messages that last for ever.
+    """Unroll a loop that closes only under the quotient. Return states, actions and persistent messages.
 
-    In each turn the actions have the same places among the candidates (`seatrial.checker.search.runs`), and
-    so have the messages of the state that it begins in. A message that lasts for a turn is, in the next, in
-    the place of another, to which is done what was done to that. So one that lasts for more turns than there
-    are places lasts for ever: what is in flight in each of so many turns, one that was sent again under the
-    same name included. The first turn does not count: a message may be there for the first time.
+    Every iteration treats the action and the message at a given index alike (see `runs`). A message that
+    survives an iteration moves to another index, so one that survives more iterations than there are messages
+    stays in flight forever. A message that is resent with the same value counts as surviving. The original
+    iteration is excluded, because a message may first appear in it.
     """
-    places = [place_of(system, world, action) for world, action in zip(worlds, run, strict=False)]
-    turns: list[list[World]] = []
+    indices = [place_of(system, state, action) for state, action in zip(states, run, strict=False)]
+    iterations: list[list[World]] = []
     actions: list[Action] = []
-    world = worlds[-1]
-    for _ in range(len(world.messages) + 2):
-        turns.append([])
-        for place in places:
-            turns[-1].append(world)
-            action, world = take(system, world, place)
+    state = states[-1]
+    for _ in range(len(state.messages) + 2):
+        iterations.append([])
+        for index in indices:
+            iterations[-1].append(state)
+            action, state = take(system, state, index)
             actions.append(action)
-    lasting = [{message for world in turn for message in world.messages} for turn in turns]
-    return [world for turn in turns for world in turn], actions, set.intersection(*lasting)
+    persistent = [{message for state in iteration for message in state.messages} for iteration in iterations]
+    return [state for iteration in iterations for state in iteration], actions, set.intersection(*persistent)

@@ -1,22 +1,18 @@
-"""Settling liveness properties: whether each holds in every fair run of an exhausted space.
+"""Decide whether each liveness property holds in every fair run of a complete state graph.
 
-A liveness property is violated where a fair run can stay for ever without its goal: see `_where`. What only a
-bound forbids is decided so:
+Bounds prune transitions, so there are three outcomes:
 
-1. What is forbidden counts as enabled: a run that puts it off for ever is not fair, as without the bound
-   it would have to go on. A lasso that is fair even so is fair with and without the bounds: the property is
-   *violated*.
-2. If there is none, but a run gets to a state in which a bound forbids something that is owed, while the
-   property is open, then what comes of that run the space does not show: it is *undetermined*. The shortest
-   such run is shown, and `judge` says what was owed, and which bound forbade it.
-3. Else it *holds*: every fair run that stays within the bounds satisfies it, and none is turned back
-   by a bound from what it owes while the property is open.
+1. *Violated*: a fair lasso violates the property. Pruned actions count as enabled, so the lasso is fair
+   both with and without the bounds.
+2. *Undetermined*: there is no such lasso, but a bound prunes a fair action while the property could still
+   be violated. The shortest run to that state is reported, with the action and the bound.
+3. *Holds*: neither of these occurs.
 
-`eventually` is open until the goal is reached. The others are open for ever: whatever a finite run has
-shown, what comes after it can violate them.
+An `eventually` property can no longer be violated once its goal is reached. The other kinds can be violated
+after any finite run.
 
-What is not owed (a crash, a request, where the fairness does not name them) a bound may forbid, as it may
-for a safety property: how much of it there is, is an assumption of the scenario, not a debt of the system.
+Pruning an action without fairness, such as a crash, does not make a property undetermined. As for safety,
+that bound is an assumption of the scenario.
 """
 
 from collections.abc import Sequence
@@ -27,10 +23,7 @@ from typing import Any
 import numpy as np
 from attrs import evolve, frozen
 
-from seatrial.checker.search.budget import (
-    Budget,
-    LimitReached,
-)
+from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.liveness.fairness import (
     NOT_FAIR,
     Owed,
@@ -48,59 +41,54 @@ from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import Goal, Lack, LivenessProperty, When
 
-RENAMED = (
-    "{}: with renamed states, what is owed to each message could not be told from what is owed to all of its "
-    "class"
-)
-"""What stops a search under a quotient."""
+RENAMED = "{}: fairness to individual messages could not be decided on the quotient of the state space"
 
 
 def settle(
     result: Result, graph: Graph, liveness: Sequence[LivenessProperty], limits: Limits = Limits()
 ) -> Result:
-    """Return the result of a search that exhausted a space, with each liveness property settled.
+    """Add the status of each liveness property to the result of a complete search.
 
-    The first that is violated, else the first that is undetermined, is shown by a run. If one cannot be
-    settled it is unchecked, and the result incomplete.
+    The reported run is for the first violated property, or else the first undetermined one. Without either, a
+    property that cannot be decided makes the result incomplete.
     """
-    began = monotonic()
-    shown: dict[str, Violation] = {}
-    answers: dict[str, tuple[Answer, Violation | None]] = {
-        stated.name: (Answer("unchecked"), None) for stated in liveness
+    started = monotonic()
+    counterexamples: dict[str, Violation] = {}
+    outcomes: dict[str, tuple[Answer, Violation | None]] = {
+        prop.name: (Answer("unchecked"), None) for prop in liveness
     }
     budget, stopped_by = Budget(limits), None
     try:
-        for stated in liveness:
-            answers[stated.name] = budget.call(partial(_settled, graph, stated))
+        for prop in liveness:
+            outcomes[prop.name] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
         stopped_by = f"{error}, during liveness analysis"
-    for answer, violation in answers.values():
+    for outcome, violation in outcomes.values():
         if violation is not None:
-            shown.setdefault(answer.standing, violation)
-    standing = {name: answer.standing for name, (answer, _) in answers.items()}
-    open_ones = [name for name, said in standing.items() if said == "unchecked"]
-    worst = next((one for one in (Verdict.VIOLATED, Verdict.UNDETERMINED) if one.value in shown), None)
+            counterexamples.setdefault(outcome.standing, violation)
+    statuses = {name: outcome.standing for name, (outcome, _) in outcomes.items()}
+    unchecked = [name for name, status in statuses.items() if status == "unchecked"]
+    worst = next((verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples), None)
     return evolve(
         result,
-        verdict=worst or (Verdict.INCOMPLETE if open_ones else result.verdict),
-        violation=None if worst is None else shown[worst.value],
-        violated=tuple(sorted(name for name, said in standing.items() if said == "violated")),
-        liveness=standing,
-        uncalled=tuple(name for name, (answer, _) in answers.items() if not answer.was_called_for),
-        stopped_by=(stopped_by or RENAMED.format(" and ".join(open_ones)))
-        if open_ones
+        verdict=worst or (Verdict.INCOMPLETE if unchecked else result.verdict),
+        violation=None if worst is None else counterexamples[worst.value],
+        violated=tuple(sorted(name for name, status in statuses.items() if status == "violated")),
+        liveness=statuses,
+        uncalled=tuple(name for name, (outcome, _) in outcomes.items() if not outcome.was_called_for),
+        stopped_by=(stopped_by or RENAMED.format(" and ".join(unchecked)))
+        if unchecked
         else result.stopped_by,
-        seconds=result.seconds + monotonic() - began,
+        seconds=result.seconds + monotonic() - started,
     )
 
 
 @frozen
 class Answer:
-    """How a liveness property stands, and what shows it.
+    """The status of a liveness property, with a `run` of transition indices as evidence.
 
-    That is a `run`, by the numbers of its steps. It is a lasso if it returns to where it was after `loop`
-    steps; else a bound turns it back. What nothing ever triggered was not called for: it holds, and that says
-    little.
+    The run repeats ``run[loop:]``, or ends at a bound if `loop` is None. A property that was never triggered
+    holds vacuously.
     """
 
     standing: Standing
@@ -109,111 +97,110 @@ class Answer:
     was_called_for: bool = True
 
 
-def _settled(graph: Graph, stated: LivenessProperty) -> tuple[Answer, Violation | None]:
-    """Return how a liveness property stands, and the run that shows it, as the model has it.
+def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[Answer, Violation | None]:
+    """Return the status of a property and its validated counterexample, if any.
 
-    Under a quotient nothing says which message of one turn of a loop is which of the next. So what is owed
-    to each is first owed to its class (see `unit_key`), then to what has its name in the renamed states,
-    then to none. A run that one of these finds is shown if the model, following each message, finds that
-    none is put off. That there is none is the answer where classes are as fair as messages, or nothing was
-    owed.
+    A quotient loses the identity of messages between loop iterations, so message fairness is approximated:
+    per class, then per representative action, then not at all. A counterexample is accepted only if
+    validation, which tracks each message, finds it fair. The absence of one is conclusive only if
+    `classes_are_fair`, or if no message fairness was assumed.
     """
-    renames = graph.system.quotient is not None
-    graph = with_stuttering(graph, stated)
-    for to in (Owed.CLASSES, Owed.ACTIONS, Owed.NO_MESSAGES) if renames else (Owed.ACTIONS,):
-        answer = answer_of(graph, stated, to)
-        if answer.standing == "holds" and to is Owed.CLASSES and classes_are_fair(graph, stated.fairness):
+    has_quotient = graph.system.quotient is not None
+    graph = with_stuttering(graph, prop)
+    for granularity in (Owed.CLASSES, Owed.ACTIONS, Owed.NO_MESSAGES) if has_quotient else (Owed.ACTIONS,):
+        outcome = answer_of(graph, prop, granularity)
+        if outcome.standing == "holds" and granularity is Owed.CLASSES and classes_are_fair(graph, prop.fairness):
             break
-        violation = _shown(graph, stated, answer)
+        violation = _validated_counterexample(graph, prop, outcome)
         if violation is not None:
-            return answer, violation
-    return answer if answer.standing == "holds" else evolve(answer, standing="unchecked"), None
+            return outcome, violation
+    return outcome if outcome.standing == "holds" else evolve(outcome, standing="unchecked"), None
 
 
-def _shown(graph: Graph, stated: LivenessProperty, answer: Answer) -> Violation | None:
-    """Return the run that shows an answer, by the model's word; None if there is none that is fair."""
-    if answer.standing == "holds":
+def _validated_counterexample(graph: Graph, prop: LivenessProperty, outcome: Answer) -> Violation | None:
+    """Lift a run from the graph and validate it. Return None if there is none or it starves a message."""
+    if outcome.standing == "holds":
         return None
-    actions = (graph.actions[graph.labels[step]] for step in answer.run)
+    actions = (graph.actions[graph.labels[step]] for step in outcome.run)
     run = lifted(graph.system, [action for action in actions if action.parts])  # stuttering is not a step
-    said = judge(graph.system, stated, run, answer.loop)
-    if said.starves:
+    validation = judge(graph.system, prop, run, outcome.loop)
+    if validation.starves:
         return None
-    assert said.standing == answer.standing, f"the model does not confirm what was found: {said}"
-    assert said.finding is not None
-    return Violation(stated.name, said.finding, run, answer.loop, said.returns)
+    assert validation.standing == outcome.standing, f"the counterexample is invalid: {validation}"
+    assert validation.finding is not None
+    return Violation(prop.name, validation.finding, run, outcome.loop, validation.returns)
 
 
-def answer_of(graph: Graph, stated: LivenessProperty, to: Owed = Owed.ACTIONS) -> Answer:
-    """Return how a liveness property stands on a graph, with fairness owed `to` something."""
-    where = _where(graph, stated)
-    units = units_of(graph, stated.fairness, to)
-    owed = _forbidden(graph, units)
-    part_of = fair_parts(graph, units, where.region, owed=owed, visit=where.visit)
-    found = path(graph, part_of >= 0, where.begin, where.region)
+def answer_of(graph: Graph, prop: LivenessProperty, granularity: Owed = Owed.ACTIONS) -> Answer:
+    """Decide a property on the graph alone, without validating the counterexample."""
+    condition = _violation_condition(graph, prop)
+    units = units_of(graph, prop.fairness, granularity)
+    pruned = _pruned_units(graph, units)
+    component = fair_parts(graph, units, condition.region, owed=pruned, visit=condition.visit)
+    found = path(graph, component >= 0, condition.origins, condition.region)
     if found is not None:
         entry, stem = found
-        loop = Loops(graph, units, part_of == part_of[entry], owed, where.visit).at(entry)
+        loop = Loops(graph, units, component == component[entry], pruned, condition.visit).at(entry)
         return Answer("violated", (*stem, *loop), len(stem))
-    turned_back = np.zeros(graph.size, bool)
-    turned_back[owed[:, 0]] = True
-    found = path(graph, turned_back, np.zeros(1, np.int64), where.open) if len(owed) else None
+    is_at_bound = np.zeros(graph.size, bool)
+    is_at_bound[pruned[:, 0]] = True
+    found = path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided) if len(pruned) else None
     if found is not None:
         return Answer("undetermined", tuple(found[1]))
-    return Answer("holds", was_called_for=where.is_called_for)
+    return Answer("holds", was_called_for=condition.is_triggered)
 
 
 @frozen(eq=False)
-class _Where:
-    """Where a property is violated: by runs that, from a state of `begin`, stay within `region` for ever.
+class _ViolationCondition:
+    """A run violates a property if it reaches one of `origins` and then stays in `region` forever.
 
-    They visit one of the states of `visit` again and again, if that is not None. The property is open as long
-    as a run from the initial state stays within `open`.
+    If `visit` is given, it must also visit one of those states infinitely often. A violation remains possible
+    while the run has stayed within `undecided` since the initial state.
     """
 
-    begin: Array
+    origins: Array
     region: Array
-    open: Array
+    undecided: Array
     visit: Array | None = None
-    is_called_for: bool = True
+    is_triggered: bool = True
 
 
-def _where(graph: Graph, stated: LivenessProperty) -> _Where:
-    lacking = ~graph.ask(stated, _saying(stated, stated.lack))
+def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCondition:
+    unmet = ~graph.ask(prop, _type_checked(prop, prop.lack))
     everywhere = np.ones(graph.size, bool)
     initial = np.zeros(1, np.int64)
-    match stated.when:
+    match prop.when:
         case When.EVENTUALLY:
-            return _Where(initial, lacking, lacking)
+            return _ViolationCondition(initial, unmet, unmet)
         case When.ALWAYS_EVENTUALLY:
             # Any path leads into the region: all that matters is where the run stays.
-            return _Where(np.arange(graph.size), lacking, everywhere)
+            return _ViolationCondition(np.arange(graph.size), unmet, everywhere)
         case When.EVENTUALLY_ALWAYS:
-            return _Where(initial, everywhere, everywhere, visit=lacking)
+            return _ViolationCondition(initial, everywhere, everywhere, visit=unmet)
         case When.LEADS_TO:
-            assert stated.trigger is not None, "what leads to something has a trigger"
-            triggered = ~graph.ask(stated, _saying(stated, stated.trigger))
-            begin = np.flatnonzero(triggered & lacking)
-            return _Where(begin, lacking, everywhere, is_called_for=bool(triggered.any()))
+            assert prop.trigger is not None, "a leads-to property has a trigger"
+            triggered = ~graph.ask(prop, _type_checked(prop, prop.trigger))
+            origins = np.flatnonzero(triggered & unmet)
+            return _ViolationCondition(origins, unmet, everywhere, is_triggered=bool(triggered.any()))
 
 
-def _saying(stated: LivenessProperty, goal: Goal) -> Goal:
-    """Return a function of a property that returns a sentence or None, or raises WrongUsage."""
+def _type_checked(prop: LivenessProperty, goal: Goal) -> Goal:
+    """Wrap a goal or trigger to raise WrongUsage unless it returns a string or None."""
 
-    def answer(seen: tuple[Any, ...]) -> Lack:
-        said = goal(seen)
-        if said is not None and not isinstance(said, str):
+    def checked(projection: tuple[Any, ...]) -> Lack:
+        message = goal(projection)
+        if message is not None and not isinstance(message, str):
             raise WrongUsage(
-                f"{stated.name} returned {said!r} (expected None, or a sentence on what is lacking; as a "
-                "trigger, on what calls for it)"
+                f"{prop.name} returned {message!r}; return None, or a message that describes the unmet "
+                "goal (in a trigger, the triggering condition)"
             )
-        return said
+        return message
 
-    return answer
+    return checked
 
 
-def _forbidden(graph: Graph, units: Units) -> Array:
-    """Return the pairs (state, unit) of owed actions that a bound forbids, in the order of the states."""
+def _pruned_units(graph: Graph, units: Units) -> Array:
+    """Return the (state, unit) pairs of fair actions pruned by a bound, sorted by state."""
     unit = units.of_action[graph.forbidden[:, 1]]
     pairs = np.stack([graph.forbidden[:, 0], unit.astype(np.int64)], axis=1)[unit != NOT_FAIR]
     ordered: Array = pairs[np.argsort(pairs[:, 0], kind="stable")]

@@ -35,6 +35,6 @@ def _states(graph: Graph, prop: LivenessProperty, stutter: Stutter) -> Array:
     """Return the states in which stuttering is possible."""
     view = evolve(prop, of=object, sees=stutter.sees)
     is_possible = graph.ask(
-        view, lambda seen: None if stutter.is_possible(seen) else "every choice has an effect"
+        view, lambda projection: None if stutter.is_possible(projection) else "every choice has an effect"
     )
     return np.flatnonzero(is_possible).astype(np.int32)

@@ -1,0 +1,121 @@
+"""Start the compiled engine, locally or on a cluster.
+
+This module imports NumPy and the kernels, so `engines` loads it only when a search needs it.
+"""
+
+import os
+import sys
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+from logging import getLogger
+from pathlib import Path
+from subprocess import DEVNULL, Popen
+from typing import TYPE_CHECKING
+
+from attrs import evolve, frozen
+
+from seatrial.checker.search.budget import clock, memory_limit
+from seatrial.checker.search.cluster.head import Head
+from seatrial.checker.search.cluster.machines import Machines
+from seatrial.checker.search.cluster.node import Problem
+from seatrial.checker.search.compiled.kernels import are_shared, is_kept
+from seatrial.checker.search.compiled.search import search
+from seatrial.checker.search.compiled.store.disk import ALL, Disk
+from seatrial.checker.search.compiled.symmetry import MANY, how_many
+from seatrial.checker.search.folder import Folder
+from seatrial.checker.search.verdict import Limits, Result, Tell
+from seatrial.core.cache import cache
+from seatrial.core.errors import WrongUsage
+from seatrial.core.platform import usable_memory
+from seatrial.core.property import Property
+from seatrial.core.system import System
+
+if TYPE_CHECKING:
+    from seatrial.checker.search.liveness.graph import Graph
+
+
+@frozen
+class CompiledBackend:
+    """The compiled engine, configured by the fields of an `Engine`."""
+
+    workers: int
+    symmetric: bool
+    checkpoint: Folder | None
+    cluster: str | None
+    build_model: Callable[[], tuple[System, Sequence[Property]]] | None
+
+    def search(
+        self, system: System, properties: Sequence[Property], limits: Limits, on_progress: Tell, until: str | None
+    ) -> Result:
+        """Implement `Engine.search`."""
+        if self.symmetric and how_many(system) > MANY:
+            getLogger("seatrial").warning(
+                "--symmetry applies %s permutations to every value here: above %s, it saves memory but "
+                "rarely time",
+                f"{how_many(system):,}",
+                MANY,
+            )
+        warm(system, properties)
+        store, limits = self._open_store(limits)
+        if self.cluster is not None:
+            problem = Problem(system, properties, self.symmetric)
+            machines = self._connect(self.cluster, problem)
+            return Head(problem, limits, on_progress, machines, until=until, store=store).run()
+        return search(
+            system, properties, limits, on_progress, until, symmetric=self.symmetric, workers=self.workers, store=store
+        )
+
+    def explore(
+        self, system: System, properties: Sequence[Property], limits: Limits, on_progress: Tell
+    ) -> "tuple[Result, Graph | None]":
+        """Implement `Engine.explore`."""
+        from seatrial.checker.search.compiled.graph import explored  # noqa: PLC0415  # SciPy is slow to import
+
+        warm(system, properties)
+        store, limits = self._open_store(limits)
+        return explored(system, properties, limits, on_progress, workers=self.workers, store=store)
+
+    def _connect(self, address: str, problem: Problem) -> Machines:
+        try:
+            from seatrial.checker.search.cluster.on_ray import OnRay  # noqa: PLC0415  # Ray is optional
+        except ModuleNotFoundError as error:
+            raise WrongUsage(
+                f"invalid --cluster: {error.name} is not installed. Run: pip install 'seatrial[cluster]'"
+            ) from error
+        assert self.build_model is not None, "a distributed search needs build_model"
+        kinds = tuple((prop.name, prop.kind) for prop in problem.properties)
+        return OnRay(address, partial(problem.again, self.build_model, kinds, symmetric=problem.symmetric))
+
+    def _open_store(self, limits: Limits) -> tuple[Disk | None, Limits]:
+        """Open the checkpoint's store, if any. The memory limit then becomes its spill threshold."""
+        if self.checkpoint is None:
+            return None, limits
+        if self.cluster is not None:
+            return Disk(self.checkpoint, ALL), limits
+        # The store must spill well before the limit at which the search would stop.
+        memory = min(memory_limit(limits.memory), usable_memory() * 3 // 4)
+        return Disk(self.checkpoint, memory), evolve(limits, memory=None)
+
+
+def warm(system: System, properties: Sequence[Property]) -> None:
+    """Compile the kernels unless they are cached, so that compilation does not count as search time."""
+    if is_kept("expand"):
+        return
+    # The expand kernel takes as long to compile as all the others, which a subprocess compiles meanwhile.
+    script = "from seatrial.checker.search.compiled.expansion import compile_others; compile_others()"
+    # In the user's directory, a file such as queue.py would shadow the standard library.
+    directory = Path(__file__).parents[3]
+    environment = os.environ | {"SEATRIAL_CACHE_DIR": str(cache()), "SEATRIAL_KERNELS": "native"}
+    child = None
+    if are_shared():
+        with suppress(OSError):  # then this process compiles them all
+            child = Popen([sys.executable, "-c", script], cwd=directory, env=environment, stderr=DEVNULL)  # noqa: S603
+    try:
+        is_interrupted = search(system, properties, Limits(depth=1)).interrupted
+    finally:
+        if child is not None:
+            with clock.paused():
+                child.wait()
+    if is_interrupted:
+        raise KeyboardInterrupt
