@@ -36,7 +36,8 @@ def _lines(narrative: Narrative) -> Iterator[str]:
     last = narrative.moments[-1].number
     for moment in narrative.moments:
         if moment.same_as is None:
-            yield f"    {_node(moment)} [label={_state_label(narrative, moment)}{_node_style(narrative, moment, last)}];"
+            style = _node_style(narrative, moment, last)
+            yield f"    {_node(moment)} [label={_state_label(narrative, moment)}{style}];"
     for moment in narrative.steps():
         before = narrative.moments[moment.number - 1]
         color = ", color=red, fontcolor=red" if moment.wrong_answers else ""
@@ -66,7 +67,8 @@ def _correct_run(narrative: Narrative) -> Iterator[str]:
         node = f"h{moment.number}"
         yield f"    {node} [label={_state_label(narrative, moment)}, style=dashed, color=blue];"
         if before is not None:
-            yield f"    {before} -> {node} [label={_step_label(moment)}, style=dashed, color=blue, fontcolor=blue];"
+            label = _step_label(moment)
+            yield f"    {before} -> {node} [label={label}, style=dashed, color=blue, fontcolor=blue];"
         before = node
     if divergence.stopped_at is not None and before is not None:
         label = f"step {divergence.stopped_at} cannot be taken: {divergence.why}"
@@ -80,7 +82,9 @@ def _node(moment: Moment) -> str:
 
 def _state_label(narrative: Narrative, moment: Moment) -> str:
     """Return a label: each process on a line of its own, aligned to the left."""
-    visible = [process for process in narrative.processes if not process.background] or list(narrative.processes)
+    visible = [process for process in narrative.processes if not process.background] or list(
+        narrative.processes
+    )
     lines = [f"{process.name}: {moment.state(process.id).summary}" for process in visible]
     return quoted("\n".join(lines), "\\l")
 

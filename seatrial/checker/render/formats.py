@@ -19,7 +19,9 @@ if TYPE_CHECKING:
     from seatrial.checker.render.html.words import Caption
 
 
-def shown(replayed: Replay, format_name: str, language: str | None = None, claim: "Caption | None" = None) -> str:
+def shown(
+    replayed: Replay, format_name: str, language: str | None = None, claim: "Caption | None" = None
+) -> str:
     """Render a replayed trace in one of the `TRACE_FORMATS`.
 
     For HTML, `language` overrides the browser's, and `claim` is a caption shown above the trace.

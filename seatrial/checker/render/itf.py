@@ -26,7 +26,10 @@ def trace_itf(replayed: Replay) -> Json:
     for index, action in enumerate([None, *replayed.run]):
         if action is not None:
             global_state = system.step(global_state, action)[0]  # type: ignore[index]  # it was replayed
-        values = [*(_encode(local, description) for local in global_state.locals), _bag(global_state.messages, description)]
+        values = [
+            *(_encode(local, description) for local in global_state.locals),
+            _bag(global_state.messages, description),
+        ]
         meta: dict[str, Json] = {"index": index}
         state = {"#meta": meta, **dict(zip(variables, values, strict=True))}
         state[ACTION] = "init" if action is None else action.kind
@@ -49,7 +52,11 @@ def _description(replayed: Replay) -> str:
     """Return the violation message, with a notice if it no longer reproduces."""
     trace, reproduces = replayed.trace, replayed.finding is not None
     text = phrases.found(trace.finding, is_there=reproduces)
-    return text if reproduces else f"{text}. {phrases.no_longer(trace.property, replayed.kind, replayed.why_gone)}"
+    return (
+        text
+        if reproduces
+        else f"{text}. {phrases.no_longer(trace.property, replayed.kind, replayed.why_gone)}"
+    )
 
 
 def _status(replayed: Replay) -> str:

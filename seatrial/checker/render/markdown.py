@@ -116,7 +116,9 @@ def _end(narrative: Narrative) -> Iterator[str]:
     yield escaped(phrases.sentence(divergence))
     if narrative.divergence.differences:
         yield ""
-        yield from (f"- {escaped(phrases.contrast(difference))}" for difference in narrative.divergence.differences)
+        yield from (
+            f"- {escaped(phrases.contrast(difference))}" for difference in narrative.divergence.differences
+        )
     continuation = phrases.goes_on(narrative)
     if continuation is not None:
         yield ""

@@ -38,7 +38,8 @@ def mistake(deviation: WrongAnswer) -> str:
 def contrast(difference: Difference) -> str:
     """Compare a field's value in the correct and the mutated run."""
     colon = ":" if difference.correct == NONE else ""  # "elected in terms: none", but "role candidate"
-    return f"{difference.process}: {difference.what}{colon} {difference.correct} (with the mutant: {difference.mutated})"
+    field = f"{difference.process}: {difference.what}{colon}"
+    return f"{field} {difference.correct} (with the mutant: {difference.mutated})"
 
 
 def diverges(narrative: Narrative) -> str | None:
@@ -85,7 +86,9 @@ def prevented(narrative: Narrative) -> Iterator[str]:
     first, *more = dict.fromkeys(action.sentence for action in narrative.prevented)
     others = f" ({len(more)} more: {'; '.join(more)})" if more else ""
     yield f"the correct rule would enable: {first}{others}"
-    yield from dict.fromkeys(mistake(deviation) for action in narrative.prevented for deviation in action.wrong_answers)
+    yield from dict.fromkeys(
+        mistake(deviation) for action in narrative.prevented for deviation in action.wrong_answers
+    )
 
 
 def opening(kind: Kind | None, loop: int | None, *, is_there: bool = True) -> str:
@@ -107,7 +110,9 @@ def title(narrative: Narrative) -> str:
     return f"{narrative.id}: {found(narrative.finding, is_there=narrative.is_there)}"
 
 
-def about(name: str, description: str, cites: str, kind: Kind | None, loop: int | None, *, is_there: bool) -> str:
+def about(
+    name: str, description: str, cites: str, kind: Kind | None, loop: int | None, *, is_there: bool
+) -> str:
     """Describe the property and its source, with the outcome if the trace still reproduces it."""
     outcome = shows(name, kind, loop) if is_there else f"it is about {'a ' if name == DEADLOCK else ''}{name}"
     return f"{outcome}: “{description}”{cited(cites)}" if description else outcome

@@ -79,7 +79,9 @@ def _merged(left: Clock, right: Clock) -> Clock:
 def _text(moment: Moment, process: str) -> str:
     """Describe a step on one line, with its rule deviations and violations."""
     parts = [f"{moment.number}. {moment.sentence}"]
-    parts += [phrases.mistake(deviation) for deviation in moment.wrong_answers if deviation.process == process]
+    parts += [
+        phrases.mistake(deviation) for deviation in moment.wrong_answers if deviation.process == process
+    ]
     if process == moment.actors[-1:][0] if moment.actors else True:
         parts += map(phrases.violated_here, phrases.breaks(moment))
     return " ".join("; ".join(parts).split())

@@ -46,7 +46,12 @@ class CompiledBackend:
     build_model: Callable[[], tuple[System, Sequence[Property]]] | None
 
     def search(
-        self, system: System, properties: Sequence[Property], limits: Limits, on_progress: Tell, until: str | None
+        self,
+        system: System,
+        properties: Sequence[Property],
+        limits: Limits,
+        on_progress: Tell,
+        until: str | None,
     ) -> Result:
         """Implement `Engine.search`."""
         if self.symmetric and how_many(system) > MANY:
@@ -63,7 +68,14 @@ class CompiledBackend:
             machines = self._connect(self.cluster, problem)
             return Head(problem, limits, on_progress, machines, until=until, store=store).run()
         return search(
-            system, properties, limits, on_progress, until, symmetric=self.symmetric, workers=self.workers, store=store
+            system,
+            properties,
+            limits,
+            on_progress,
+            until,
+            symmetric=self.symmetric,
+            workers=self.workers,
+            store=store,
         )
 
     def explore(

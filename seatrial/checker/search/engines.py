@@ -42,7 +42,9 @@ class Engine:
 
     def __attrs_post_init__(self) -> None:
         if self.name == REFERENCE and (self.workers != 1 or self.symmetric):
-            raise WrongUsage("--workers and --symmetry require the compiled engine. Remove --engine reference.")
+            raise WrongUsage(
+                "--workers and --symmetry require the compiled engine. Remove --engine reference."
+            )
         if self.cluster is not None and self.workers != 1:
             raise WrongUsage("--cluster uses all free cores of the cluster. Remove --workers.")
 

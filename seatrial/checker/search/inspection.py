@@ -110,7 +110,9 @@ class Inspector:
         return self._evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
 
     def _evaluate_step(self, before: Local, after: Local) -> Observations:
-        properties = [prop for prop in self._by_shape[Shape.STEP] if not (prop.skips and prop.skips(before, after))]
+        properties = [
+            prop for prop in self._by_shape[Shape.STEP] if not (prop.skips and prop.skips(before, after))
+        ]
         return self._evaluate(properties, (before, after), before, after)
 
     def _evaluate_message(self, message: Message) -> Observations:

@@ -115,7 +115,9 @@ def converter() -> "Converter":
 
     json_converter = make_converter()
     json_converter.register_structure_hook(Count, number)
-    json_converter.register_structure_hook(Count | None, lambda value, _: None if value is None else number(value, int))
+    json_converter.register_structure_hook(
+        Count | None, lambda value, _: None if value is None else number(value, int)
+    )
     json_converter.register_structure_hook(float, number)
     json_converter.register_structure_hook_func(is_run, lambda *_: ())
     json_converter.register_unstructure_hook_func(is_run, lambda _: [])

@@ -56,7 +56,9 @@ def usual_weights(system: System) -> dict[str, float]:
     """
     initial = system.initial()
     successors = ((action.kind, system.step(initial, action)) for action in system.candidates(initial))
-    return {kind: SELDOM for kind, after in successors if after and _consumes_bound(system, initial, after[0])}
+    return {
+        kind: SELDOM for kind, after in successors if after and _consumes_bound(system, initial, after[0])
+    }
 
 
 def _consumes_bound(system: System, before: World, after: World) -> bool:

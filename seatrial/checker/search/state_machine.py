@@ -125,7 +125,9 @@ class Machine(RuleBasedStateMachine):
         """Return the maximum length of a burst that includes this action."""
         message = action.message if action.consumes else None
         is_delivery = message is not None and message.destination in dict(action.parts)
-        return self.bursts.get(action.kind) or (DELIVERY_BURST if is_delivery else self.leading_bursts.get(action.kind, DEFAULT_BURST))
+        return self.bursts.get(action.kind) or (
+            DELIVERY_BURST if is_delivery else self.leading_bursts.get(action.kind, DEFAULT_BURST)
+        )
 
     def offers(self, state: World, kind: str) -> list[Action]:
         """Return the enabled actions of one kind that keep within the bounds."""
@@ -143,7 +145,10 @@ class Machine(RuleBasedStateMachine):
         type(self).on_run_end(run)
 
     def _check_properties(self, before: World) -> None:
-        for observation in (*self.inspector.of_step(before, self.world), *self.inspector.of_world(self.world)):
+        for observation in (
+            *self.inspector.of_step(before, self.world),
+            *self.inspector.of_world(self.world),
+        ):
             if observation.is_violation:
                 raise Violated(Violation(observation.stated.name, observation.finding, tuple(self.actions)))
             self.witnesses.add(observation.stated.name)
@@ -169,7 +174,7 @@ def machine_of(
     name: str = "SeaTrial",
     rests: Mapping[str, int] | None = None,
     bursts: Mapping[str, int] | None = None,
-    on_run_end: Callable[[Run], None] = lambda _: None,
+    ended: Callable[[Run], None] = lambda _: None,
 ) -> type[Machine]:
     """Return a state machine class with one rule per action kind.
 
@@ -189,7 +194,7 @@ def machine_of(
         "inspector": Inspector(properties, refuses=True),
         "bursts": dict(bursts or {}),
         "leading_bursts": dict(zip(kinds, LEADING_BURSTS, strict=False)),
-        "on_run_end": staticmethod(on_run_end),
+        "on_run_end": staticmethod(ended),
         "begin": initialize(rests=cooldowns)(Machine.begin),
     }
     for index, kind in enumerate(kinds):

@@ -60,7 +60,9 @@ def told(value: Any) -> str:
     if value is None or isinstance(value, bool):
         return str(value)
     if attrs.has(type(value)) and "__str__" not in vars(type(value)):
-        names = [field.name for field in attrs.fields(type(value)) if field.eq and not field.name.endswith("_")]
+        names = [
+            field.name for field in attrs.fields(type(value)) if field.eq and not field.name.endswith("_")
+        ]
         return in_a_row((name, told(getattr(value, name))) for name in names)
     return short(words(value)) or "nothing"
 
@@ -99,7 +101,9 @@ def mismatch(value: Any, expected: Any) -> str | None:
     from typeguard import CollectionCheckStrategy, ForwardRefPolicy, TypeCheckError, check_type  # noqa: PLC0415
 
     # A mutant may add its own records to a set, for example to count a vote twice.
-    plain = frozenset(item for item in value if not attrs.has(type(item))) if type(value) is frozenset else value
+    plain = (
+        frozenset(item for item in value if not attrs.has(type(item))) if type(value) is frozenset else value
+    )
     try:
         if isinstance(value, bool) and expected in {int, float}:
             raise TypeCheckError("")  # noqa: TRY301  # to Python, a bool is an int

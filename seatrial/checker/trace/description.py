@@ -26,7 +26,11 @@ def parts_of(
     if monitor is not None:
         monitor.taken()  # discard deviations from before this action
     for part in system.parts(state, action):
-        deviations = () if monitor is None else (evolve(deviation, process=part.process) for deviation in monitor.taken())
+        deviations = (
+            ()
+            if monitor is None
+            else (evolve(deviation, process=part.process) for deviation in monitor.taken())
+        )
         yield part, tuple(deviations)
 
 
@@ -99,7 +103,8 @@ class Describer:
         label = say("“{}”", self.label(message))
         full_label = say("{} from {} to {}", label, message.source, message.destination)
         arguments = (
-            label if argument is message.payload else full_label if argument is message else argument for argument in description.arguments
+            label if argument is message.payload else full_label if argument is message else argument
+            for argument in description.arguments
         )
         return say(description.template, *arguments, **description.named)
 

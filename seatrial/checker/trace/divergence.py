@@ -39,7 +39,9 @@ def divergence_of(  # noqa: PLR0917  # describes two runs
             return None
         at = len(correct_states)
     moments, flights = narrate_run(correct, run[: len(correct_states) - 1])
-    differences = tuple(_differences(narrated[0][at], narrated[1], moments[at], flights)) if moments[at:] else ()
+    differences = (
+        tuple(_differences(narrated[0][at], narrated[1], moments[at], flights)) if moments[at:] else ()
+    )
     stopped_at = None if reason is None else len(correct_states)
     return Divergence(at, moments[at:], flights, differences, stopped_at, reason)
 

@@ -7,7 +7,7 @@ part of the id; a replay regenerates them.
 
 import json
 from base64 import b32encode
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
@@ -233,5 +233,7 @@ def _strict_converter() -> "Converter":
     for scalar in (str, int, bool, str | None, int | None):
         converter.register_structure_hook(scalar, exact_type)
     converter.register_structure_hook(Any, lambda value, _: value)
-    converter.register_structure_hook_func(lambda kind: getattr(kind, "__origin__", None) is tuple, list_as_tuple)
+    converter.register_structure_hook_func(
+        lambda kind: getattr(kind, "__origin__", None) is tuple, list_as_tuple
+    )
     return converter

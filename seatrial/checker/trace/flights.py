@@ -90,7 +90,9 @@ class Flights:
 
     def _copy(self, message: Message, number: int, **end_fields: Any) -> str:
         original = self.all[self._in_flight[message][0]]
-        return self._add(evolve(original, copy_of=original.copy_of or original.id, copied_at=number, **end_fields))
+        return self._add(
+            evolve(original, copy_of=original.copy_of or original.id, copied_at=number, **end_fields)
+        )
 
     def _add(self, flight: Flight) -> str:
         flight_id = f"m{len(self.all) + 1}"

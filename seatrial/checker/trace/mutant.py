@@ -84,7 +84,9 @@ class RuleWatch:
 
     def taken(self) -> tuple[WrongAnswer, ...]:
         """Return the distinct deviations since the previous call."""
-        deviations = tuple(dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()]))
+        deviations = tuple(
+            dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()])
+        )
         self._pending.clear()
         return deviations
 
@@ -101,7 +103,9 @@ class RuleWatch:
         def repeat() -> None:
             for _ in range(max(1, OFTEN // max(1, len(self._comparisons)))):
                 for comparison in self._comparisons.values():
-                    self._check_same_result(comparison.call, comparison.mutated, self._call_mutated(comparison.call))
+                    self._check_same_result(
+                        comparison.call, comparison.mutated, self._call_mutated(comparison.call)
+                    )
 
         self._in_call = True
         try:

@@ -42,7 +42,9 @@ def source_of(owner: type, rule: str) -> Source:
         text = dedent(inspect.getsource(method))
     except (OSError, TypeError):
         text = ""
-    return Source(owner.__name__, getattr(metadata, "sentence", ""), getattr(metadata, "cites", ""), _strip_source(text))
+    return Source(
+        owner.__name__, getattr(metadata, "sentence", ""), getattr(metadata, "cites", ""), _strip_source(text)
+    )
 
 
 def _strip_source(text: str) -> tuple[str, ...]:
@@ -85,5 +87,9 @@ def _wrap_signature(lines: Sequence[str]) -> tuple[str, ...]:
             wrapped.append(line)
         else:
             parameters = re.findall(r"(?:\[[^]]*\]|[^,[])+", signature[2])  # ignore commas inside brackets
-            wrapped += [signature[1], *(f"    {parameter.strip()}," for parameter in parameters), signature[3]]
+            wrapped += [
+                signature[1],
+                *(f"    {parameter.strip()}," for parameter in parameters),
+                signature[3],
+            ]
     return tuple(wrapped)

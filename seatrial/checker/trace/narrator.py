@@ -50,7 +50,9 @@ def narrate(replayed: Replay) -> Narrative:
             ),
         }
         if trace.loop is not None and reproduces and monitor is not None:
-            mutant_fields["prevented"] = tuple(prevented_in(correct, mutated, monitor, replayed.run, trace.loop))
+            mutant_fields["prevented"] = tuple(
+                prevented_in(correct, mutated, monitor, replayed.run, trace.loop)
+            )
     return Narrative(
         id=trace.id,
         scenario=trace.scenario,
@@ -141,7 +143,9 @@ class Teller:
 
     def _split_participants(self, effects: "_StepEffects") -> tuple[tuple[str, ...], tuple[str, ...]]:
         """Return `Moment.actors` and `Moment.others`."""
-        background = [process for process in effects.participants if self.describer.process(process).background]
+        background = [
+            process for process in effects.participants if self.describer.process(process).background
+        ]
         foreground = [process for process in effects.participants if process not in background]
         actors = [process for process in foreground if process in effects.active]
         if not actors:
@@ -154,7 +158,10 @@ class Teller:
         by_name = {prop.name: Standing(prop.name, prop.kind, not prop.is_witness) for prop in self.properties}
         for number, state in enumerate(states):
             messages = dict[str, str]()
-            for observation in (*inspector.of_step(states[max(number - 1, 0)], state), *inspector.of_world(state)):
+            for observation in (
+                *inspector.of_step(states[max(number - 1, 0)], state),
+                *inspector.of_world(state),
+            ):
                 messages.setdefault(observation.stated.name, observation.finding)
             for name, message in messages.items():
                 old = by_name[name]

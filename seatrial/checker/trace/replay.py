@@ -121,7 +121,9 @@ def try_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
     scenario, run = find_scenario(name), replay(trace).run
     prop = find_property(scenario, trace.property)
     if isinstance(prop, LivenessProperty):
-        raise WrongUsage(f"{trace.id}: {prop.name} is a liveness property; use the trace of a safety property")
+        raise WrongUsage(
+            f"{trace.id}: {prop.name} is a liveness property; use the trace of a safety property"
+        )
     known = {parameter.name for parameter in scenario.parameters}
     values = {parameter: value for parameter, value in trace.parameters.items() if parameter in known}
     system = scenario.build(scenario.complete(values), None)
@@ -143,7 +145,9 @@ def _replay(trace: Trace) -> Replay:
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
-        return max(replays, key=lambda replayed: (replayed.finding == trace.finding, replayed.finding is not None))
+        return max(
+            replays, key=lambda replayed: (replayed.finding == trace.finding, replayed.finding is not None)
+        )
     prop = candidates[0]
     trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # resolves an old name
     system, _ = built(scenario, parameters, mutant)
@@ -212,7 +216,10 @@ def _first_violation(
 
     def violations(start: int) -> Iterator[tuple[int, str]]:
         for number, state in enumerate(states[start:], start):
-            for observation in (*inspector.of_step(states[max(number - 1, 0)], state), *inspector.of_world(state)):
+            for observation in (
+                *inspector.of_step(states[max(number - 1, 0)], state),
+                *inspector.of_world(state),
+            ):
                 yield number, observation.finding
 
     first = next(violations(0), None)
@@ -253,7 +260,9 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
             if observation.finding == stored.finding:
                 yield from unlike("property", replayed.trace.property, observation.stated.name)
     else:
-        if replayed.scenario.is_stable_text(stored.finding) and not is_reworded(stored.finding, replayed.finding):
+        if replayed.scenario.is_stable_text(stored.finding) and not is_reworded(
+            stored.finding, replayed.finding
+        ):
             yield from unlike("finding", stored.finding, replayed.finding)
         yield from unlike("returns", stored.returns, replayed.trace.returns)
     for prop in replayed.scenario.liveness:

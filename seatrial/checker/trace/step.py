@@ -102,7 +102,9 @@ def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterat
 
 def _record_ids(value: object) -> tuple[str, ...]:
     """Return the ids of a tuple of records with distinct ids, or an empty tuple for any other value."""
-    if not isinstance(value, tuple) or not all(attrs.has(type(item)) and hasattr(item, "id") for item in value):
+    if not isinstance(value, tuple) or not all(
+        attrs.has(type(item)) and hasattr(item, "id") for item in value
+    ):
         return ()
     names = tuple(str(item.id) for item in value)
     return names if len(set(names)) == len(names) else ()

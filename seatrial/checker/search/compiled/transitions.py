@@ -11,12 +11,12 @@ from math import prod
 import numpy as np
 from attrs import frozen
 
+from seatrial.checker.search.backend import warm
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.kernels.program import PASSED
 from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
-from seatrial.checker.search.engines import warm
 from seatrial.checker.search.verdict import Limits, Tell, untold
 from seatrial.core.process import Local, Message
 from seatrial.core.property import Property, Shape

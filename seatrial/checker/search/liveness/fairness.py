@@ -60,7 +60,11 @@ def units_of(graph: Graph, fairness: Fairness, granularity: Owed = Owed.ACTIONS)
     by_action = np.full(max(1, len(graph.actions)), NOT_FAIR, np.int32)
     for index, action in enumerate(graph.actions):
         if is_owed(fairness, action) and not (granularity is Owed.NO_MESSAGES and action.message is not None):
-            key = unit_key(action) if granularity is Owed.CLASSES else (action if action.unit is None else action.unit)
+            key = (
+                unit_key(action)
+                if granularity is Owed.CLASSES
+                else (action if action.unit is None else action.unit)
+            )
             if key not in indices:
                 indices[key] = len(strong)
                 strong.append(action.kind in fairness.strong)
@@ -89,14 +93,23 @@ def classes_are_fair(graph: Graph, fairness: Fairness) -> bool:
     of its messages, which the run starves. (If another kind could consume them, the class could be enabled
     forever while each message is enabled only briefly.)
     """
-    on_messages = [action for action in graph.actions if action.message is not None and is_owed(fairness, action)]
+    on_messages = [
+        action for action in graph.actions if action.message is not None and is_owed(fairness, action)
+    ]
     fair_kinds = {action.kind for action in on_messages}
     if not fair_kinds:
         return True
-    if len(fair_kinds) > 1 or not fair_kinds <= set(fairness.strong) or not all(action.consumes for action in on_messages):
+    if (
+        len(fair_kinds) > 1
+        or not fair_kinds <= set(fairness.strong)
+        or not all(action.consumes for action in on_messages)
+    ):
         return False
     consumes_unfairly = np.array(
-        [action.message is not None and action.consumes and action.kind not in fair_kinds for action in graph.actions]
+        [
+            action.message is not None and action.consumes and action.kind not in fair_kinds
+            for action in graph.actions
+        ]
     )
     sources = graph.sources()
     component = components(graph.size, sources, graph.targets)
@@ -178,7 +191,10 @@ def _unfair(units: Units, component: Array, sizes: Array, enabled: _Pairs, taken
         count = np.bincount(enabled.states, minlength=len(component))
         self_loops = np.bincount(taken.states, minlength=len(component))
         bad = is_singleton & (count > self_loops)
-        enabled, taken = enabled.where(~is_singleton[enabled.states]), taken.where(~is_singleton[taken.states])
+        enabled, taken = (
+            enabled.where(~is_singleton[enabled.states]),
+            taken.where(~is_singleton[taken.states]),
+        )
     if not len(enabled.states):
         return bad
     key = enabled.keys(component, units)

@@ -113,7 +113,9 @@ def _validate_pruned(system: System, prop: LivenessProperty, last: World, pendin
     )
 
 
-def _describe_pending(prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack]) -> str | None:
+def _describe_pending(
+    prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack]
+) -> str | None:
     """Describe the open question after a run, or return None if no continuation can violate the property."""
     when = f"after step {len(projections) - 1}" if len(projections) > 1 else "in the beginning"
     goal_holds = unmet[-1] is None
@@ -146,7 +148,9 @@ def _unmet_since(unmet: Sequence[Lack]) -> int:
     return max((number for number, message in enumerate(unmet, start=1) if message is None), default=0)
 
 
-def _describe_violation(prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack], loop: int) -> Lack:
+def _describe_violation(
+    prop: LivenessProperty, projections: Sequence[Seen], unmet: Sequence[Lack], loop: int
+) -> Lack:
     """Return the violation message of a lasso, or None if it satisfies the property.
 
     Generated regression tests compare these messages exactly, so do not reword them.
@@ -191,7 +195,11 @@ def _find_starvation(
     if is_shifted:
         states, run, persistent = _unroll(system, states, run)
     enabled_by_state = [
-        {action: exceeded_bounds for action, _, exceeded_bounds in system.actions(state) if is_owed(fairness, action)}
+        {
+            action: exceeded_bounds
+            for action, _, exceeded_bounds in system.actions(state)
+            if is_owed(fairness, action)
+        }
         for state in states
     ]
     # Taking any action of a unit satisfies the whole unit.

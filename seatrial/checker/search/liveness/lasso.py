@@ -37,7 +37,9 @@ def _path_from(graph: Graph, targets: Array, origins: Array, allowed: Array) -> 
     parent_step = np.full(graph.size, -1, np.int64)
     origins = origins[np.argsort(graph.levels[origins], kind="stable")]
     queue = np.empty((2, graph.size), np.int32)
-    found = nearest(graph.starts, graph.targets, allowed, origins, graph.levels[origins], targets, parent_step, queue)
+    found = nearest(
+        graph.starts, graph.targets, allowed, origins, graph.levels[origins], targets, parent_step, queue
+    )
     if found < 0:
         return None
     steps: list[int] = []
@@ -62,7 +64,9 @@ def _mask(graph: Graph, states: list[int] | Array) -> Array:
 class Loops:
     """Builds fair loops within the state mask `component`. See `find_fair_components` for the rest."""
 
-    def __init__(self, graph: Graph, units: Units, component: Array, pruned: Array, visit: Array | None) -> None:
+    def __init__(
+        self, graph: Graph, units: Units, component: Array, pruned: Array, visit: Array | None
+    ) -> None:
         self.graph, self.units, self.component, self.visit = graph, units, component, visit
         leaving = np.flatnonzero(component[graph.sources()])
         self.steps = leaving[component[graph.targets[leaving]]]
@@ -82,7 +86,9 @@ class Loops:
             if outstanding or self._needs_visit(states):
                 segment = self._path_to_obligation(current, outstanding, states)
             elif current != entry:
-                found = _path_from(self.graph, _mask(self.graph, [entry]), np.array([current]), self.component)
+                found = _path_from(
+                    self.graph, _mask(self.graph, [entry]), np.array([current]), self.component
+                )
                 assert found is not None, "the component is strongly connected"
                 segment = found[1]
             else:

@@ -68,7 +68,10 @@ def settle(
             counterexamples.setdefault(outcome.standing, violation)
     statuses = {name: outcome.standing for name, (outcome, _) in outcomes.items()}
     unchecked = [name for name, status in statuses.items() if status == "unchecked"]
-    worst = next((verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples), None)
+    worst = next(
+        (verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples),
+        None,
+    )
     return evolve(
         result,
         verdict=worst or (Verdict.INCOMPLETE if unchecked else result.verdict),
@@ -109,7 +112,11 @@ def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[Answer, Viola
     graph = with_stuttering(graph, prop)
     for granularity in (Owed.CLASSES, Owed.ACTIONS, Owed.NO_MESSAGES) if has_quotient else (Owed.ACTIONS,):
         outcome = answer_of(graph, prop, granularity)
-        if outcome.standing == "holds" and granularity is Owed.CLASSES and classes_are_fair(graph, prop.fairness):
+        if (
+            outcome.standing == "holds"
+            and granularity is Owed.CLASSES
+            and classes_are_fair(graph, prop.fairness)
+        ):
             break
         violation = _validated_counterexample(graph, prop, outcome)
         if violation is not None:
