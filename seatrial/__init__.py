@@ -1,7 +1,6 @@
-"""The sea trial of replicated systems: models that are exhausted, fuzzed and proved.
+"""A model checker and fuzzer for distributed and concurrent systems written in Python.
 
-What is in `__all__` is for users, and so is what `seatrial.core` has: ``docs/api.md`` tells both. The rest is
-the house's own, and may move.
+The public API is `__all__` here and in `seatrial.core`; see ``docs/api.md``.
 """
 
 from importlib import import_module
@@ -43,7 +42,7 @@ if TYPE_CHECKING:
     from seatrial.objects.scenario import Scenario, scenario
     from seatrial.objects.system import System
 else:
-    HOME = {
+    _EXPORTS = {
         "seatrial.checker.assertion": ("check",),
         "seatrial.checker.fuzz": ("Fuzz",),
         "seatrial.checker.report": ("Report",),
@@ -61,8 +60,8 @@ else:
         return sorted({*globals(), *__all__})
 
     def __getattr__(name: str) -> object:
-        """Load what has a name once it is asked for: who needs no engine, and no Hypothesis, loads none."""
-        home = next((module for module, names in HOME.items() if name in names), None)
-        if home is None:
+        """Import public names lazily, because the engines and Hypothesis are slow to load."""
+        source = next((module for module, names in _EXPORTS.items() if name in names), None)
+        if source is None:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r} (is it in seatrial.core?)")
-        return getattr(import_module(home), name)
+        return getattr(import_module(source), name)

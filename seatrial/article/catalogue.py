@@ -1,7 +1,6 @@
-"""What the article brings to the catalogue: the scenarios of its claims, its lemmas, and its Chinese."""
+"""Register the article's claims, scenarios and lemmas with `seatrial.core.catalogue`."""
 
 from seatrial.article.evidence import lemmas
-from seatrial.article.zh_tw import CHINESE
 from seatrial.core.lemma import Lemma, lemmas_in
 
 LEMMAS: tuple[Lemma, ...] = lemmas_in(lemmas)
@@ -11,7 +10,7 @@ def __getattr__(name: str) -> tuple[object, ...]:
     """Return `CLAIMS`, or the `SCENARIOS` they search, which are not listed. Both are loaded lazily."""
     if name not in {"CLAIMS", "SCENARIOS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from seatrial.article.claims import CLAIMS, searched  # noqa: PLC0415  # as above
+    from seatrial.article.claims import CLAIMS, searched  # noqa: PLC0415
 
     return CLAIMS if name == "CLAIMS" else searched()
 
@@ -41,5 +40,3 @@ RENAMED = {
     "whoever-is-bound-has-an-address": "bound-without-address",
 }
 """Current names of properties, by their earlier names. Most were negations of what is now a witness."""
-
-PHRASES = dict.fromkeys(("zh-Hant", "zh-TW"), CHINESE)

@@ -1,4 +1,4 @@
-"""A check as a test has it: it returns if all is as expected, and else raises AssertionError with the run."""
+"""`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
 from collections.abc import Collection
@@ -25,8 +25,8 @@ from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.modules import prefer_current_directory
 from seatrial.core.scenario import Scenario
 
-OWN = {"mutant", "violates", "never", "seconds", "symmetry"}
-"""The arguments of `check` that are no parameters of a scenario."""
+RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
+"""The keyword arguments of `check` that are not scenario parameters."""
 
 
 @with_cleanup
@@ -40,28 +40,47 @@ def check(
     symmetry: bool = False,
     **parameters: Any,
 ) -> Report:
-    """Search every state of a scenario and return the `Report`: ``check(lease_lock, leases=2)``.
+    """Search every reachable state of a scenario, and assert that its properties hold.
 
-    `scenario` is a `Scenario` or a name, and `mutant` a subclass that replaces its base class. `violates` is
-    a property that is expected to fail, or its exact name. `never` names witnesses, properties and kinds of
-    action that need not occur. Other keyword arguments are parameters of the scenario.
+    Args:
+        scenario: A scenario, or its name as on the command line.
+        mutant: A subclass to use in place of its base class, or the name of a mutant.
+        violates: A property, or its exact name. Assert that it is violated instead.
+        never: Names of properties and action kinds that need not occur.
+        seconds: The time limit.
+        symmetry: Whether to use symmetry reduction.
+        **parameters: The scenario's parameters.
 
-    Raises `CheckFailed`, with the shortest counterexample, if the verdict is not the expected one or the
-    search takes more than `seconds`. Raises `WrongUsage` for an unknown name or an unsupported model.
+    Returns:
+        The `Report` of the search.
+
+    Raises:
+        CheckFailed: If the verdict is not the expected one, or the time limit is reached. The message
+            includes the shortest counterexample, if any.
+        WrongUsage: If a name or parameter is invalid, or the model is unsupported.
+
+    Example:
+        >>> from seatrial.examples.lease_lock import Trusting, lease_lock, no_stale_write
+        >>> print(check(lease_lock, leases=2).verdict)
+        holds
+        >>> print(check(lease_lock, mutant=Trusting, violates=no_stale_write).verdict)
+        violated
     """
     __tracebackhide__ = True
-    wanted = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
+    target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
-    deadline, found = time_limit(seconds), _find(scenario, seconds)
-    for one in found.parameters:
-        if one.name in OWN:
+    deadline, resolved = time_limit(seconds), _find(scenario, seconds)
+    for parameter in resolved.parameters:
+        if parameter.name in RESERVED_ARGUMENTS:
             raise WrongUsage(
-                f"{one.name} is a parameter of {found.name} and an argument of check (rename it)"
+                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
             )
-    if "parameters" in parameters and "parameters" not in [one.name for one in found.parameters]:
-        raise WrongUsage("parameters is no argument of check (expected each by its name: leases=2, say)")
-    given = {
+    if "parameters" in parameters and "parameters" not in [
+        parameter.name for parameter in resolved.parameters
+    ]:
+        raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
+    values = {
         name.replace("_", "-"): int(value) if isinstance(value, bool) else value
         for name, value in parameters.items()
     }
@@ -69,25 +88,25 @@ def check(
         with deadline:
             report = search(
                 scenario,
-                given,
+                values,
                 mutant=mutant,
-                property=wanted,
+                property=target,
                 limits=Limits(seconds=seconds),
                 engine=Engine(symmetric=symmetry),
                 never=never,
             )
     except WrongUsage as error:
-        raise error.with_traceback(None) from error.__cause__  # the sentence says it, without our insides
-    if wanted is None and report.verdict != "holds":
-        raise CheckFailed(_told(report), report)
-    if wanted is None and not found.has_property:
+        raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
+    if target is None and report.verdict != "holds":
+        raise CheckFailed(_format_report(report), report)
+    if target is None and not resolved.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
-    if wanted is not None:
-        standing = report.standing()
+    if target is not None:
+        statuses = report.standing()
         if all(
-            standing.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, wanted)
+            statuses.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, target)
         ):
-            raise CheckFailed(f"{wanted} is not violated. {_told(report)}", report)
+            raise CheckFailed(f"{target} is not violated. {_format_report(report)}", report)
     return report
 
 
@@ -95,14 +114,14 @@ def _find(scenario: Any, seconds: float) -> Scenario:
     """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
     __tracebackhide__ = True
     try:
-        found: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
+        resolved: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
     except LimitReached as error:
         raise CheckFailed(f"INCOMPLETE ({while_building(error)}).") from None
-    return found
+    return resolved
 
 
-def _told(report: Report) -> str:
-    """Return the report as the command line prints it; with more on the trace, if it has names to replay."""
+def _format_report(report: Report) -> str:
+    """Format a report as the command line does, with a narrative if its trace can be replayed."""
     narrative = None
     if report.trace is not None:
         with suppress(WrongUsage):

@@ -1,6 +1,6 @@
-"""The contract: a system as a pure function of frozen values, which every engine takes.
+"""The low-level modelling API: a system as a pure transition function over immutable values.
 
-`seatrial.Process` is written in ordinary Python on top of it. What is in `__all__` is for users.
+All engines work on this representation, and models built from `seatrial.Process` are compiled to it.
 """
 
 from seatrial.core.liveness import Fairness, always_eventually, eventually, eventually_always, leads_to
@@ -9,7 +9,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.process import Bound, Message, Outcome, Passed, ProcessId, Receive
 from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.rule import mutant, rule
-from seatrial.core.scenario import Box, Description, Figure, Scenario, hunt
+from seatrial.core.scenario import Box, Description, Figure, Scenario, hunt, mutation_test
 from seatrial.core.system import Action, ActionKind, System
 
 __all__ = [
@@ -38,6 +38,7 @@ __all__ = [
     "hunt",
     "leads_to",
     "mutant",
+    "mutation_test",
     "rule",
     "sometimes",
 ]

@@ -1,4 +1,4 @@
-"""The user's cache folder: each version of seatrial keeps there what takes long to make."""
+"""Locate and prune the user's cache directory, which holds compiled code."""
 
 import os
 import time
@@ -7,11 +7,11 @@ from pathlib import Path
 from shutil import rmtree
 
 UNUSED = 30 * 24 * 60 * 60
-"""Seconds after which what nobody used is removed."""
+"""How long an unused cache entry is kept."""
 
 
 def cache() -> Path:
-    """Return the folder, which may not exist yet; for a user without a home, one that cannot be made."""
+    """Return the cache directory, which may not exist. Without a home directory, it cannot be created."""
     if chosen := os.environ.get("SEATRIAL_CACHE_DIR"):
         return Path(os.path.expanduser(chosen)).absolute()  # noqa: PTH111  # Path's raises without a home
     if parent := os.environ.get("XDG_CACHE_HOME"):  # platformdirs does not read it on every platform
@@ -24,12 +24,12 @@ def cache() -> Path:
         return Path(os.devnull, "seatrial")
 
 
-def note_use(kept: Path) -> None:
-    """Note the use of a file or folder, as ``etcd-v3.7.0``; remove those of its kind without any for long."""
-    kind = kept.name.partition("-")[0]
-    with suppress(OSError):  # it is another user's
-        os.utime(kept)
-    for other in kept.parent.glob(f"{kind}-*"):
+def note_use(entry: Path) -> None:
+    """Mark an entry such as ``etcd-v3.7.0`` as used, and delete stale entries with the same prefix."""
+    prefix = entry.name.partition("-")[0]
+    with suppress(OSError):  # owned by another user
+        os.utime(entry)
+    for other in entry.parent.glob(f"{prefix}-*"):
         with suppress(OSError):  # another process removed it
             if other.stat().st_mtime < time.time() - UNUSED:
                 rmtree(other) if other.is_dir() else other.unlink()

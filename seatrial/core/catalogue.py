@@ -1,10 +1,12 @@
-"""The catalogue: scenarios, lemmas and tables by name; and what a user names as ``my_module:thing``.
+"""Look up scenarios, properties, mutants, lemmas and tables by name, or as ``my_module:attribute``.
 
-A catalogue is a module with `SCENARIOS`, `LEMMAS` and `TABLES`, and where it has some `INDUCTIONS`,
-`SURVEYS`, `PHRASES` (translations) and `REAL` (real implementations of its models). With `SCENARIOS_OF`, by
-the first word of their names, only those are loaded that a name may mean. The entry points
-``seatrial.catalogue`` name those that are listed; those of ``seatrial.guests`` are loaded only for a name
-that the others do not have, and for what asks for all.
+A catalogue is a module that defines any of `SCENARIOS`, `LEMMAS`, `INDUCTIONS`, `TABLES`, `SURVEYS`,
+`CLAIMS`, `PHRASES` (translations), `REAL` (real implementations) and `RENAMED` (old property names). To load
+lazily, it may add `SCENARIOS_OF`, which maps the first word of scenario names to a function that returns
+them.
+
+Third parties register a catalogue as an entry point. Scenarios in the group ``seatrial.catalogue`` appear in
+``seatrial list``; those in ``seatrial.guests`` are found only by name.
 """
 
 import re
@@ -35,13 +37,12 @@ if TYPE_CHECKING:
 LISTED, GUESTS = "seatrial.catalogue", "seatrial.guests"
 
 OURS = "seatrial.properties.catalogue"
-"""Listed where the distribution is not installed (``python -m seatrial``, in a checkout); guests are not."""
-
+_BUILT_IN = {LISTED: OURS, GUESTS: "seatrial.article.catalogue"}
 
 EXAMPLES = "seatrial.examples"
 
 COMMAND = "a command with a space or a slash"
-"""Stands among real implementations for the user's own."""
+"""The key in `real_code` for an implementation that the user supplies as a driver command."""
 
 
 class _Named(Protocol):
@@ -54,30 +55,30 @@ N = TypeVar("N", bound=_Named)
 
 @cache
 def _modules(group: str) -> tuple[ModuleType, ...]:
-    from importlib.metadata import entry_points  # noqa: PLC0415  # slow to load: our own scenarios need none
+    from importlib.metadata import entry_points  # noqa: PLC0415  # slow to import
 
-    named = [point.value for point in entry_points(group=group)] or ([OURS] if group == LISTED else [])
-    return tuple(import_module(module) for module in dict.fromkeys(named))
+    names = [_BUILT_IN[group], *(point.value for point in entry_points(group=group))]
+    return tuple(map(import_module, dict.fromkeys(names)))
 
 
-def _all(what: str, *groups: str) -> tuple[Any, ...]:
-    """Return everything of one kind in the catalogues of some groups."""
+def _all(attribute: str, *groups: str) -> tuple[Any, ...]:
+    """Concatenate an attribute of all catalogues in some entry-point groups."""
     modules = (module for group in groups or (LISTED,) for module in _modules(group))
-    return tuple(thing for module in modules for thing in getattr(module, what, ()))
+    return tuple(item for module in modules for item in getattr(module, attribute, ()))
 
 
 def scenarios() -> tuple[Scenario, ...]:
-    """Return every scenario of the catalogue."""
+    """Return all listed scenarios."""
     return _all("SCENARIOS")
 
 
 def lemmas() -> "tuple[Lemma, ...]":
-    """Return every lemma, those of the guests, too."""
+    """Return all lemmas, including those of plugins."""
     return _all("LEMMAS", LISTED, GUESTS)
 
 
 def inductions() -> "tuple[Induction, ...]":
-    """Return every induction of the catalogue."""
+    """Return all inductive proofs."""
     return _all("INDUCTIONS")
 
 
@@ -87,24 +88,24 @@ def claims() -> tuple[Any, ...]:
 
 
 def tables() -> "tuple[Table, ...]":
-    """Return every table of the catalogue."""
+    """Return all tables."""
     return _all("TABLES")
 
 
 @cache
 def phrases(language: str) -> Mapping[str, str]:
-    """Return the translations into a language, by the English template."""
+    """Return a mapping from English templates to their translations."""
     translations = (
         getattr(module, "PHRASES", {}) for group in (LISTED, GUESTS) for module in _modules(group)
     )
-    return {template: said for one in translations for template, said in one.get(language, {}).items()}
+    return {template: text for table in translations for template, text in table.get(language, {}).items()}
 
 
 def find_scenario(name: str) -> Scenario:
     """Return a built-in scenario, or the user's own: ``module:object``, ``file.py:object`` or ``file.py``.
 
-    ``raft@etcd`` is the scenario ``raft`` on real code, ``raft@etcd-v3.5.0`` on that version of it, and
-    ``raft@python3 my_raft.py`` on what this command drives.
+    ``raft@etcd`` runs the scenario ``raft`` on a real implementation, ``raft@etcd-v3.5.0`` on a specific
+    version, and ``raft@python3 my_raft.py`` on the user's driver command.
 
     This may run the user's code. Check a name from a data file with `seatrial.checker.trace.trust` first.
     """
@@ -117,8 +118,8 @@ def find_scenario(name: str) -> Scenario:
     if ":" in name:
         found = _with_mutants(scenario_of(_load(name, "a scenario")), name)
         if not isinstance(found, Scenario):
-            is_class = "a class, not an object of it" if isinstance(found, type) else type(found).__name__
-            raise WrongUsage(f"{name} is {is_class} (expected a seatrial.Scenario)")
+            actual = "a class" if isinstance(found, type) else f"of type {type(found).__name__}"
+            raise WrongUsage(f"{name} is {actual}; name a Scenario instance or a @scenario function")
         return found
     return built_in_scenario(name)
 
@@ -137,7 +138,7 @@ def built_in_scenario(name: str) -> Scenario:
         return find_scenario(examples()[name])
     known = {scenario.name: scenario for scenario in _all("SCENARIOS", GUESTS)}
     if name not in known:
-        raise unknown("scenario", name, (*(one.name for one in scenarios()), *known, *examples()))
+        raise unknown("scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples()))
     return known[name]
 
 
@@ -229,60 +230,72 @@ def current_reference(name: str) -> str:
 
 
 def listed(name: str) -> Mapping[str, Scenario]:
-    """Return the scenario of the catalogue that has this name, by its name; nothing, if none has it.
-
-    It loads what is meant, and nothing else: an example needs none of the catalogue.
-    """
-    found = _having(name, import_module(OURS))
-    return found if found or name in examples() else _having(name, *_modules(LISTED))
+    """Return ``{name: scenario}`` for a listed scenario, or else ``{}``, importing as little as possible."""
+    found = _lookup(name, import_module(OURS))
+    return found if found or name in examples() else _lookup(name, *_modules(LISTED))
 
 
-def _having(name: str, *catalogues: ModuleType) -> Mapping[str, Scenario]:
+def _lookup(name: str, *catalogues: ModuleType) -> Mapping[str, Scenario]:
     word, found = name.partition("-")[0], list[Scenario]()
     for module in catalogues:
         by_word = getattr(module, "SCENARIOS_OF", None)
         found += getattr(module, "SCENARIOS", ()) if by_word is None else by_word.get(word, tuple)()
-    return {one.name: one for one in found if one.name == name}
+    return {scenario.name: scenario for scenario in found if scenario.name == name}
 
 
 @cache
 def examples() -> Mapping[str, str]:
-    """Return the small systems to start from, by name: each as ``module:scenario``."""
-    modules = [one.name for one in iter_modules(import_module(EXAMPLES).__path__)]
+    """Return the ``module:scenario`` reference of each example, by name."""
+    modules = [info.name for info in iter_modules(import_module(EXAMPLES).__path__)]
     return {module.replace("_", "-"): f"{EXAMPLES}.{module}:{module}" for module in modules}
 
 
 def _with_mutants(scenario: Any, name: str) -> Any:
-    """Return a scenario with the `MUTANTS` of its module: classes, each with the property it violates.
+    """Add the mutants in the module's `MUTANTS`, which maps each class to the property it should violate.
 
-    Those of other properties are another scenario's. Raises WrongUsage for a class that overrides nothing.
+    Entries for the module's other scenarios are skipped. Raises WrongUsage for an unknown property, or a
+    class that overrides nothing.
     """
-    written = getattr(sys.modules[current_reference(name).partition(":")[0]], "MUTANTS", None)
-    if not isinstance(scenario, Scenario) or not isinstance(written, dict):
+    module = sys.modules[current_reference(name).partition(":")[0]]
+    mutants = getattr(module, "MUTANTS", None)
+    if not isinstance(scenario, Scenario) or not isinstance(mutants, dict):
         return scenario
-    hunts = list(scenario.hunts)
-    for kind, violated in written.items():
-        called = re.sub(r"(?<=.)(?=[A-Z])", "-", getattr(kind, "__name__", "")).lower()
-        stated = property_name(violated)
-        try:
-            if called and scenario.named(stated):
-                hunts.append(Hunt(scenario.describe_mutant(kind, called), stated, {}))
-        except TypeError as error:
-            raise WrongUsage(f"{name}: {called} in MUTANTS: {error}") from error
-    return evolve(scenario, hunts=tuple(hunts))
+    tests = list(scenario.hunts)
+    for cls, violated in mutants.items():
+        mutant_name = re.sub(r"(?<=.)(?=[A-Z])", "-", getattr(cls, "__name__", "")).lower()
+        prop, prefix = property_name(violated), f"{name}: {mutant_name} in MUTANTS"
+        if mutant_name and scenario.named(prop):
+            try:
+                tests.append(Hunt(scenario.describe_mutant(cls, mutant_name), prop, {}))
+            except TypeError as error:
+                raise WrongUsage(f"{prefix}: {error}") from error
+        elif mutant_name and not any(_has_property(value, prop) for value in list(vars(module).values())):
+            known = [other.name for other in scenario.statements]
+            raise WrongUsage(f"{prefix}: {unknown('property', prop, known)}")
+    return evolve(scenario, hunts=tuple(tests))
+
+
+def _has_property(value: Any, name: str) -> bool:
+    """Return whether a value is a scenario with this property, without building unrelated systems."""
+    if _is_decorated(value):
+        declared = [definition.name for definition in value.definitions]
+        if name in declared:
+            return True
+        if name.startswith(tuple(declared)):  # may be an instance, such as served-client1
+            value = value.as_scenario()
+    return isinstance(value, Scenario) and bool(value.named(name))
 
 
 def real_code() -> Mapping[str, str]:
-    """Return by the name of each real implementation the function that puts it into a scenario.
+    """Return, for each real implementation, the ``module:function`` that adapts a scenario to it.
 
-    It is named as ``module:function``, and takes the scenario and a version or None; that of `COMMAND`
-    takes the scenario and a command.
+    The function takes the scenario and a version or None. For `COMMAND`, it takes the command instead.
     """
     return {name: found for module in _modules(LISTED) for name, found in getattr(module, "REAL", {}).items()}
 
 
 def is_command(code: str) -> bool:
-    """Return whether real code is named by the command of its driver, which has a space or a slash."""
+    """Return whether the part of a scenario name after ``@`` is a driver command."""
     return " " in code or "/" in code or "\\" in code
 
 
@@ -297,12 +310,12 @@ def _on_real_code(scenario: str, code: str) -> Scenario:
 
 
 def find_scenarios(name: str) -> Mapping[str, Scenario]:
-    """Return a scenario by its name, or by ``my_module`` every scenario in that module."""
+    """Return the scenario with this name, or all scenarios in the module with this name."""
     module_name, attribute = split_reference(name)
     if attribute or "@" in name or name in listed(name):
         return {name: find_scenario(name)}
     try:
-        things = vars(load_module(module_name, module_name)).items()
+        members = vars(load_module(module_name, module_name)).items()
     except WrongUsage as error:
         if (
             ":" in name
@@ -310,16 +323,16 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
             or error.__cause__.name != name
         ):
             raise
-        return {name: find_scenario(name)}  # a guest's, or none
-    written = ((f"{module_name}:{key}", scenario_of(thing)) for key, thing in things)
-    found = {key: thing for key, thing in written if isinstance(thing, Scenario)}
+        return {name: find_scenario(name)}  # not a module, but a plugin may have it
+    candidates = ((f"{module_name}:{key}", scenario_of(value)) for key, value in members)
+    found = {key: value for key, value in candidates if isinstance(value, Scenario)}
     if not found:
         raise WrongUsage(f"the module {module_name!r} has no scenario; define one with @scenario")
     return found
 
 
 def scenario_of(thing: Any) -> Any:
-    """Return the scenario that something stands for: itself, or what a function with @scenario makes."""
+    """Compile a ``@scenario`` function. Any other value is returned unchanged."""
     return thing.as_scenario() if _is_decorated(thing) else thing
 
 
@@ -328,23 +341,23 @@ def _is_decorated(value: object) -> bool:
 
 
 def find_lemma(name: str) -> "Lemma | Induction":
-    """Return a lemma of the catalogue or of a guest, or an induction."""
+    """Look up a lemma or an inductive proof."""
     known: tuple[Lemma | Induction, ...] = (*lemmas(), *inductions())
     return _find("lemma", name, known)
 
 
 def find_induction(name: str) -> "Induction":
-    """Return an induction of the catalogue."""
+    """Look up an inductive proof."""
     return _find("proof by induction", name, inductions())
 
 
 def find_table(name: str) -> "Table":
-    """Return a table of the catalogue."""
+    """Look up a table."""
     return _find("table", name, tables())
 
 
 def find_survey(name: str) -> "Survey":
-    """Return a survey of the catalogue."""
+    """Look up a table that depends on a probability."""
     surveys: tuple[Survey, ...] = _all("SURVEYS")
     return _find("survey", name, surveys)
 
@@ -363,90 +376,93 @@ def find_properties(scenario: Scenario, name: str) -> tuple[Statement, ...]:
 
 
 def find_property(scenario: Scenario, name: str) -> Statement:
-    """Return a property of a scenario, a witness and a liveness property, too."""
-    known = {stated.name: stated for stated in scenario.statements}
+    """Look up a scenario's property by its current or former name."""
+    known = {prop.name: prop for prop in scenario.statements}
     if name not in known:
         name = _renamed().get(name, name)
     if name not in known:
-        raise WrongUsage(f"there is no property of {scenario.name} {name!r}; {_hint(name, list(known))}")
+        raise WrongUsage(f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}")
     return known[name]
 
 
 @cache
 def _renamed() -> Mapping[str, str]:
-    """Return the names that properties have now, by those that they had: old trace files stay readable."""
+    """Map former property names, which occur in old traces, to current ones."""
     modules = (module for module in (*_modules(LISTED), *_modules(GUESTS)))
     return {old: new for module in modules for old, new in getattr(module, "RENAMED", {}).items()}
 
 
-def _hint(name: str, here: list[str]) -> str:
-    """Say where a property is that a scenario does not have, or which one may be meant."""
-    stating = [one.name for one in scenarios() if name in [stated.name for stated in one.statements]]
-    if stating:
-        more = f" and {len(stating) - 3} more" if len(stating) > 3 else ""
-        return f"it is one of {', '.join(stating[:3])}{more}"
-    everywhere = dict.fromkeys(stated.name for one in scenarios() for stated in one.statements)
-    near = nearest(name, here) or nearest(name, everywhere)
-    return f"did you mean {' or '.join(near)}?" if near else "see seatrial list"
+def _property_hint(name: str, own_names: list[str]) -> str:
+    """Name the scenarios that have a property, or suggest a similar name."""
+    owners = [
+        scenario.name for scenario in scenarios() if name in [prop.name for prop in scenario.statements]
+    ]
+    if owners:
+        more = f" and {len(owners) - 3} more" if len(owners) > 3 else ""
+        return f"it belongs to {', '.join(owners[:3])}{more}"
+    all_names = dict.fromkeys(prop.name for scenario in scenarios() for prop in scenario.statements)
+    similar = nearest(name, own_names) or nearest(name, all_names)
+    return f"did you mean {' or '.join(similar)}?" if similar else "see seatrial list"
 
 
 def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]]:
-    """Return a mutant and parameters that suffice for it (none for the user's own ``module:Class``)."""
+    """Return a mutant and parameters that expose its bug (none for the user's own ``module:Class``)."""
     if ":" in name:
         protocol = _load(name, "a mutant")
         base = scenario.protocol
         if base is None or not isinstance(protocol, type) or not issubclass(protocol, base):
             raise WrongUsage(
-                f"{name} is no mutant of {scenario.name}; expected a subclass of "
+                f"{name} is not a mutant of {scenario.name}; it must be a subclass of "
                 f"{f'{base.__module__}.{base.__name__}' if base else 'its protocol, but it has none'}"
             )
         try:
             mutant = scenario.describe_mutant(protocol, name)
         except TypeError as error:
             raise WrongUsage(f"{name}: {error}") from error
-        if mutant.rule and iscoroutinefunction(
-            getattr(protocol, mutant.rule, None)  # a field with a list as its default is no attribute
-        ):  # never asked, as nobody would await it
-            raise WrongUsage(f"{name}: {mutant.rule} is a coroutine (async def); expected a method (def)")
+        # A field with a mutable default is not a class attribute.
+        if mutant.rule and iscoroutinefunction(getattr(protocol, mutant.rule, None)):
+            raise WrongUsage(f"{name}: {mutant.rule} is a coroutine and would never be awaited; remove async")
         return mutant, {}
-    for hunt in scenario.hunts:
-        if hunt.mutant.name == name:
-            return hunt.mutant, hunt.parameters
-    others = [one.name for one in scenarios() if any(hunt.mutant.name == name for hunt in one.hunts)]
+    for test in scenario.hunts:
+        if test.mutant.name == name:
+            return test.mutant, test.parameters
+    others = [other.name for other in scenarios() if any(test.mutant.name == name for test in other.hunts)]
     if others:
-        raise WrongUsage(f"{name} is no mutant of {scenario.name}, but of {' and '.join(others)}")
-    here = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
-    mine = [one.__module__ for one in here if isinstance(one, type) and scenario.protocol in one.__mro__[1:]]
-    if mine:
-        raise WrongUsage(f"there is no mutant of {scenario.name} {name!r}; did you mean {mine[0]}:{name}?")
-    raise unknown(f"mutant of {scenario.name}", name, (hunt.mutant.name for hunt in scenario.hunts))
+        raise WrongUsage(f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
+    namesakes = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
+    modules = [
+        cls.__module__ for cls in namesakes if isinstance(cls, type) and scenario.protocol in cls.__mro__[1:]
+    ]
+    if modules:
+        raise WrongUsage(f"there is no mutant of {scenario.name} {name!r}; did you mean {modules[0]}:{name}?")
+    raise unknown(f"mutant of {scenario.name}", name, (test.mutant.name for test in scenario.hunts))
 
 
 def find_protocol(name: str) -> type:
-    """Return the protocol of a mutant, of whichever scenario, or the user's own ``module:Class``."""
+    """Return the class of any listed scenario's mutant, or the user's own ``module:Class``."""
     if ":" in name:
         protocol = _load(name, "a mutant")
         if not isinstance(protocol, type):
-            raise WrongUsage(f"{name} is no mutant; expected a class that overrides a rule of a protocol")
+            raise WrongUsage(f"{name} is not a mutant; name a class that overrides a rule of a protocol")
         return protocol
-    known = {hunt.mutant.name: hunt.mutant for scenario in scenarios() for hunt in scenario.hunts}
+    known = {test.mutant.name: test.mutant for scenario in scenarios() for test in scenario.hunts}
     if name not in known:
         raise unknown("mutant", name, known)
     return known[name].protocol
 
 
-def _find(what: str, name: str, things: Iterable[N]) -> N:
-    by_name = {thing.name: thing for thing in things}
+def _find(noun: str, name: str, items: Iterable[N]) -> N:
+    by_name = {item.name: item for item in items}
     if name not in by_name:
-        raise unknown(what, name, by_name)
+        raise unknown(noun, name, by_name)
     return by_name[name]
 
 
-def _load(name: str, what: str) -> Any:
+def _load(name: str, noun: str) -> Any:
     if isinstance(name, LocalName):
         return name.target
     module_name, attribute = split_reference(current_reference(name))
     module = load_module(module_name, name)
     if not hasattr(module, attribute):
-        raise WrongUsage(f"{name}: the module {module_name!r} has no {attribute!r}; expected {what}")
+        raise WrongUsage(f"{name}: the module {module_name!r} has no {attribute!r}; expected {noun}")
     return getattr(module, attribute)

@@ -1,4 +1,4 @@
-"""Frozen values as JSON, the same on every machine, and as text on one line."""
+"""Convert a model's immutable values to canonical JSON and to one-line text."""
 
 import dataclasses
 from collections.abc import Callable, Mapping
@@ -15,52 +15,49 @@ Json = Any
 
 
 class Opaque:
-    """A record that readers see as one value, by its text, or by what `named` has: not by its fields."""
+    """Base class of records that traces display with ``str`` instead of field by field."""
 
     __slots__ = ()
 
     def named(self) -> Mapping[str, Any]:
-        """Return the parts that readers see by their names, if it has such."""
+        """Return the named parts to display, if any."""
         return {}
 
 
-def _fields_of(kind: type) -> tuple[str, ...] | None:
-    """Return the names of the fields by which records of a class are compared; None if it has no records.
-
-    A record is a value of an attrs class, or of a standard dataclass.
-    """
-    if attrs.has(kind):
-        return tuple(field.name for field in attrs.fields(kind) if field.eq)
-    if dataclasses.is_dataclass(kind):
-        return tuple(field.name for field in dataclasses.fields(kind) if field.compare)
+def _compared_fields(cls: type) -> tuple[str, ...] | None:
+    """Return the fields that an attrs class or dataclass compares, or None for any other class."""
+    if attrs.has(cls):
+        return tuple(field.name for field in attrs.fields(cls) if field.eq)
+    if dataclasses.is_dataclass(cls):
+        return tuple(field.name for field in dataclasses.fields(cls) if field.compare)
     return None
 
 
-fields_of: Callable[[type], tuple[str, ...] | None] = cache(_fields_of)
+fields_of: Callable[[type], tuple[str, ...] | None] = cache(_compared_fields)
 
 
-def _arguments_of(kind: type) -> tuple[tuple[str, str], ...]:
-    """Return of each field that a record is made with the name of its argument, and its own."""
-    if attrs.has(kind):
-        return tuple((field.alias or field.name, field.name) for field in attrs.fields(kind) if field.init)
-    assert dataclasses.is_dataclass(kind)
-    return tuple((field.name, field.name) for field in dataclasses.fields(kind) if field.init)
+def _init_fields(cls: type) -> tuple[tuple[str, str], ...]:
+    """Return ``(argument name, field name)`` for each constructor argument of a record class."""
+    if attrs.has(cls):
+        return tuple((field.alias or field.name, field.name) for field in attrs.fields(cls) if field.init)
+    assert dataclasses.is_dataclass(cls)
+    return tuple((field.name, field.name) for field in dataclasses.fields(cls) if field.init)
 
 
-arguments_of: Callable[[type], tuple[tuple[str, str], ...]] = cache(_arguments_of)
+arguments_of: Callable[[type], tuple[tuple[str, str], ...]] = cache(_init_fields)
 
 
-def with_each(record: Any, change: Callable[[Any], Any]) -> Any:
-    """Return a record like this one, with each field changed by a function."""
-    kind = type(record)
-    return kind(**{argument: change(getattr(record, name)) for argument, name in arguments_of(kind)})
+def with_each(record: Any, function: Callable[[Any], Any]) -> Any:
+    """Return a copy of a record with a function applied to each field."""
+    cls = type(record)
+    return cls(**{argument: function(getattr(record, name)) for argument, name in arguments_of(cls)})
 
 
-def encode(value: Any) -> Json:  # noqa: PLR0911  # a case a line
-    """Return the JSON of a value. Different values have different JSON.
+def encode(value: Any) -> Json:  # noqa: PLR0911  # one case per type
+    """Encode a value as JSON. Different values have different encodings.
 
-    Records and members of enumerations have their class as ``type`` (a record's field of that name becomes
-    ``type_``); a set is sorted, as ``set``.
+    Records and enum members store their class name under ``type``, so a field with that name becomes
+    ``type_``. A set becomes ``{"set": [...]}``, sorted.
     """
     if value is None or isinstance(value, bool | int | float):
         return value
@@ -81,12 +78,12 @@ def encode(value: Any) -> Json:  # noqa: PLR0911  # a case a line
     if isinstance(value, Mapping):
         return {str(key): encode(item) for key, item in value.items()}
     raise TypeError(
-        f"a model's values are frozen records, tuples, sets, texts and numbers, not {type(value)}"
+        f"a model's values must be frozen records, tuples, sets, strings or numbers, not {type(value)}"
     )
 
 
 def words(value: object) -> str:
-    """Return a value as a reader wants to see it, on one line."""
+    """Format a value on one line. Stored traces depend on this format."""
     if value is None:
         return "none"
     if isinstance(value, bool):
@@ -99,7 +96,7 @@ def words(value: object) -> str:
 
 
 def holds(value: Any, other: Any) -> bool:
-    """Return whether a value is equal to another, or has it in one of its fields."""
+    """Return whether `other` is a field of the record `value`, or equals a `value` that is not a record."""
     names = fields_of(type(value))
     if names is None:
         return bool(value == other)
@@ -107,11 +104,11 @@ def holds(value: Any, other: Any) -> bool:
 
 
 def with_fractions(row: Mapping[str, Any]) -> dict[str, Json]:
-    """Return a row as JSON: each fraction in it as a number, and beside it exact as text."""
-    told: dict[str, Json] = {}
+    """Convert a row to JSON. A fraction becomes a float, plus a string under ``<name>_exact``."""
+    result: dict[str, Json] = {}
     for name, value in row.items():
         if isinstance(value, Fraction):
-            told |= {name: float(value), f"{name}_exact": str(value)}
+            result |= {name: float(value), f"{name}_exact": str(value)}
         else:
-            told[name] = value
-    return told
+            result[name] = value
+    return result

@@ -6,18 +6,37 @@ from typing import Any
 
 
 class SeatrialError(Exception):
-    """Base class of `WrongUsage`, `NotPossible` and `CheckFailed`."""
+    """Base class of `WrongUsage`, `NotPossible` and `CheckFailed`.
+
+    Example:
+        >>> issubclass(WrongUsage, SeatrialError)
+        True
+    """
 
 
 class WrongUsage(SeatrialError):  # noqa: N818  # a released name
-    """Invalid input, or a model that seatrial cannot check. The command line exits with code 2."""
+    """Invalid input, or a model that seatrial cannot check. The command line exits with code 2.
+
+    Example:
+        >>> check("lease-lock", leases=-1)
+        Traceback (most recent call last):
+        seatrial.core.errors.WrongUsage: invalid --leases: -1; use an integer ≥ 0
+    """
 
 
 class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error
-    """`check` or `Fuzz` did not get the expected verdict. It is an ``AssertionError``.
+    """`check` or `Fuzz` did not get the expected verdict. A subclass of ``AssertionError``.
 
-    `report` is the `Report` of `check`, and `trace` is the counterexample, which `replay` accepts. Either is
-    None if there is none.
+    Attributes:
+        report: The `Report` of `check`, or None.
+        trace: The counterexample, which `replay` accepts, or None.
+
+    Example:
+        >>> try:
+        ...     check("lease-lock", mutant="trusting")
+        ... except CheckFailed as error:
+        ...     print(error.trace.property)
+        no-stale-write
     """
 
     def __init__(self, message: object, report: Any = None) -> None:
@@ -27,7 +46,12 @@ class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test
 
 
 class ModelWarning(UserWarning):
-    """A model can be checked, but may not mean what its author intended."""
+    """A model can be checked, but may not mean what its author intended.
+
+    Example:
+        >>> import warnings
+        >>> warnings.simplefilter("error", ModelWarning)
+    """
 
 
 class Mistake(BaseException):
@@ -43,32 +67,32 @@ def nearest(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
 
 
 def expected(name: str, known: Iterable[str]) -> str:
-    """Say which name may be meant, or which there are: ``did you mean free?``."""
+    """Suggest a correction for an unknown name (``did you mean free?``), or list the valid names."""
     names = list(map(str, known))
-    near = nearest(name, names)
-    return f"did you mean {near[0]}?" if near else f"expected one of: {', '.join(names)}"
+    similar = nearest(name, names)
+    return f"did you mean {similar[0]}?" if similar else f"expected one of: {', '.join(names)}"
 
 
 FEW = 12
-"""No more names than these are all named."""
+"""Error messages list all valid names only up to this number."""
 
 
-def unknown(what: str, name: str, known: Iterable[str], see: str = "seatrial list") -> WrongUsage:
-    """Return the error that a name is unknown, with similar names, or all of a few."""
+def unknown(noun: str, name: str, known: Iterable[str], see: str = "seatrial list") -> WrongUsage:
+    """Build the error for an unknown name, with suggestions."""
     names = list(dict.fromkeys(known))
-    near = nearest(name, names)
-    if near:
-        return WrongUsage(f"there is no {what} {name!r}; did you mean {' or '.join(near)}?")
+    similar = nearest(name, names)
+    if similar:
+        return WrongUsage(f"there is no {noun} {name!r}; did you mean {' or '.join(similar)}?")
     if len(names) > FEW:
-        such = ", ".join(get_close_matches(name, names, n=3, cutoff=0.0))
+        examples = ", ".join(get_close_matches(name, names, n=3, cutoff=0.0))
         return WrongUsage(
-            f"there is no {what} {name!r}; expected one of {len(names)}, such as {such}: see {see}"
+            f"there is no {noun} {name!r}; expected one of {len(names)}, such as {examples}: see {see}"
         )
-    expected = f"expected one of: {', '.join(names)}" if names else "expected none, as there are none"
-    return WrongUsage(f"there is no {what} {name!r}; {expected}")
+    hint = f"expected one of: {', '.join(names)}" if names else "none are defined"
+    return WrongUsage(f"there is no {noun} {name!r}; {hint}")
 
 
-def check_tuple(what: str, given: object) -> None:
-    """Raise WrongUsage for what should be a tuple and is a single thing: a comma was forgotten."""
-    if not isinstance(given, tuple):
-        raise WrongUsage(f"invalid {what}: {given!r} (expected a tuple, with a comma even if of one item)")
+def check_tuple(noun: str, value: object) -> None:
+    """Raise WrongUsage unless a value is a tuple. The usual cause is a missing comma."""
+    if not isinstance(value, tuple):
+        raise WrongUsage(f"invalid {noun}: {value!r}; pass a tuple, with a trailing comma if it has one item")

@@ -1,9 +1,8 @@
-"""The environment: a process that brings requests and faults, and counts them.
+"""The environment: a pseudo-process that counts client requests and faults, and tracks failed links.
 
-A fault is a joint action: the environment's `Spend` and, say, a server's `Crash`, in one step. A bound
-limits the count (`core.process.Bound`). The environment also knows which links are cut: each delivery
-needs its `Carry`. Messages on a cut link wait, and may arrive after it is healed; only `losses` lose
-messages.
+A fault is a joint action, such as a server's crash together with the environment's `Spend` event, and
+`budget` bounds the count. Each delivery includes a `Carry` event, which is disabled while the link is down.
+Messages on such a link are delayed, not lost. The class and field names here are part of trace ids.
 """
 
 from attrs import evolve, frozen
@@ -17,7 +16,7 @@ Link = frozenset[ProcessId]
 
 @frozen(cache_hash=True)
 class Environment:
-    """The number of requests and faults so far, and the links that are cut now."""
+    """The numbers of requests and faults so far, and the links that are down."""
 
     requests: int = 0
     crashes: int = 0
@@ -30,61 +29,61 @@ class Environment:
 
 @frozen(cache_hash=True)
 class Spend:
-    """Count one more of a field: ``crashes``, ``losses``, ``duplicates``, ``changes``."""
+    """Increment a counter: ``crashes``, ``losses``, ``duplicates`` or ``changes``."""
 
     field: str
 
 
 @frozen(cache_hash=True)
 class Ask:
-    """Bring the request of this number; they come in order, from 1, so that each is distinct."""
+    """Issue a client request. Requests are numbered consecutively from 1, so that each is distinct."""
 
     number: int
 
 
 @frozen(cache_hash=True)
 class Cut:
-    """Cut a link in both directions; it counts as one of ``cuts``."""
+    """Disconnect a link in both directions, and increment ``cuts``."""
 
     link: Link
 
 
 @frozen(cache_hash=True)
 class Heal:
-    """Heal a cut link, free of charge."""
+    """Restore a link. Repairs have no budget."""
 
     link: Link
 
 
 @frozen(cache_hash=True)
 class Partition:
-    """Cut all links between two groups at once, if none is cut."""
+    """Disconnect all links between two groups. Enabled only if no link is down."""
 
     links: frozenset[Link]
 
 
 @frozen(cache_hash=True)
 class Reunite:
-    """Heal all links that are cut, free of charge."""
+    """Restore all links."""
 
 
 @frozen(cache_hash=True)
 class Carry:
-    """Let a message pass over a link: enabled unless the link is cut."""
+    """A guard that is enabled while a link is up."""
 
     link: Link
 
 
 @frozen(cache_hash=True)
 class AreCut:
-    """Confirm which of a process's links are cut: enabled if it is these, and no others."""
+    """A guard that is enabled while exactly these links of a process are down."""
 
     process: ProcessId
     links: frozenset[Link]
 
 
-def react(environment: Environment, event: Event) -> Outcome | None:  # noqa: PLR0911  # a case an event
-    """React as every process does; nothing is ever sent."""
+def react(environment: Environment, event: Event) -> Outcome | None:  # noqa: PLR0911  # one case per event
+    """Apply an event to the environment, or return None if it is disabled."""
     match event:
         case Spend(field):
             return Outcome(evolve(environment, **{field: getattr(environment, field) + 1}))
@@ -117,5 +116,5 @@ def is_fault(event: Event) -> bool:
 
 
 def budget(field: str, limit: int) -> Bound:
-    """Bound the count of a field in a whole run."""
+    """Return a bound on one of the environment's counters."""
     return Bound(field, limit, Environment, lambda environment: int(getattr(environment, field)))

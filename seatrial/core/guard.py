@@ -1,8 +1,8 @@
-"""Guarding a model: what it gets wrong becomes part of the run, so that an engine finds the way to it.
+"""Turn errors in a model's code into counterexamples.
 
-A process whose reaction raises an exception, or returns what is no outcome, is in the local state `Failure`
-from then on, and takes no further event. The property `no_failure` is violated there. So the shortest run to
-a mistake is found as any other counterexample is, by every engine, and no engine needs to know of it.
+If ``react`` raises an exception or returns an invalid outcome, the process enters the terminal local state
+`Failure`, which violates the property `no_failure`. Every engine therefore finds a trace to the error without
+special handling. The text of a `Failure` is part of the state, so stored traces depend on it.
 """
 
 from collections.abc import Callable
@@ -19,7 +19,7 @@ from seatrial.core.rule import Mutant
 from seatrial.core.system import About, Action, ActionKind, System, check_parts
 
 AGAIN_AT_FIRST, AGAIN_EVERY = 500, 200
-"""Reactions of core models are evaluated twice at first, and then at this interval, to detect impurity."""
+"""To detect impurity, `guarded` repeats each of the first calls of ``react``, and then every Nth."""
 
 
 class Interruption(BaseException):
@@ -33,7 +33,7 @@ class Failed:
 
 @frozen
 class Failure:
-    """The local state of a process whose reaction failed; `error` says how, and where."""
+    """The local state of a process after an error. `error` gives the cause and source location."""
 
     error: str
 
@@ -51,48 +51,48 @@ class Refusal(Failure):
 
 @always(Shape.ONE, Failure, cites="")
 def no_failure(local: Failure) -> str:
-    """No reaction raises an exception, or returns what is no outcome."""
+    """No step raises an exception or returns an invalid outcome."""
     return local.error
 
 
 def guarded(system: System, mutant: Mutant | None = None) -> System:
-    """Return a system whose reactions never raise: what fails is a `Failure`.
+    """Wrap a system so that errors in ``react`` become `Failure` states.
 
-    Raises WrongUsage, as a run that is made again would differ, if the same question gets two answers; and
-    where a message is sent to an unknown process, with the rule of the `mutant` that is at fault.
+    The wrapper raises WrongUsage if ``react`` is nondeterministic, which would make traces unreproducible, or
+    sends to an unknown process. That message names the `mutant`.
     """
-    asked, answer = 0, _answering(system, mutant)
+    calls, safe_react = 0, _catch_errors(system, mutant)
     last: tuple[Local, str] = None, repr(None)
     repeated = {process for kind in system.kinds for action in kind.static for process in _repeated(action)}
     kinds = (
-        kind if kind.about is None else evolve(kind, about=_about(system, kind, repeated))
+        kind if kind.about is None else evolve(kind, about=_checked_factory(system, kind, repeated))
         for kind in system.kinds
     )
-    bounds = (evolve(bound, measure=_measure(bound)) for bound in system.bounds)
+    bounds = (evolve(bound, measure=_checked_measure(bound)) for bound in system.bounds)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        nonlocal asked, last
+        nonlocal calls, last
         # The rest of a joint action must not disable the step that failed.
         if type(event) is Failed:
             return Outcome(local, passes=event)
         if isinstance(local, Failure):
             return Outcome(local, passes=Failed()) if process in repeated else None
-        asked += 1
-        if system.checks_purity or (asked > AGAIN_AT_FIRST and asked % AGAIN_EVERY):
-            return answer(process, local, event)
-        if last[0] is not local:  # engines put several questions to one local state in a row
+        calls += 1
+        if system.checks_purity or (calls > AGAIN_AT_FIRST and calls % AGAIN_EVERY):
+            return safe_react(process, local, event)
+        if last[0] is not local:  # engines try several events on one local state in a row
             last = local, repr(local)
         before = last[1]
-        outcome, again = answer(process, local, event), answer(process, local, event)
+        outcome, second = safe_react(process, local, event), safe_react(process, local, event)
         if repr(local) != before:
             raise WrongUsage(
-                f"{process} changed its local state at {type(event).__name__} from {before} to {local!r} "
-                "(expected a new value in the outcome, as attrs.evolve makes one)"
+                f"{process} changed its local state at {type(event).__name__} from {before} to {local!r}; "
+                "return a new value instead, for example with attrs.evolve"
             )
-        if outcome != again:
+        if outcome != second:
             raise WrongUsage(
-                f"{process} reacted to one event in one local state in two ways: {_shown(outcome)} and then "
-                f"{_shown(again)} (expected a pure function: no chance, no clock, no global that changes)"
+                f"{process} is nondeterministic: the same state and event gave {_short_repr(outcome)} and "
+                f"then {_short_repr(second)}; react must not use randomness, clocks or mutable globals"
             )
         return outcome
 
@@ -106,20 +106,20 @@ def _repeated(action: Action) -> set[ProcessId]:
     return {process for process in processes if processes.count(process) > 1}
 
 
-def _answering(system: System, mutant: Mutant | None) -> React:
-    """Return a function that says what a process does at an event; if that fails, that it has failed."""
+def _catch_errors(system: System, mutant: Mutant | None) -> React:
+    """Return a version of ``system.react`` that returns a `Failure` instead of raising."""
     known = frozenset(system.processes)
 
-    def answer(process: ProcessId, local: Local, event: Event) -> Outcome | None:
+    def safe_react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         kind = Failure
         try:
             outcome: object = system.react(process, local, event)  # whatever a user's function returns
             if outcome is None:
                 return None
-            if isinstance(outcome, Outcome) and _is_sound(outcome, local, known):
+            if isinstance(outcome, Outcome) and _is_valid(outcome, local, known):
                 return outcome
-            wrong = _what_is_wrong(system, outcome)
-            if wrong is None:
+            problem = _outcome_problem(system, outcome)
+            if problem is None:
                 assert isinstance(outcome, Outcome)
                 for message in outcome.sends:
                     if isinstance(message, Message) and message.destination not in known:
@@ -128,15 +128,15 @@ def _answering(system: System, mutant: Mutant | None) -> React:
         except WrongUsage:
             raise
         except Mistake as error:
-            kind, wrong = Refusal, f"{error}{_location(error)}"
+            kind, problem = Refusal, f"{error}{_location(error)}"
         except BaseException as error:  # noqa: BLE001  # whatever a model raises is a counterexample
-            wrong = raised(error)
-        return Outcome(kind(f"{process} failed at {type(event).__name__}: {wrong}"), passes=Failed())
+            problem = raised(error)
+        return Outcome(kind(f"{process} failed at {type(event).__name__}: {problem}"), passes=Failed())
 
-    return answer
+    return safe_react
 
 
-def _is_sound(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> bool:
+def _is_valid(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> bool:
     """Return whether an outcome can be part of a state, and sends only to known processes."""
     sends: object = outcome.sends
     if type(sends) is not tuple:
@@ -152,83 +152,84 @@ def _is_sound(outcome: Outcome, before: Local, known: frozenset[ProcessId]) -> b
 
 
 def _check_address(system: System, mutant: Mutant | None, process: ProcessId, message: Message) -> None:
-    """Raise WrongUsage if an action about a message has a part at an unknown process.
+    """Raise WrongUsage if an action for this message involves an unknown process.
 
-    An address of which there is no such action may be that of a group.
+    An unknown destination alone is allowed, because it may name a group.
     """
-    actions = (about(message) for _, about in system.menu if about is not None)
+    actions = (for_message(message) for _, for_message in system.menu if for_message is not None)
     parts = (part for action in actions if action is not None for part, _ in action.parts)
     missing = next((part for part in parts if part not in system.processes), None)
     if missing is not None:
-        whose = "" if mutant is None else f"with {mutant.rule} of the mutant {mutant.name}, "
+        prefix = "" if mutant is None else f"with {mutant.rule} of the mutant {mutant.name}, "
         raise WrongUsage(
-            f"{whose}{process} sends {message.payload} to {missing}, an unknown process "
-            f"(expected one of {', '.join(system.processes)})"
+            f"{prefix}{process} sends {message.payload} to {missing}, an unknown process; "
+            f"use one of {', '.join(system.processes)}"
         )
 
 
-def _about(system: System, kind: ActionKind, repeated: set[ProcessId]) -> About:
-    """Wrap `kind.about` to validate its actions, and to add their repeated processes to `repeated`."""
+def _checked_factory(system: System, kind: ActionKind, repeated: set[ProcessId]) -> About:
+    """Wrap `kind.for_message` to validate its actions and add their repeated processes to `repeated`."""
 
-    def about(message: Message) -> Action | None:
+    def for_message(message: Message) -> Action | None:
         assert kind.about is not None
         try:
             action: object = kind.about(message)
         except BaseException as error:
             raise WrongUsage(f"the kind {kind.name} failed at {message}: {raised(error)}") from error
         if action is not None and not isinstance(action, Action):
-            raise WrongUsage(f"the kind {kind.name} returned {_shown(action)} (expected an Action, or None)")
+            raise WrongUsage(f"the kind {kind.name} returned {_short_repr(action)}; return an Action or None")
         if action is not None:
             check_parts(action, system.processes)
             repeated.update(_repeated(action))
         return action
 
-    return about
+    return for_message
 
 
-def _measure(bound: Bound) -> Callable[[Local], int]:
-    """Return the function that measures a local state for a bound; what it returns is looked at."""
+def _checked_measure(bound: Bound) -> Callable[[Local], int]:
+    """Wrap `bound.measure` to validate its results."""
 
     def measure(local: Local) -> int:
         if isinstance(local, Failure):
             return 0
         try:
-            found: object = bound.measure(local)
+            size: object = bound.measure(local)
         except WrongUsage:
             raise
         except BaseException as error:
             raise WrongUsage(f"the bound {bound.name} failed at {local!r}: {raised(error)}") from error
-        if not isinstance(found, int):
-            raise WrongUsage(f"the bound {bound.name} measured {found!r} (expected an integer)")
-        return found
+        if not isinstance(size, int):
+            raise WrongUsage(f"the bound {bound.name} measured {size!r}; return an integer")
+        return size
 
     return measure
 
 
-def _what_is_wrong(system: System, outcome: object) -> str | None:
-    """Return what makes a returned value no outcome; None if it is one."""
+def _outcome_problem(system: System, outcome: object) -> str | None:
+    """Return why a result of ``react`` is invalid, or None if it is valid."""
     if not isinstance(outcome, Outcome):
-        return f"react returned {_shown(outcome)} (expected an Outcome, or None if the event is not enabled)"
+        text = _short_repr(outcome)
+        return f"react returned {text} (expected an Outcome, or None if the event is not enabled)"
     sends: object = outcome.sends
     if not isinstance(sends, tuple):
-        return f"the outcome's sends are {_shown(sends)} (expected a tuple of messages)"
+        return f"the outcome's sends are {_short_repr(sends)} (expected a tuple of messages)"
     for message in sends:
         if not isinstance(message, Message) and not _is_delivered(system, message):
-            return f"it sends {_shown(message)} (expected a Message)"
+            return f"it sends {_short_repr(message)} (expected a Message)"
     for value in (outcome.local, *sends):
-        wrong = unhashable(value)
-        if wrong is not None:
-            return wrong
+        problem = unhashable(value)
+        if problem is not None:
+            return problem
     return None
 
 
 def _is_delivered(system: System, message: Any) -> bool:
-    """Return whether some action is about a message of the system's own class."""
+    """Return whether some action kind accepts a message that is not a `Message` instance."""
     for kind in system.kinds:
         try:
             if kind.about is not None and kind.about(message) is not None:
                 return True
-        except Exception:  # noqa: BLE001, S112  # it is about other messages
+        except Exception:  # noqa: BLE001, S112  # this kind handles other messages
             continue
     return False
 
@@ -245,7 +246,7 @@ def unhashable(value: object) -> str | None:
 
 
 def raised(error: BaseException) -> str:
-    """Return an exception in a sentence: what was raised, and the model's own line that it came from.
+    """Describe an exception on one line, with its location in the model.
 
     Interruptions and MemoryError are raised again instead: they are never a counterexample.
     """
@@ -258,11 +259,11 @@ def raised(error: BaseException) -> str:
 
 def _location(error: BaseException) -> str:
     frames = list(walk_tb(error.__traceback__))
-    if len(frames) < 2:  # raised by the call itself: wrong arguments, say
+    if len(frames) < 2:  # raised by the call itself, for example for wrong arguments
         return ""
     frame, line = frames[-1]
     return f" ({Path(frame.f_code.co_filename).name}, line {line}, in {frame.f_code.co_name})"
 
 
-def _shown(value: object) -> str:
+def _short_repr(value: object) -> str:
     return f"{value!r}" if len(repr(value)) < 60 else f"a {type(value).__name__}"

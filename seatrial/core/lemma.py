@@ -1,4 +1,4 @@
-"""Lemmas: statements for every N, proved by Z3; inductions; and tables, whose rows are proved or searched."""
+"""Declarations for proofs with Z3: lemmas, inductive proofs, and tables of proved results."""
 
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -10,17 +10,19 @@ from attrs import Factory, field, frozen
 
 from seatrial.core.process import Event, Local, Outcome
 from seatrial.core.property import stated_in
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import sentence_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 
+@renamed(sentence="description", told="format_counterexample")
 @frozen
 class Lemma:
-    """A statement for every N, to be proved by refuting its negation.
+    """A formula that Z3 proves by showing that its negation is unsatisfiable.
 
-    `claim` returns a Z3 formula; its free variables are universally quantified. `told` puts a
-    counterexample, a mapping from the names of variables to their values, into words.
+    `claim` returns the formula, whose free variables are universally quantified. `format_counterexample`
+    describes a mapping from variable names to values.
     """
 
     name: str
@@ -32,29 +34,29 @@ class Lemma:
     """``proved``, or ``refuted`` where the point of the lemma is its counterexample."""
 
 
+@renamed(told="format_counterexample")
 def lemma(
     told: Callable[[Mapping[str, Any]], str], *, cites: str, expected: str = "proved"
 ) -> Callable[[Callable[[], Any]], Lemma]:
-    """State a lemma: a function that returns a formula; its docstring is the sentence."""
+    """Turn a function that returns a formula into a `Lemma`, described by its docstring."""
 
-    def state(claim: Callable[[], Any]) -> Lemma:
+    def decorate(claim: Callable[[], Any]) -> Lemma:
         name = claim.__name__.replace("_", "-")
         return Lemma(name, sentence_of(claim), cites, claim, told, expected)
 
-    return state
+    return decorate
 
 
 def lemmas_in(*modules: ModuleType) -> tuple[Lemma, ...]:
-    """Return the lemmas stated in modules, in the order in which they are written."""
+    """Return the lemmas of some modules in definition order."""
     return stated_in(modules, Lemma)
 
 
 @frozen
 class Row:
-    """One row of a table: its cells, and what confirms them.
+    """A table row, with the lemma and searches that verify it.
 
-    `lemma` must be proved. Each search is a scenario, its parameters, a witness, and whether that must be
-    reached (True) or the space exhausted without it (False).
+    Each search is a scenario, its parameters, a reachability property, and whether that must be reachable.
     """
 
     cells: tuple[str, ...]
@@ -62,9 +64,10 @@ class Row:
     searches: tuple[tuple[Scenario, Mapping[str, int | None], str, bool], ...] = ()
 
 
+@renamed(sentence="description")
 @frozen
 class Table:
-    """A named table, each row of which is proved, and where `Row.searches` says so, searched."""
+    """A named table of verified rows."""
 
     name: str
     sentence: str
@@ -75,12 +78,10 @@ class Table:
 SurveyRow = Mapping[str, str | int | Fraction]
 
 
+@renamed(sentence="description")
 @frozen
 class Survey:
-    """A table that depends on a probability: `rows` is called with it, a fraction from 0 to 1.
-
-    `plural` is what its rows are called together.
-    """
+    """A table whose `rows` are computed from a probability. `plural` is the noun for its rows."""
 
     name: str
     plural: str
@@ -89,22 +90,22 @@ class Survey:
 
 
 Formula = Any
-"""A formula: ``&``, ``|``, ``~`` and ``^`` join formulas, and ``==`` and ``<=`` compare things."""
+"""A logical formula. Combine formulas with ``&``, ``|``, ``~``, ``^``; compare terms with ``==``, ``<=``."""
 
 
 def implies(a: Formula, b: Formula) -> Formula:
-    """Return the formula that b holds where a does."""
+    """Return the formula a → b."""
     return ~a | b
 
 
 def same(a: Formula, b: Formula) -> Formula:
-    """Return the formula that both hold, or neither."""
+    """Return the formula a ↔ b."""
     return ~(a ^ b)
 
 
 @frozen
 class Part:
-    """A part of an invariant, or what follows from it: a function of a state that returns a formula."""
+    """A named formula over a state: an axiom, a conjunct of the invariant, or a conclusion."""
 
     name: str
     sentence: str
@@ -113,23 +114,23 @@ class Part:
 
 
 def part(*, cites: str = "") -> Callable[[Callable[..., Formula]], Part]:
-    """State a part: a function of a state, or of the states before and after a step."""
+    """Turn a function of a state, or of the states before and after a step, into a `Conjunct`."""
 
-    def state(holds: Callable[..., Formula]) -> Part:
+    def decorate(holds: Callable[..., Formula]) -> Part:
         return Part(holds.__name__.replace("_", "-"), sentence_of(holds), cites, holds)
 
-    return state
+    return decorate
 
 
 Updates = Mapping[str, Callable[..., Formula]]
-"""The relations that differ in another state: for each, a function that returns it."""
+"""The new definition of each relation that changes, by name."""
 
 
 @frozen
 class Change:
-    """What a step asks for, each condition in words, and what it changes.
+    """The preconditions of a step, keyed by description, and its updates.
 
-    What `follows` from the conditions and the invariant is proved first, and then used for the rest.
+    `consequences` are helper lemmas: they are proved from the conditions and the invariant, and then assumed.
     """
 
     conditions: Mapping[str, Formula]
@@ -139,9 +140,9 @@ class Change:
 
 @frozen
 class Step:
-    """A step of an induction: `change` takes a state, and things of the sorts that its `parameters` tell.
+    """An action of the abstract model. `transition` takes a state and the `parameters`.
 
-    `told` is a template for one such step, in which the parameters are blanks.
+    `template` describes one such step, with the parameters as format fields.
     """
 
     name: str
@@ -151,31 +152,36 @@ class Step:
     change: Callable[..., Change] = field(eq=False)
 
 
-def step(told: str) -> Callable[[Callable[..., Change]], Step]:
-    """State a step: a function of a state and its parameters; `told` is as `Step` has it."""
+def step(template: str) -> Callable[[Callable[..., Change]], Step]:
+    """Turn a function of a state and some parameters into an `AbstractStep`."""
 
-    def state(change: Callable[..., Change]) -> Step:
-        _, *parameters = inspect.signature(change).parameters
-        return Step(change.__name__, sentence_of(change), told, tuple(parameters), change)
+    def decorate(transition: Callable[..., Change]) -> Step:
+        _, *parameters = inspect.signature(transition).parameters
+        return Step(transition.__name__, sentence_of(transition), template, tuple(parameters), transition)
 
-    return state
+    return decorate
 
 
 Facts = Mapping[str, frozenset[tuple[Any, ...]]]
-"""Of each relation, the things for which it holds: those of an ordered sort are numbers from 0 on."""
+"""The tuples for which each relation holds. Elements of an ordered sort are numbered from 0."""
 
 Claims = Mapping[str, Formula]
-"""What something says of a state: formulas, each with its words."""
+"""Formulas that constrain a state, keyed by description."""
 
 
 @frozen
 class Reading:
-    """How an induction reads a model: what is so in a state in which a process or a message is as it is.
+    """A refinement mapping from an executable model to the abstract model of a proof.
 
-    `things` names those that a system has, in the order of an ordered sort: ``things(system)["term"]``. A
-    formula has them as ``s.of("t", 1)``. `group` says what is known of them. `claims` takes a state, and a
-    local state or a message. `steps` yields the steps that a reaction consists of, a name and parameters by
-    their names; those that are left out may be any.
+    Attributes:
+        domains: Returns the elements of each sort in a system, in order: ``domains(system)["term"]``.
+            Formulas refer to them as ``s.of("t", 1)``.
+        domain_constraints: Returns the known facts about those elements.
+        constraints: Returns the constraints that a local state or message puts on an abstract state.
+        steps: Yields the name and parameters of each abstract step that a concrete step consists of. Omitted
+            parameters may have any value.
+        format_state: Describes an abstract state.
+        is_realistic: A formula that selects plausible states, to make counterexamples easier to read.
     """
 
     things: Callable[[System], Mapping[str, Sequence[Any]]]
@@ -188,19 +194,21 @@ class Reading:
 
 @frozen
 class Induction:
-    """A proof for runs of any length and systems of any size: what holds at first, and after each step.
+    """A proof by inductive invariant, valid for runs of any length and systems of any size.
 
-    `sentence` says what is proved, `allows` what may go wrong, `lacks` what is not covered, and `tie` how the
-    model is held against the proof.
-
-    A state consists of `relations`; those in `fixed` are the same in all states. Each is given as the sorts
-    of its places, a letter each, as are the `constants`. A name that begins with a letter of `sorts` is of
-    that sort: ``s.forall(lambda n, t: s.reached(n, t))`` speaks of every server n and every term t. Things of
-    an `ordered` sort can be compared, and its constants are the least.
-
-    The `conclusions` follow from the invariant in every state, the `preserved` ones hold at every step.
-    `hints` names, for a statement, the parts that suffice to prove it: the others need not be looked at.
-    The `reading` ties it to a model, and `scenario` is the one whose mutants are held against it.
+    Attributes:
+        fault_model: Text on the faults that the proof allows.
+        limitations: Text on the features that it does not cover.
+        conformance: Text on how the executable model is checked against it.
+        sorts: The name of each sort, by letter. A variable's first letter gives its sort, so
+            ``s.forall(lambda n, t: s.reached(n, t))`` ranges over servers n and terms t.
+        ordered: The sorts with a total order. Their `constants` are the least elements.
+        fixed: The relations that are the same in all states.
+        relations: The state. Each relation is given by the sorts of its arguments, one letter each.
+        conclusions: Formulas that follow from the invariant.
+        preserved: Formulas that hold for every step.
+        hints: For each proof obligation, the conjuncts that suffice to prove it.
+        scenario: The scenario whose mutants are checked against the proof, through `abstraction`.
     """
 
     name: str

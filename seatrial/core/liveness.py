@@ -1,8 +1,7 @@
-"""Liveness properties: what must eventually happen, and under which fairness.
+"""Liveness properties and their fairness assumptions.
 
-Safety says that nothing bad happens; a system that does nothing is safe. Liveness says that something good
-happens in every *fair* run. Fairness belongs to the property: without any, a run that stops violates every
-liveness property that does not hold at once.
+A liveness property requires that a goal is reached in every fair run. Each property has its own fairness
+assumption; without one, a run may stop at any point.
 """
 
 from collections.abc import Callable, Hashable
@@ -12,55 +11,61 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
-from seatrial.core.property import Kind
+from seatrial.core.property import Kind, Sees
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import sentence_of
 
 Lack = str | None
-"""What is lacking, as a sentence ("no server leads"), or None where nothing is."""
+"""Why a goal does not hold ("no server leads"), or None if it holds."""
 
 Goal = Callable[[tuple[Any, ...]], Lack]
 
 
 class When(Enum):
-    """When the goal of a liveness property must be reached."""
+    """The temporal operator of a liveness property."""
 
     EVENTUALLY = "eventually"
     """At some time in every run (◇ goal)."""
     ALWAYS_EVENTUALLY = "always eventually"
-    """Again and again, for ever (□◇ goal)."""
+    """Infinitely often (□◇ goal)."""
     LEADS_TO = "leads to"
-    """At, or some time after, every moment at which the trigger is so (□ (trigger → ◇ goal))."""
+    """In or after every state in which the trigger holds (□ (trigger → ◇ goal))."""
     EVENTUALLY_ALWAYS = "eventually always"
-    """From some time on, for ever (◇□ goal)."""
+    """Forever, from some point on (◇□ goal)."""
 
 
 KINDS = deep_iterable(instance_of(str), instance_of(tuple))
-"""Names of kinds of action, in a tuple: ``("deliver",)``."""
+"""Validates a tuple of action kind names."""
 
 
+@renamed(words="description")
 @frozen
 class Fairness:
-    """The actions that a run must eventually take, by their kind.
+    """A fairness assumption: the actions that a run cannot postpone forever.
 
-    *Weak*: an action that stays enabled is eventually taken. *Strong*: an action that is enabled again and
-    again is eventually taken. An action in neither need never be taken. `words` says the same to a reader.
+    Args:
+        description: The assumption in prose, for reports.
+        weak: Names of action kinds. Such an action is eventually taken if it stays enabled.
+        strong: Names of action kinds. Such an action is eventually taken if it is enabled infinitely often.
+        per_action: Also apply weak fairness to every `Action` with ``fair=True``.
+
+    Raises:
+        TypeError: If `weak` or `strong` is not a tuple of strings.
+
+    Example:
+        >>> fair = Fairness("messages are delivered", weak=("deliver",))
     """
 
     words: str
     weak: tuple[str, ...] = field(default=(), validator=KINDS)
     strong: tuple[str, ...] = field(default=(), validator=KINDS)
     per_action: bool = False
-    """Whether weak fairness also applies to each action that is marked `fair`, whatever its kind."""
 
 
+@renamed(sentence="description", lack="unmet_goal", sees="projection")
 @frozen
 class LivenessProperty:
-    """A named, cited statement of what must eventually happen; `of` is the class of its local states.
-
-    `lack` is called with the local states of that class, and returns what is missing for the goal, or None.
-    For `When.LEADS_TO`, `trigger` returns what must lead to the goal, or None. Both get what the property
-    `sees` of each state.
-    """
+    """A liveness property over the local states of class `of`. See `eventually` and `leads_to`."""
 
     name: str
     sentence: str
@@ -77,35 +82,78 @@ class LivenessProperty:
     is_witness: ClassVar[bool] = False
 
 
-Sees = Callable[[Any], Hashable] | None
 Decorator = Callable[[Goal], LivenessProperty]
 
 
+@renamed(sees="projection")
 def eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
-    """State that the goal is reached at some time; the function returns what is missing for it, or None."""
-    return _stating(When.EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
+    """Declare a goal that every fair run must reach.
+
+    The function takes a tuple of local states. It returns None if the goal holds, and otherwise a message.
+
+    Args:
+        of: The class of the local states to pass.
+        fairness: The fairness assumption.
+        cites: The source of the property, or "".
+        projection: Reduces each local state to the part that the function needs.
+
+    Returns:
+        A decorator that turns the function into a property for ``Scenario(liveness=...)``.
+
+    Example:
+        >>> @eventually(int, fairness=Fairness("clocks tick", weak=("tick",)), cites="")
+        ... def all_started(clocks):
+        ...     return None if all(clocks) else "a clock is at 0"
+    """
+    return _decorator(When.EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
 
 
+@renamed(sees="projection")
 def always_eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
-    """State that the goal is reached again and again."""
-    return _stating(When.ALWAYS_EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
+    """Declare a goal that every fair run reaches infinitely often. Arguments and result: see `eventually`.
+
+    Example:
+        >>> @always_eventually(int, fairness=Fairness("clocks tick", weak=("tick",)), cites="")
+        ... def wraps_around(clocks):
+        ...     return None if 0 in clocks else "no clock is at 0"
+    """
+    return _decorator(When.ALWAYS_EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
 
 
+@renamed(sees="projection")
 def leads_to(of: type, trigger: Goal, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
-    """State that whenever the trigger says something, the goal is reached then or later."""
-    return _stating(When.LEADS_TO, of, fairness=fairness, cites=cites, sees=sees, trigger=trigger)
+    """Declare a goal that must hold in or after every state in which a trigger holds.
+
+    `trigger` takes the same tuple as the goal. It returns a message if it holds, and otherwise None. For the
+    other arguments and the result, see `eventually`.
+
+    Example:
+        >>> def waiting(phases):
+        ...     return "a client waits" if "waiting" in phases else None
+        >>> @leads_to(str, waiting, fairness=Fairness("the lock is granted", weak=("grant",)), cites="")
+        ... def served(phases):
+        ...     return None if "inside" in phases else "no client has the lock"
+    """
+    return _decorator(When.LEADS_TO, of, fairness=fairness, cites=cites, sees=sees, trigger=trigger)
 
 
+@renamed(sees="projection")
 def eventually_always(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
-    """State that the goal is reached at some time, and never left again."""
-    return _stating(When.EVENTUALLY_ALWAYS, of, fairness=fairness, cites=cites, sees=sees)
+    """Declare a goal that holds from some point on in every fair run. Arguments and result: see `eventually`.
+
+    Example:
+        >>> @eventually_always(int, fairness=Fairness("messages arrive", weak=("deliver",)), cites="")
+        ... def converged(values):
+        ...     return None if len(set(values)) == 1 else "the replicas differ"
+    """
+    return _decorator(When.EVENTUALLY_ALWAYS, of, fairness=fairness, cites=cites, sees=sees)
 
 
-def _stating(
+def _decorator(
     when: When, of: type, *, fairness: Fairness, cites: str, sees: Sees, trigger: Goal | None = None
 ) -> Decorator:
-    def state(lack: Goal) -> LivenessProperty:
-        name = lack.__name__.replace("_", "-")
-        return LivenessProperty(name, sentence_of(lack), cites, when, of, fairness, lack, trigger, sees)
+    def decorate(goal: Goal) -> LivenessProperty:
+        name = goal.__name__.replace("_", "-")
+        return LivenessProperty(name, sentence_of(goal), cites, when, of, fairness, goal, trigger, sees)
 
-    return state
+    return decorate

@@ -1,4 +1,4 @@
-"""What traces of earlier releases call things that have since moved or changed shape.
+"""Translate the module names and encodings found in traces of earlier releases.
 
 A trace's id is a hash of its names and actions, so a stored trace is never rewritten. Instead, its names are
 translated when they are looked up, and today's actions are compared in their earlier encoding.

@@ -66,7 +66,7 @@ def load_module(module_name: str, name: str) -> ModuleType:
         kind = "" if isinstance(error, WrongUsage) else f"{type(error).__name__}: "
         reason = " ".join(f"{kind}{error}".split())
         if isinstance(error, ModuleNotFoundError) and error.name == module_name:
-            reason += f"; expected it in the folder {here}, or on PYTHONPATH (or give the path of its file)"
+            reason += f"; put it in {here} or on PYTHONPATH, or give the path of its file"
         elif "null bytes" in reason or "codec can't decode" in reason:
             reason += "; save the file as UTF-8"
         raise WrongUsage(f"{name}: the module {module_name!r} cannot be imported: {reason}") from error
@@ -155,10 +155,15 @@ def _file_of(module: ModuleType | None) -> Path | None:
     return Path(file).resolve() if file else None
 
 
+def is_installed(file: str | Path) -> bool:
+    """Return whether a file belongs to an installed package."""
+    return not {"site-packages", "dist-packages"}.isdisjoint(Path(file).parts)
+
+
 def _is_library(name: str, file: Path | None) -> bool:
     if name in sys.stdlib_module_names or name in {"seatrial", "conftest", "__main__"}:
         return True
-    return file is not None and not {"site-packages", "dist-packages"}.isdisjoint(file.parts)
+    return file is not None and is_installed(file)
 
 
 def _is_taken(name: str, file: Path) -> bool:

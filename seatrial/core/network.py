@@ -1,8 +1,6 @@
-"""The messages in flight, as a set or as a bag, with an optional capacity.
+"""The network: a set or multiset of messages in flight.
 
-A message in flight may be delivered now, later or never, in any order. In a *set*, sending it again changes
-nothing. In a *bag*, copies are counted, and a capacity or a bound on copies keeps a search finite. Messages
-are sorted by `order_of`, so that worlds with the same messages are equal.
+Messages are kept in a canonical order, so that states with the same messages are equal.
 """
 
 from bisect import insort
@@ -21,9 +19,20 @@ Messages = tuple[Message, ...]
 
 @frozen
 class Network:
-    """How messages in flight are kept, and how many there may be (`None`: no limit).
+    """An asynchronous network, which may deliver messages in any order, or never.
 
-    `capacity` counts all messages, copies included; `copies` counts those of one message.
+    Args:
+        bag: Keep a multiset. By default, sending a message that is already in flight has no effect.
+        capacity: The maximum number of messages in flight, including copies. None is unlimited.
+        copies: The maximum number of copies of one message. None is unlimited.
+
+    Raises:
+        ValueError: If `capacity` is negative or `copies` is less than 1.
+
+    Example:
+        >>> network, ping = Network(bag=True, copies=1), Message("a", "b", "ping")
+        >>> network.exceeded(network.after((ping,), removed=None, sent=(ping,)))
+        ('copies',)
     """
 
     bag: bool = False
@@ -31,7 +40,7 @@ class Network:
     copies: int | None = field(default=None, validator=optional(ge(1)))
 
     def after(self, messages: Messages, removed: Message | None, sent: Messages) -> Messages:
-        """Return the messages without one copy of `removed`, and with those sent."""
+        """Return `messages` with one copy of `removed` taken out and `sent` added."""
         if removed is None and not sent:
             return messages
         result = list(messages)
@@ -43,29 +52,29 @@ class Network:
         return tuple(result)
 
     def exceeded(self, messages: Messages) -> tuple[str, ...]:
-        """Name the bounds that these messages are beyond: ``in-flight``, ``copies``."""
-        beyond = []
+        """Return the names of the bounds that `messages` exceed: ``in-flight``, ``copies``."""
+        names = []
         if self.capacity is not None and len(messages) > self.capacity:
-            beyond.append("in-flight")
+            names.append("in-flight")
         if self.bag and self.copies is not None:
-            most = max((messages.count(message) for message in set(messages)), default=0)
-            if most > self.copies:
-                beyond.append("copies")
-        return tuple(beyond)
+            max_copies = max((messages.count(message) for message in set(messages)), default=0)
+            if max_copies > self.copies:
+                names.append("copies")
+        return tuple(names)
 
 
 @cache
 def order_of(value: Hashable) -> tuple[Any, ...]:
     """Return a sort key for frozen values, the same on every machine.
 
-    Values of one class are ordered field by field; of several classes, by the name of the class.
+    Values are ordered by class name, and then field by field.
     """
     if value is None:
         return ("",)
-    kind = type(value)
-    names = fields_of(kind)
+    cls = type(value)
+    names = fields_of(cls)
     if names is not None:
-        return (kind.__name__, kind.__module__, *(order_of(getattr(value, name)) for name in names))
+        return (cls.__name__, cls.__module__, *(order_of(getattr(value, name)) for name in names))
     if isinstance(value, tuple):
         return ("tuple", *map(order_of, value))
     if isinstance(value, frozenset):
@@ -73,5 +82,5 @@ def order_of(value: Hashable) -> tuple[Any, ...]:
     if isinstance(value, bool | int):
         return ("int", int(value))
     # Unequal values can have the same text, such as an enum member and a string.
-    tie_breaker = () if isinstance(value, str) else (kind.__qualname__, str(getattr(value, "name", "")))
+    tie_breaker = () if isinstance(value, str) else (cls.__qualname__, str(getattr(value, "name", "")))
     return ("str", str(value), *tie_breaker)

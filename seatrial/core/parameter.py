@@ -1,7 +1,4 @@
-"""Parameters: what a scenario can be given, a number, a set of names or the sizes of parts.
-
-Each checks and shows its value.
-"""
+"""Declare, validate and display the parameters of a scenario."""
 
 from collections.abc import Callable, Mapping, Sequence
 from itertools import accumulate, pairwise
@@ -11,6 +8,7 @@ from typing import Any, TypeVar
 from attrs import field, frozen
 
 from seatrial.core.errors import WrongUsage
+from seatrial.core.renamed import renamed
 
 T = TypeVar("T")
 
@@ -26,15 +24,37 @@ TAKEN = frozenset({
     "property", "real", "real-version", "resume", "run", "runs", "seed", "set", "steps", "strategy",
     "symmetry", "time-limit", "weight", "workers",
 })  # fmt: skip
-"""The options of the commands that take a scenario: ``--set`` gives a parameter of such a name."""
+"""Command-line options. A parameter with one of these names is passed with ``--set``."""
 
 
+@renamed(
+    sentence="description",
+    least="minimum",
+    most="maximum",
+    none_is="none_means",
+    by_default="default_value",
+    checked="validate",
+    shown="display_value",
+)
 @frozen
 class Parameter:
-    """An integer parameter of a scenario; `default` may depend on the parameters before it.
+    """An integer parameter of a scenario, which also becomes a command-line option.
 
-    `most` is None where there is no highest value. Where `none_is` has a sentence, the value may be
-    None, said ``none``, and that is what it means.
+    The methods take `before`, the values of the preceding parameters by name.
+
+    Args:
+        name: The name, with hyphens between words.
+        description: The help text.
+        default: A value, or a function of the preceding parameters.
+        minimum: The smallest valid value.
+        maximum: The largest valid value, if any.
+        none_means: The meaning of None (``none`` on the command line). Without it, None is invalid.
+        enables: Properties and action kinds that need not occur if the user sets the parameter to 0.
+
+    Example:
+        >>> quorum = Parameter("quorum", "votes needed", lambda before: before["servers"] // 2 + 1)
+        >>> quorum.option, quorum.default_value({"servers": 5})
+        ('--quorum', 3)
     """
 
     name: str
@@ -44,24 +64,23 @@ class Parameter:
     most: int | None = None
     none_is: str | None = None
     enables: tuple[str, ...] = field(default=(), kw_only=True)
-    """The witnesses, properties and kinds of action that need not occur if the user sets it to 0."""
 
     @property
     def metavar(self) -> str:
-        """Return what stands for its value in a usage: ``N``, a number; of another word, it is a text."""
+        """The placeholder in help texts. Values are parsed as integers only if it is ``N``."""
         return "N"
 
     @property
     def option(self) -> str:
-        """Return the option that gives it: ``--NAME``, or ``--set NAME`` where that cannot be its option."""
+        """The command-line option: ``--NAME``, or ``--set NAME`` if that is reserved or invalid."""
         is_free = self.name not in TAKEN and self.name.replace("-", "_").isidentifier()
         return f"--{self.name}" if is_free else f"--set {self.name}"
 
     @property
     def range(self) -> str:
-        """Return its range in words."""
-        words = f"≥ {self.least}" if self.most is None else f"from {self.least} to {self.most}"
-        return f"an integer {words}" + (f", or none ({self.none_is})" if self.none_is else "")
+        """A description of the valid values."""
+        limits = f"≥ {self.least}" if self.most is None else f"from {self.least} to {self.most}"
+        return f"an integer {limits}" + (f", or none ({self.none_is})" if self.none_is else "")
 
     @property
     def is_switch(self) -> bool:
@@ -69,38 +88,35 @@ class Parameter:
         return (self.least, self.most, self.none_is) == (0, 1, None)
 
     def by_default(self, before: Values) -> Any:
-        """Return its default, given the values of the parameters before it."""
+        """Return the default value."""
         return self.default(before) if callable(self.default) else self.default
 
-    def checked(self, value: object, before: Values) -> int | None:  # noqa: ARG002  # a set of names asks them
-        """Return the value of what was given. Raises WrongUsage if it is out of range."""
+    def checked(self, value: object, before: Values) -> int | None:  # noqa: ARG002  # for subclasses
+        """Return `value` as it is stored in traces. Raises WrongUsage if it is out of range."""
         if value is None and self.none_is is not None:
             return None
         is_number = isinstance(value, int) and not isinstance(value, bool)
         if is_number and value >= self.least and (self.most is None or value <= self.most):  # type: ignore[operator]  # an int
-            return value  # type: ignore[return-value]  # as above
+            return value  # type: ignore[return-value]
         raise self.invalid(value, self.range)
 
     def invalid(self, value: object, expected: str) -> WrongUsage:
-        """Return the error that a value is none of those expected."""
-        said = "none" if value is None else quote(str(value))
-        return WrongUsage(f"invalid {self.option}: {said} (expected {expected})")
+        """Return the error for an invalid `value`. `expected` describes the valid ones."""
+        text = "none" if value is None else quote(str(value))
+        return WrongUsage(f"invalid {self.option}: {text}; use {expected}")
 
-    def shown(self, value: int | None, before: Values) -> int | str | None:  # noqa: ARG002  # as above
-        """Return a value as a reader wants to see it."""
+    def shown(self, value: int | None, before: Values) -> int | str | None:  # noqa: ARG002  # for subclasses
+        """Return a stored `value` in the form that users type."""
         return value
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # as above
-        """Return whether a larger value is possible. What is 0 or 1 says whether, and not how much."""
+    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+        """Return whether `value` can be increased. A boolean cannot."""
         return value is not None and not self.is_switch and (self.most is None or value < self.most)
 
 
 @frozen
 class NameSet(Parameter):
-    """A set of names, ``--dead cp1,db2``: some of those that `names` returns for the parameters before it.
-
-    In a trace it is a number: the sum of 2 to the power of the place of each name that is in the set.
-    """
+    """A subset of the names that `names` returns, such as ``--dead cp1,db2``. Stored as a bit mask."""
 
     names: Callable[[Values], tuple[str, ...]] = lambda _: ()
 
@@ -110,23 +126,22 @@ class NameSet(Parameter):
 
     @property
     def range(self) -> str:
-        return "names with commas between, or none"
+        return "comma-separated names, or none"
 
     def checked(self, value: object, before: Values) -> int:
-        """Return the number of the set that was given, by its names or by that number."""
+        """Return the bit mask for comma-separated names, or validate a bit mask."""
         names = self.names(before)
-        expected = f"some of {', '.join(names)}, with commas between, each once; or none"
+        expected = f"a comma-separated subset of {', '.join(names)}, or none"
         if isinstance(value, str):
-            meant = [] if value == "none" else [name.strip() for name in value.split(",")]
-            if set(meant) <= set(names) and len(set(meant)) == len(meant):
-                return sum(1 << names.index(name) for name in meant)
+            chosen = [] if value == "none" else [name.strip() for name in value.split(",")]
+            if set(chosen) <= set(names) and len(set(chosen)) == len(chosen):
+                return sum(1 << names.index(name) for name in chosen)
         elif isinstance(value, int) and not isinstance(value, bool) and 0 <= value < 1 << len(names):
             return value
         raise self.invalid(value, expected)
 
     def shown(self, value: int | None, before: Values) -> str:
-        """Return the names in the set, with commas between, or ``none``."""
-        chosen = (name for place, name in enumerate(self.names(before)) if (value or 0) >> place & 1)
+        chosen = (name for index, name in enumerate(self.names(before)) if (value or 0) >> index & 1)
         return ",".join(chosen) or "none"
 
     def can_grow(self, value: int | None, before: Values) -> bool:
@@ -136,10 +151,9 @@ class NameSet(Parameter):
 
 @frozen
 class Split(Parameter):
-    """How a row of things is split, ``--split 3+2``: into the first three, and the last two.
+    """The sizes of the groups into which `total` items are divided, such as ``--split 3+2``.
 
-    `whole` returns how many there are, for the parameters before it. In a trace it is a number: the sum of 2
-    to the power of the place of each thing that ends a part, but the last one.
+    Stored as a bit mask, in which bit i is set if a new group starts after item i.
     """
 
     whole: Callable[[Values], int] = lambda _: 1
@@ -150,29 +164,28 @@ class Split(Parameter):
 
     @property
     def range(self) -> str:
-        return "the sizes of its parts, with + between"
+        return "group sizes joined by +"
 
     def checked(self, value: object, before: Values) -> int:
-        """Return the number of the sizes that were given, or that number itself."""
-        whole = self.whole(before)
+        """Return the bit mask for sizes joined by ``+``, or validate a bit mask."""
+        total = self.whole(before)
         if isinstance(value, str):
             sizes = [int(size) if size.isdecimal() else 0 for size in value.split("+")]
-            if all(sizes) and sum(sizes) == whole:
+            if all(sizes) and sum(sizes) == total:
                 return sum(1 << end - 1 for end in accumulate(sizes[:-1]))
-        elif isinstance(value, int) and not isinstance(value, bool) and 0 <= value < 1 << whole - 1:
+        elif isinstance(value, int) and not isinstance(value, bool) and 0 <= value < 1 << total - 1:
             return value
-        raise self.invalid(value, f"sizes with + between that add up to {whole}, as {whole - 1}+1")
+        raise self.invalid(value, f"sizes joined by + that add up to {total}, such as {total - 1}+1")
 
     def shown(self, value: int | None, before: Values) -> str:
-        """Return the sizes with + between."""
         return "+".join(str(len(part)) for part in parted(range(self.whole(before)), value or 0))
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # as above
-        """Return False: to split further is not to have more."""
+    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+        """Return False: splits are not ordered by size."""
         return False
 
 
-def parted(things: Sequence[T], split: int) -> tuple[Sequence[T], ...]:
-    """Return the parts of a row of things, split as the value of a `Split` says."""
-    ends = [place + 1 for place in range(len(things) - 1) if split >> place & 1]
-    return tuple(things[begin:end] for begin, end in pairwise((0, *ends, len(things))))
+def parted(items: Sequence[T], split: int) -> tuple[Sequence[T], ...]:
+    """Divide items into groups according to the value of a `Split`."""
+    ends = [index + 1 for index in range(len(items) - 1) if split >> index & 1]
+    return tuple(items[begin:end] for begin, end in pairwise((0, *ends, len(items))))

@@ -1,11 +1,9 @@
-"""A process: an id, a local state, and a pure function from an event to an outcome.
-
-The whole contract is one signature::
+"""The types of a process's transition function::
 
     react(process, local, event) -> Outcome(local, sends) | None
 
-`None` means that the event is not enabled in that local state. `react` reads nothing but its
-arguments and changes nothing; every value is frozen, so an engine may remember each answer.
+None means that the event is disabled in that local state. `react` must be pure and all values immutable,
+because the engines memoize it.
 """
 
 from collections.abc import Callable, Hashable, Iterable
@@ -16,8 +14,7 @@ from attrs import frozen
 from seatrial.core.encoding import arguments_of
 from seatrial.core.text import say
 
-# A local state and an event may be any frozen value. They are `Any` rather than `Hashable`, as each
-# process knows the classes of its own and no other.
+# Any immutable, hashable value. Typed as Any because each model has its own classes.
 Local: TypeAlias = Any
 Event: TypeAlias = Any
 
@@ -26,32 +23,46 @@ Record = TypeVar("Record")
 
 
 def evolve(record: Record, /, **changes: Any) -> Record:
-    """Return a record with other values in some fields, as `attrs.evolve` does; itself if all have them.
+    """Like `attrs.evolve`, but return the record itself if no field changes.
 
-    Most of what a rule decides is that something stays as it is. The same object needs no new hash, and is
-    compared by a look at where it is.
+    That is the common case in a model, and it preserves the cached hash and comparison by identity.
     """
     for name, value in changes.items():
         if getattr(record, name, changes) is not value:
             break
     else:
         return record
-    kind = type(record)
-    for argument, name in arguments_of(kind):
+    cls = type(record)
+    for argument, name in arguments_of(cls):
         if argument not in changes:
             changes[argument] = getattr(record, name)
-    return kind(**changes)
+    return cls(**changes)
 
 
 class ProcessId(str):
-    """The name of a process, ``n1`` say. A class of its own, so that a renaming can find ids by type."""
+    """The name of a process. A subclass of str, so that symmetry reduction can find ids inside values.
+
+    Example:
+        >>> ProcessId("n1") == "n1"
+        True
+    """
 
     __slots__ = ()
 
 
 @frozen(cache_hash=True)
 class Message:
-    """A message in flight: its source, its destination and its payload."""
+    """A message in flight.
+
+    Args:
+        source: The sender.
+        destination: The receiver.
+        payload: Any immutable, hashable value.
+
+    Example:
+        >>> print(Message(ProcessId("a"), ProcessId("b"), "ping"))
+        ping from a to b
+    """
 
     source: ProcessId
     destination: ProcessId
@@ -63,22 +74,39 @@ class Message:
 
 @frozen(cache_hash=True)
 class Receive:
-    """The event that a message arrives at its destination."""
+    """The event that `message` arrives at its destination.
+
+    Example:
+        >>> def deliver(message):
+        ...     return Action("deliver", ((message.destination, Receive(message)),), message)
+        >>> deliver(Message("a", "b", "ping")).parts[0][1].message.payload
+        'ping'
+    """
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class Passed:
-    """Stands, in a part of a joint action, for the event that the part before it passes on."""
+    """A placeholder event in a joint action, replaced by ``Outcome.passes`` of the preceding part.
+
+    Example:
+        >>> read = Action("read", ((ProcessId("store"), "get"), (ProcessId("client"), Passed())))
+    """
 
 
 @frozen
 class Outcome:
-    """What `react` returns: the next local state, and the messages sent, in the order of sending.
+    """The result of ``react`` for an enabled event.
 
-    In a joint action, `passes` is the event of the next part, if that part has `Passed` as its event. So two
-    processes can take a step that depends on both: the first passes on what the second needs to know.
+    Args:
+        local: The next local state.
+        sends: The messages sent, in order.
+        passes: In a joint action, the event for the next part if that is `Passed`. This lets one step depend
+            on the states of several processes.
+
+    Example:
+        >>> outcome = Outcome("waiting", sends=(Message("client", "lock", "acquire"),))
     """
 
     local: Local
@@ -91,11 +119,19 @@ React: TypeAlias = Callable[[ProcessId, Local, Event], Outcome | None]
 
 @frozen
 class Bound:
-    """At most `limit` of what `measure` finds in a local state of class `of`.
+    """A limit on local states that keeps a search finite.
 
-    A step beyond it is *forbidden*: the protocol allows it, but the search, which it keeps finite, does not
-    take it. So an engine can tell "impossible" from "beyond a bound". A budget for faults is a bound, too:
-    the environment counts the crashes (`seatrial.core.faults`), and a bound limits their number.
+    A step that exceeds a bound is pruned. It still counts as enabled, so it is not mistaken for a deadlock.
+
+    Args:
+        name: The name in reports.
+        limit: The largest allowed value.
+        of: The class of the local states to measure.
+        measure: Maps a local state to an integer.
+
+    Example:
+        >>> Bound("log-length", 2, tuple, len).is_exceeded(("a", "b", "c"))
+        True
     """
 
     name: str
@@ -104,13 +140,14 @@ class Bound:
     measure: Callable[[Local], int]
 
     def measured(self, local: Local) -> int:
-        """Return what is bounded of a local state: 0 if it is of another class."""
+        """Return the measure of a local state, or 0 if it is not an instance of `of`."""
         return self.measure(local) if isinstance(local, self.of) else 0
 
     def is_exceeded(self, local: Local) -> bool:
+        """Return whether a local state exceeds the limit."""
         return isinstance(local, self.of) and self.measure(local) > self.limit
 
 
 def exceeded(bounds: Iterable[Bound], local: Local) -> tuple[str, ...]:
-    """Name the bounds that a local state is beyond, in their order."""
+    """Return the names of the bounds that a local state exceeds."""
     return tuple(bound.name for bound in bounds if bound.is_exceeded(local))

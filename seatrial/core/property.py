@@ -1,8 +1,7 @@
-"""Properties: what must hold in every state or at every step; and witnesses, which must be reachable.
+"""Safety properties (invariants and step properties) and witnesses (reachability properties).
 
-A property is a function that returns None or a *finding*, a sentence: what violates it, "n1 and n2 both
-lead term 2", or how a witness was reached. Its docstring is the property's sentence. What must eventually
-happen is in `seatrial.core.liveness`.
+A property function returns a message if it is violated or, for a witness, reached. Otherwise it returns None.
+Its docstring is the description in reports. See `seatrial.core.liveness` for liveness.
 """
 
 from collections.abc import Callable, Hashable
@@ -13,6 +12,7 @@ from typing import Any, TypeVar
 
 from attrs import field, frozen
 
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import sentence_of
 
 Finding = str | None
@@ -20,7 +20,7 @@ Finding = str | None
 T = TypeVar("T")
 
 SEEN_AT_ONCE = 1 << 12
-"""For so many local states it is remembered what is seen of them: several properties may see the same."""
+"""How many results of each projection are memoized."""
 
 
 class Kind(StrEnum):
@@ -33,31 +33,34 @@ class Kind(StrEnum):
     SOMETIMES = "sometimes"
     """In some reachable state: a guard against holding vacuously."""
     LIVENESS = "liveness"
-    """In the end, in every fair run: `seatrial.core.liveness` states such properties."""
+    """Eventually, in every fair run."""
 
 
 class Shape(Enum):
-    """What a property is about: the arguments of its function."""
+    """The arguments that a property function takes.
+
+    Example:
+        >>> @always(Shape.ALL, int, cites="")
+        ... def conserved(balances):
+        ...     return None if sum(balances) == 100 else "the total has changed"
+    """
 
     ONE = "one"
     """One process: ``check(local)``."""
     PAIR = "pair"
-    """Any two different processes, in both orders, be their local states equal or not: ``check(a, b)``."""
+    """Each ordered pair of distinct processes, even if their states are equal: ``check(a, b)``."""
     ALL = "all"
-    """The processes as a whole: ``check(locals)``, a tuple in the order of the system."""
+    """All processes: ``check(locals)``, a tuple in the order of ``System.processes``."""
     MESSAGE = "message"
     """One message in flight: ``check(message)``."""
     STEP = "step"
     """One process's step: ``check(before, after)``."""
 
 
+@renamed(sentence="description", sees="projection", itself="include_self")
 @frozen
 class Property:
-    """A named, cited statement about a model; `of` is the class of local (or payload) that it speaks of.
-
-    A property of pairs, or of all processes, may have a function `sees`, which reduces a local state to what
-    the property needs. An engine then evaluates it once for all local states that look the same.
-    """
+    """A safety property or witness. See `always` for the fields."""
 
     name: str
     sentence: str
@@ -68,17 +71,15 @@ class Property:
     check: Callable[..., Finding] = field(eq=False)
     sees: Callable[[Any], Hashable] | None = field(default=None, eq=False)
     itself: bool = False
-    """Of a property over pairs: whether it must hold of a process and itself, ``check(a, a)``, too."""
-
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
-    """Of a step property: whether ``skips(before, after)`` is no step for it, and so does not exercise it."""
+    """For a step property: returns whether to ignore a step, which then does not count as exercising it."""
 
     def __call__(self, *arguments: Any) -> Finding:
         return self.check(*arguments)
 
     @property
     def is_witness(self) -> bool:
-        """Return whether it is a witness: it must be reachable."""
+        """Whether this is a reachability property."""
         return self.kind is Kind.SOMETIMES
 
 
@@ -86,59 +87,99 @@ Decorator = Callable[[Callable[..., Finding]], Property]
 
 
 Sees = Callable[[Any], Hashable] | None
-"""From a local state to what a property sees of it, a value of the same class."""
+"""Reduces a local state to the part that a property needs, as a value of the same class."""
 
 
+@renamed(sees="projection", itself="include_self")
 def always(shape: Shape, of: type, *, cites: str, sees: Sees = None, itself: bool = False) -> Decorator:
-    """State what holds in every reachable state: the function returns the message of a violation, or None."""
-    return _stating(Kind.ALWAYS, shape, of, cites, sees, itself=itself)
+    """Declare an invariant. The function returns a violation message, or None if the invariant holds.
+
+    Args:
+        shape: The arguments that the function takes.
+        of: The class of the local states or message payloads to check. Others are skipped.
+        cites: The source of the property, or "".
+        projection: Reduces a local state to the part that the function needs, as a value of the same class.
+            States with equal projections are checked only once.
+        include_self: With `Shape.PAIR`, also pair each process with itself.
+
+    Returns:
+        A decorator that turns the function into a property for ``Scenario(properties=...)``.
+
+    Example:
+        >>> @always(Shape.PAIR, str, cites="")
+        ... def one_leader(a, b):
+        ...     return "two leaders" if a == b == "leader" else None
+        >>> one_leader("leader", "leader")
+        'two leaders'
+    """
+    return _decorator(Kind.ALWAYS, shape, of, cites, sees, itself=itself)
 
 
 def each_step(of: type, *, cites: str) -> Decorator:
-    """State what holds between the local states before and after each step of a process."""
-    return _stating(Kind.STEP, Shape.STEP, of, cites)
+    """Declare a property of a local state before and after each step. Arguments and result: see `always`.
+
+    Example:
+        >>> @each_step(int, cites="")
+        ... def monotonic(before, after):
+        ...     return f"it fell to {after}" if after < before else None
+        >>> monotonic(2, 1)
+        'it fell to 1'
+    """
+    return _decorator(Kind.STEP, Shape.STEP, of, cites)
 
 
+@renamed(sees="projection", itself="include_self")
 def sometimes(
     shape: Shape, of: type, *, cites: str = "", sees: Sees = None, itself: bool = False
 ) -> Decorator:
-    """State what must be reachable, a witness; with `Shape.STEP`, in a step. The function says how it was."""
-    return _stating(Kind.SOMETIMES, shape, of, cites, sees, itself=itself)
+    """Declare a witness: a state or, with `Shape.STEP`, a step that must be reachable.
+
+    The function returns a message if the witness is reached, and otherwise None. If it is never reached, the
+    verdict is vacuous. For the arguments and the result, see `always`.
+
+    Example:
+        >>> @sometimes(Shape.ONE, str)
+        ... def elected(role):
+        ...     return "a leader is elected" if role == "leader" else None
+        >>> elected("leader")
+        'a leader is elected'
+    """
+    return _decorator(Kind.SOMETIMES, shape, of, cites, sees, itself=itself)
 
 
-def _stating(
-    kind: Kind, shape: Shape, of: type, cites: str, sees: Sees = None, *, itself: bool = False
+def _decorator(
+    kind: Kind, shape: Shape, of: type, cites: str, projection: Sees = None, *, itself: bool = False
 ) -> Decorator:
-    sees = sees and _remembered(sees)
+    projection = projection and _memoized(projection)
 
-    def state(check: Callable[..., Finding]) -> Property:
+    def decorate(check: Callable[..., Finding]) -> Property:
         name = check.__name__.replace("_", "-")
-        asked = check if sees is None else _seeing(check, shape, sees)
-        return Property(name, sentence_of(check), cites, kind, shape, of, asked, sees, itself)
+        projected = check if projection is None else _with_projection(check, shape, projection)
+        return Property(name, sentence_of(check), cites, kind, shape, of, projected, projection, itself)
 
-    return state
+    return decorate
 
 
 @cache
-def _remembered(sees: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
-    """Return a function that remembers what it saw last: the same one for all that see with this one."""
-    return lru_cache(SEEN_AT_ONCE)(sees)
+def _memoized(projection: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
+    """Memoize a projection, with one cache for all properties that use it."""
+    return lru_cache(SEEN_AT_ONCE)(projection)
 
 
-def _seeing(
-    check: Callable[..., Finding], shape: Shape, sees: Callable[[Any], Any]
+def _with_projection(
+    check: Callable[..., Finding], shape: Shape, projection: Callable[[Any], Any]
 ) -> Callable[..., Finding]:
-    """Return a function that asks a property about what it sees of its arguments."""
+    """Wrap a property function so that its arguments are projected first."""
     if shape is Shape.ALL:
-        return lambda local_states: check(tuple(map(sees, local_states)))
-    return lambda *given: check(*map(sees, given))
+        return lambda local_states: check(tuple(map(projection, local_states)))
+    return lambda *arguments: check(*map(projection, arguments))
 
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:
-    """Return the properties stated in modules, in the order in which they are written."""
+    """Return the properties of some modules in definition order."""
     return stated_in(modules, Property)
 
 
-def stated_in(modules: tuple[ModuleType, ...], what: type[T]) -> tuple[T, ...]:
-    """Return what modules state of one class, in the order in which it is written."""
-    return tuple(thing for module in modules for thing in vars(module).values() if isinstance(thing, what))
+def stated_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]:
+    """Return the module-level instances of a class in definition order."""
+    return tuple(value for module in modules for value in vars(module).values() if isinstance(value, cls))

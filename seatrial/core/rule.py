@@ -1,7 +1,7 @@
-"""Rules: the named, cited decisions of a protocol; and mutants, which get one of them wrong.
+"""Declare the rules of a protocol, and mutants that break them.
 
-A protocol is one class whose methods are rules. A mutant is a subclass that overrides exactly one, and
-nothing else of its protocol.
+A protocol is a class whose methods, its rules, each make one decision. A mutant is a subclass that injects a
+bug by overriding exactly one rule.
 """
 
 import inspect
@@ -13,26 +13,28 @@ from typing import Any, TypeVar
 from attrs import frozen
 
 from seatrial.core.annotations import signature
+from seatrial.core.renamed import renamed
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
 
 
+@renamed(sentence="description")
 @frozen
 class Rule:
-    """A decision: its name, its sentence, and where the sentence comes from."""
+    """The name, description and source citation of a rule."""
 
     name: str
     sentence: str
     cites: str
 
 
+@renamed(sentence="description")
 @frozen
 class Mutant:
-    """A protocol with one rule overridden: a mistake that people really made.
+    """A protocol class with an injected bug, and the name of the `rule` that it overrides.
 
-    Of a process in ordinary Python, `rule` is the method or the field that a subclass overrides, the first if
-    there are several: it is no rule, and need not be a function of its arguments.
+    For a subclass of `seatrial.Process`, `rule` is the first overridden method or field. It need not be pure.
     """
 
     name: str
@@ -43,7 +45,22 @@ class Mutant:
 
 
 def rule(*, cites: str) -> Callable[[F], F]:
-    """Mark a method as a rule of its protocol. Its docstring is the rule's sentence."""
+    """Mark a method as a protocol rule, which a mutant may override. Its docstring is its description.
+
+    Args:
+        cites: The source of the rule, such as a section of a paper.
+
+    Returns:
+        A decorator that marks the method and returns it.
+
+    Example:
+        >>> class Voting:
+        ...     @rule(cites="Raft §5.2")
+        ...     def wins(self, votes, servers):
+        ...         return votes > servers // 2
+        >>> Voting().wins(2, 3)
+        True
+    """
 
     def mark(method: F) -> F:
         record = Rule(method.__name__, sentence_of(method), cites)
@@ -55,7 +72,7 @@ def rule(*, cites: str) -> Callable[[F], F]:
 
 @cache
 def rules_of(protocol: type) -> Mapping[str, Rule]:
-    """Return every rule of a protocol by its name, in the order in which they are written."""
+    """Return the rules of a protocol by name, in definition order."""
     found = {}
     for ancestor in reversed(protocol.__mro__):
         for name, member in vars(ancestor).items():
@@ -68,94 +85,107 @@ def overridden(protocol: type, correct: type | None = None) -> tuple[str, ...]:
     """Return the rules that a class itself overrides, or in which it differs from a correct ancestor."""
     bases = protocol.__bases__ if correct is None else (correct,)
     rules = {name for base in bases for name in rules_of(base)}
-    return tuple(name for name in _departing(protocol, correct) if name in rules)
+    return tuple(name for name in _own_names(protocol, correct) if name in rules)
 
 
-def _overridden_besides(protocol: type, correct: type | None) -> tuple[str, ...]:
-    """Return the other methods that a class overrides, without Python's special ones."""
+def _overridden_non_rules(protocol: type, correct: type | None) -> tuple[str, ...]:
+    """Return the overridden attributes that are neither rules nor special methods."""
     bases = protocol.__bases__ if correct is None else (correct,)
     rules = {name for base in bases for name in rules_of(base)}
     known = {name for base in bases for name in dir(base)} - rules
     return tuple(
         name
-        for name in _departing(protocol, correct)
+        for name in _own_names(protocol, correct)
         if name in known and not (name.startswith("__") and name.endswith("__"))
     )
 
 
-def _departing(protocol: type, correct: type | None) -> tuple[str, ...]:
+def _own_names(protocol: type, correct: type | None) -> tuple[str, ...]:
     """Return the names that a class defines itself, or that differ from a correct ancestor."""
     ancestors = (protocol,) if correct is None else protocol.__mro__
-    departing = (one for one in ancestors if correct is None or one not in correct.__mro__)
-    return tuple(dict.fromkeys(name for one in departing for name in vars(one)))
+    added = (cls for cls in ancestors if correct is None or cls not in correct.__mro__)
+    return tuple(dict.fromkeys(name for cls in added for name in vars(cls)))
 
 
 def mutant(name: str, *, cites: str) -> Callable[[C], C]:
-    """Mark a subclass of a protocol as a mutant. Its docstring tells the mistake.
+    """Mark a subclass of a protocol as a mutant. Its docstring describes the bug.
 
-    Raises TypeError unless the class overrides exactly one rule, and nothing else of the protocol.
+    Args:
+        name: The name for ``--mutant``.
+        cites: The source of the bug, such as an issue, or "".
+
+    Returns:
+        A decorator that marks the class and returns it.
+
+    Raises:
+        TypeError: Unless the class overrides exactly one rule, with the same arguments, and nothing else.
+
+    Example:
+        >>> from seatrial.model.raft.rules import Raft
+        >>> @mutant("any-log", cites="")
+        ... class AnyLog(Raft):
+        ...     def is_up_to_date(self, *arguments):
+        ...         return True
     """
 
     def mark(protocol: C) -> C:
-        protocol.__mutant__ = mutant_of(protocol, name=name, cites=cites)  # type: ignore[attr-defined]  # a class takes any
+        protocol.__mutant__ = mutant_of(protocol, name=name, cites=cites)  # type: ignore[attr-defined]
         return protocol
 
     return mark
 
 
 def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | None = None) -> Mutant:
-    """Describe a class as a mutant: of its bases, or of a `correct` ancestor.
+    """Describe a class as a mutant of its bases, or of the ancestor `correct`.
 
     Raises TypeError unless it overrides exactly one rule, with the same arguments, and nothing else.
     """
     rules = overridden(protocol, correct)
     if len(rules) != 1:
-        others = [one for one in vars(protocol) if callable(vars(protocol)[one]) and one[0] != "_"]
-        none = f"none ({', '.join(others)}: no rule)" if others else "none"
-        said = ", ".join(rules) if rules else none
-        raise TypeError(f"a mutant overrides exactly one rule of its protocol; {protocol.__name__}: {said}")
-    besides = _overridden_besides(protocol, correct)
-    if besides:
+        others = [key for key, value in vars(protocol).items() if callable(value) and key[0] != "_"]
+        actual = ", ".join(rules) or (f"none (not rules: {', '.join(others)})" if others else "none")
+        raise TypeError(f"a mutant must override exactly one rule; {protocol.__name__} overrides {actual}")
+    if non_rules := _overridden_non_rules(protocol, correct):
         raise TypeError(
-            f"a mutant overrides one rule of its protocol and nothing else of it; {protocol.__name__}: "
-            f"{rules[0]}, and {', '.join(besides)}, no rule; expected new names only besides the rule"
+            f"a mutant must override only one rule; {protocol.__name__} overrides {rules[0]} and also "
+            f"{', '.join(non_rules)}; give helpers new names"
         )
     _check_arguments(protocol, rules[0])
     return Mutant(name, sentence_of(protocol), cites, protocol, rules[0])
 
 
 def mutants_in(*modules: ModuleType) -> tuple[Mutant, ...]:
-    """Return the mutants of modules, in the order in which they are written."""
+    """Return the mutants of some modules in definition order."""
     return tuple(
-        vars(thing)["__mutant__"]
+        vars(value)["__mutant__"]
         for module in modules
-        for thing in vars(module).values()
-        if isinstance(thing, type) and "__mutant__" in vars(thing)
+        for value in vars(module).values()
+        if isinstance(value, type) and "__mutant__" in vars(value)
     )
 
 
 def _check_arguments(protocol: type, rule: str) -> None:
     """Raise TypeError if an overriding rule does not take the arguments of the rule."""
-    wrong, right, *_ = (vars(one)[rule] for one in protocol.__mro__ if rule in vars(one))
-    expected = signature(right).parameters
+    override, original, *_ = (vars(cls)[rule] for cls in protocol.__mro__ if rule in vars(cls))
+    expected = signature(original).parameters
     names = ", ".join(expected)
-    is_method = callable(wrong) or isinstance(wrong, staticmethod | classmethod)
+    is_method = callable(override) or isinstance(override, staticmethod | classmethod)
     if not is_method:
-        raise TypeError(f"{protocol.__name__}.{rule} is no method; expected {rule}({names})")
+        raise TypeError(f"{protocol.__name__}.{rule} is not a method; define {rule}({names})")
     try:
-        (_, *positional) = [name for name, one in expected.items() if one.kind is not one.KEYWORD_ONLY]
-        named = {name: None for name, one in expected.items() if one.kind is one.KEYWORD_ONLY}
-        # As it is asked: a static method or one of the class takes no rules.
-        asked = wrong.__get__(object(), protocol) if hasattr(wrong, "__get__") else wrong
-        signature(asked).bind(*positional, **named)
+        (_, *positional) = [name for name, p in expected.items() if p.kind is not p.KEYWORD_ONLY]
+        keywords = {name: None for name, p in expected.items() if p.kind is p.KEYWORD_ONLY}
+        # Bind it first, because static and class methods do not take self.
+        bound = override.__get__(object(), protocol) if hasattr(override, "__get__") else override
+        signature(bound).bind(*positional, **keywords)
     except TypeError:
-        taken = getattr(wrong, "__func__", wrong)
-        takes = ", ".join(map(str, signature(taken).parameters.values()))
+        function = getattr(override, "__func__", override)
+        actual = ", ".join(map(str, signature(function).parameters.values()))
         raise TypeError(
-            f"{protocol.__name__}.{rule} takes ({takes}); expected the arguments of the rule: ({names})"
+            f"{protocol.__name__}.{rule} takes ({actual}); use the arguments of the rule: ({names})"
         ) from None
 
 
 def sentence_of(thing: object) -> str:
-    """Return the first paragraph of a docstring, on one line: the sentence of what is so documented."""
+    """Return the first paragraph of an object's docstring on one line."""
     return " ".join((inspect.getdoc(thing) or "").split("\n\n")[0].split())

@@ -1,4 +1,6 @@
-"""Scenarios: a system, its parameters, what it must satisfy, its mutants, and how its values are shown."""
+"""Scenarios, which combine a system with its parameters, properties and mutants, and their display hooks."""
+
+# ruff: noqa: ARG002  # default implementations of hooks ignore their arguments
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
@@ -11,18 +13,28 @@ from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 
 Statement = Property | LivenessProperty
 
 Fields = Sequence[tuple[str, Any]]
-"""Names and values, in the order in which a reader wants them."""
+"""Names and values in display order."""
 
 
 @frozen
 class Box:
-    """An entry of a process as it is drawn; `is_final` if it is there to stay."""
+    """One cell of a `Figure`, such as a log entry.
+
+    Args:
+        text: The label.
+        epoch: A number that selects the colour, or 0 for none.
+        is_final: Whether to draw it as committed.
+
+    Example:
+        >>> entry = Box("x=1", epoch=2, is_final=True)
+    """
 
     text: str
     epoch: int = 0
@@ -31,10 +43,18 @@ class Box:
 
 @frozen
 class Figure:
-    """How a process is drawn: what it is now, a note, and its entries as boxes.
+    """The drawing of a process on an HTML page.
 
-    An `epoch` is a number that a colour stands for, 0 for none; `era` says it in words. The one to look at
-    first `stands_out`.
+    Args:
+        role: The main label.
+        era: The label for `epoch`.
+        epoch: A number that selects the colour, such as a Raft term, or 0 for none.
+        note: An additional line of text.
+        boxes: A row of cells, such as a log.
+        stands_out: Whether to highlight the process.
+
+    Example:
+        >>> figure = Figure("leader", era="term 2", epoch=2, boxes=(Box("x=1"),), stands_out=True)
     """
 
     role: str
@@ -47,7 +67,7 @@ class Figure:
 
 @frozen
 class Hosted:
-    """What of a process runs on a host, by a short `name`, and how it is drawn."""
+    """A component of a process, drawn inside the host that it runs on."""
 
     host: str
     name: str
@@ -55,110 +75,109 @@ class Hosted:
     is_down: bool = False
 
 
+@renamed(
+    look="projection",
+    plainly="delivery",
+    account="explain_violation",
+    refusal="disabled_reason",
+    fate="message_status",
+)
 class Description:
-    """How a scenario's values are shown to a reader. This is the default, which shows them as they are.
+    """Hooks that control how traces display a scenario's states and messages.
 
-    Override what you care about: a line about a local state, which fields matter, what stands on an arrow.
+    Override any of them. A hook that returns None selects the default display. Among the arguments,
+    `identity` is a process id and `local` is a local state.
+
+    Example:
+        >>> class ClockDescription(Description):
+        ...     def summary(self, local):
+        ...         return f"{local} o'clock"
+        >>> ClockDescription().summary(3)
+        "3 o'clock"
     """
 
     def process(self, identity: str) -> str:
-        """Return a short name of a process."""
+        """Return the display name of a process."""
         return str(identity)
 
-    def is_background(self, identity: str) -> bool:  # noqa: ARG002  # another description may look
-        """Return whether a process is an environment, which readers care less about."""
+    def is_background(self, identity: str) -> bool:
+        """Return whether to de-emphasize a process, such as the environment."""
         return False
 
-    def summary(self, local: Any) -> str | None:  # noqa: ARG002  # as above
-        """Return one line about a local state."""
+    def summary(self, local: Any) -> str | None:
+        """Return a one-line summary of a local state."""
         return None
 
-    def fields(self, local: Any) -> Fields | None:  # noqa: ARG002  # as above
-        """Return what matters of a local state."""
+    def fields(self, local: Any) -> Fields | None:
+        """Return the ``(name, value)`` pairs to display for a local state."""
         return None
 
     def export(self, value: Any) -> Any:
-        """Return a local state or a message's payload as the Python value that other tools get, as in ITF."""
+        """Convert a local state or payload to the Python value to export, for example as ITF."""
         return value
 
-    def figure(self, local: Any) -> Figure | None:  # noqa: ARG002  # as above
-        """Return how a process is drawn on a page; None: its summary is written."""
+    def figure(self, local: Any) -> Figure | None:
+        """Return the drawing of a process. By default, pages show its summary."""
         return None
 
-    def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:  # noqa: ARG002  # as above
-        """Return what of a process runs on which host; nothing: the page shows it by itself."""
+    def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
+        """Return the components of a process with their hosts. By default, it is drawn separately."""
         return ()
 
-    def epoch(self, message: Any) -> int:  # noqa: ARG002  # as above
-        """Return the epoch of a message, which gives it its colour; 0: it has none."""
+    def epoch(self, message: Any) -> int:
+        """Return the number that selects the colour of a message, or 0 for none."""
         return 0
 
-    def look(self, value: Any) -> Any:  # noqa: ARG002  # as above
-        """Return what states must have in common for a calm search to keep one of them.
+    def look(self, value: Any) -> Any:
+        """Return a hashable key for a local state or delayed message, for the macro-step search.
 
-        That is a frozen value, of a local state or of a late message; None: all but the names.
+        That search keeps one state per key. By default, the key is the value without process names.
         """
         return None
 
-    def is_down(self, local: Any) -> bool:  # noqa: ARG002  # as above
-        """Return whether a process is crashed."""
+    def is_down(self, local: Any) -> bool:
+        """Return whether a process has crashed."""
         return False
 
-    def message(self, message: Any) -> str | None:  # noqa: ARG002  # as above
-        """Return a few words for a message, as they stand on an arrow."""
+    def message(self, message: Any) -> str | None:
+        """Return the label for a message's arrow."""
         return None
 
-    def plainly(
-        self,
-        message: Any,  # noqa: ARG002  # as above
-        before: Any,  # noqa: ARG002  # as above
-        after: Any,  # noqa: ARG002  # as above
-        sent: Sequence[Any],  # noqa: ARG002  # as above
-    ) -> str | None:
-        """Return what comes of a message that arrives, in plain words: “n3 votes for n2”.
+    def plainly(self, message: Any, before: Any, after: Any, sent: Sequence[Any]) -> str | None:
+        """Describe the effect of delivering a message, such as "n3 votes for n2".
 
-        `before` and `after` are the receiver's states, `sent` what it sends. None: that it arrives is said.
+        `before` and `after` are the receiver's local states, and `sent` the messages that it sends.
         """
         return None
 
-    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[Collection[str]]:  # noqa: ARG002  # as above
-        """Return the links that are cut: each as its two ends, or as one that reaches nobody."""
+    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[Collection[str]]:
+        """Return the failed links, each as its two ends or as one isolated process."""
         return ()
 
-    def account(
-        self,
-        stated: str,  # noqa: ARG002  # as above
-        run: Sequence[tuple[Any, ...]],  # noqa: ARG002  # as above
-        actions: Sequence[Any],  # noqa: ARG002  # as above
-    ) -> str | None:
-        """Return more about how the property `stated` came to be violated at the end of a run.
+    @renamed(stated="prop")
+    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:
+        """Explain how a run violates the property named `prop`.
 
-        The run is the local states at each moment, and the actions between them.
+        `run` has a tuple of local states for each state, and `actions` the steps between them.
         """
         return None
 
-    def refusal(self, process: str, local: Any, event: Any) -> str | None:  # noqa: ARG002  # as above
-        """Return why a process does not accept an event in a state, as a sentence without its full stop."""
+    def refusal(self, process: str, local: Any, event: Any) -> str | None:
+        """Return why an event is disabled in a local state, without a final period."""
         return None
 
-    def fate(self, action: Any) -> str | None:  # noqa: ARG002  # as above
-        """Return what happens to the message of an action: ``received``, ``lost``, ``duplicated``, ``read``.
+    def fate(self, action: Any) -> str | None:
+        """Return whether an action's message is ``received``, ``lost``, ``duplicated`` or ``read``.
 
-        A `duplicated` message arrives as a copy, or gets one in flight; one that is `read` is acted on, and
-        stays in flight. None: a message that leaves the network is received if an event has it, else lost;
-        one that stays is duplicated.
+        The last two leave it in flight. By default, a consumed message is received if an event contains it
+        and lost otherwise, and any other message is duplicated.
         """
         return None
 
 
 @frozen
 class Hunt:
-    """How a mutant is found: the property that it violates, and parameters that suffice.
-
-    `weights` are factors for kinds of action, by name. They make rare runs likely in random walks; a search
-    needs none. `late` is None where a search breadth first finds the mutant, and exhausts the correct
-    protocol. Else there are too many states for that, and a calm search with so many late messages finds it.
-    """
+    """A mutant, the property that it must violate, and how to search for that. See `mutation_test`."""
 
     mutant: Mutant
     killed_by: str
@@ -167,7 +186,7 @@ class Hunt:
     late: int | None = None
 
 
-def hunt(
+def mutation_test(
     protocol: type,
     killed_by: Property | LivenessProperty,
     parameters: Mapping[str, int | None],
@@ -176,25 +195,84 @@ def hunt(
     late: int | None = None,
     **more: int | None,
 ) -> Hunt:
-    """Return the hunt for a class marked as a mutant; `more` parameters are named as in Python."""
-    told: Mutant = protocol.__mutant__  # type: ignore[attr-defined]  # @mutant has put it there
-    named = {name.replace("_", "-"): value for name, value in more.items()}
-    return Hunt(told, killed_by.name, {**parameters, **named}, weights or {}, late)
+    """Declare that a mutant must violate a property. ``seatrial zoo`` runs these tests.
+
+    Args:
+        protocol: A class decorated with `mutant`.
+        killed_by: The property that it must violate.
+        parameters: Scenario parameters that expose the bug.
+        weights: Factors for action kinds, by name, that make the bug more likely in random simulation.
+        late: Use the macro-step search, with this many delayed messages. For state spaces that are too large
+            for breadth-first search.
+        **more: Further scenario parameters, with underscores for hyphens.
+
+    Returns:
+        An item for ``Scenario(mutation_tests=...)``.
+
+    Example:
+        >>> from seatrial.model.raft.mutants.votes import VoteTwice
+        >>> from seatrial.properties.raft.safety import election_safety
+        >>> mutation_test(VoteTwice, election_safety, {"servers": 3}).killed_by
+        'election-safety'
+    """
+    mutant: Mutant = protocol.__mutant__  # type: ignore[attr-defined]  # set by @mutant
+    extra = {name.replace("_", "-"): value for name, value in more.items()}
+    return Hunt(mutant, killed_by.name, {**parameters, **extra}, weights or {}, late)
+
+
+hunt = mutation_test  # its name in release 0.1
 
 
 def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
 
+@renamed(
+    sentence="summary",
+    hunts="mutation_tests",
+    objection="check_parameters",
+    playing="play_parameters",
+    apart="independent_properties",
+    said="stored_payload",
+    statements="all_properties",
+    shown="display_values",
+    promises="liveness",
+)
 @frozen
 class Scenario:
-    """A system with bounds, the properties that it must satisfy, and the expected verdict.
+    """A parameterized system with the properties that it must satisfy.
 
-    `build(parameters, protocol)` makes the system; `protocol` is None for the correct one, which is the
-    scenario's own `protocol`, a class of rules, if it has one.
-    `objection(parameters)` returns what is wrong with a combination of parameters, or None. `liveness` is
-    what must eventually happen. `hunts` are its mutants, each with the property that it violates. The
-    `description` says how its values are shown to a reader.
+    Args:
+        name: The name in reports.
+        summary: A one-sentence description.
+        parameters: A tuple of `Parameter`.
+        build: ``build(values, protocol)`` returns the `System`. `protocol` is a mutant class, or None.
+        properties: A tuple of safety properties and witnesses.
+        liveness: A tuple of liveness properties.
+        mutation_tests: A tuple of results of `mutation_test`.
+        protocol: The class with the correct rules, from which mutants derive.
+        expected: The expected verdict.
+        check_parameters: Returns an error message for an invalid combination of values, or None.
+        description: Controls how traces are displayed.
+        never: Properties and action kinds that need not occur.
+        play_parameters: Default parameter values for ``seatrial play``.
+        independent_properties: Properties whose violation does not stop the search, as a mapping from each
+            name to the question that it answers.
+
+    Raises:
+        WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
+
+    Example:
+        >>> def build(values, protocol):
+        ...     tick = ActionKind("tick", "the clock ticks", (Action("tick", (("clock", "tick"),)),))
+        ...     return System(("clock",), (0,), lambda _, n, e: Outcome((n + 1) % values["hours"]), (tick,))
+        >>> @always(Shape.ONE, int, cites="")
+        ... def in_range(hour):
+        ...     return None if hour < 12 else f"the hour is {hour}"
+        >>> clock = Scenario("clock", "A clock.", (Parameter("hours", "dial size", 12),), build, (in_range,))
+        >>> from seatrial import check
+        >>> print(check(clock).verdict)
+        holds
     """
 
     name: str
@@ -209,61 +287,53 @@ class Scenario:
     objection: Callable[[Mapping[str, Any]], str | None] = field(default=lambda _: None, eq=False)
     description: Description = field(factory=Description, eq=False)
     never: tuple[str, ...] = ()
-    """Witnesses, properties and kinds of action that the default parameters leave out, as is intended."""
     playing: Mapping[str, int | None] = field(factory=dict)
-    """Parameters that give a page to play with more room, where none is given."""
     apart: Mapping[str, str] = field(factory=dict)
-    """Properties that answer a question of their own, by name the question: a violation ends no search."""
-
-    @property
-    def promises(self) -> tuple[LivenessProperty, ...]:
-        """Alias of `liveness`, its name in the first release."""
-        return self.liveness
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)
 
     def said(self, message: Json) -> Json:
-        """Return what a message of a trace says; None if nothing in it can have another name by now.
+        """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
 
-        Raises WrongUsage if its destination is known not to take it.
+        Raises WrongUsage if the destination is known to have no handler for it.
         """
         return message.get("payload") if isinstance(message, dict) else None
 
-    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:  # noqa: ARG002  # another may look
-        """Return what else a report says of what was searched, a line each; asked when the search is over."""
+    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        """Return additional lines for the report. Called after the search."""
         return ()
 
-    def never_received(self, system: System) -> Sequence[str]:  # noqa: ARG002  # another may look
-        """Name the messages that nobody received in a system that was searched, where that is known."""
+    def never_received(self, system: System) -> Sequence[str]:
+        """Return the names of the message handlers that a search of `system` never ran, if known."""
         return ()
 
-    def for_trace(self, actions: Sequence[Json]) -> "Scenario":  # noqa: ARG002  # for subclasses
+    def for_trace(self, actions: Sequence[Json]) -> "Scenario":
         """Return the scenario on which to replay these stored actions, which may be in an earlier format."""
         return self
 
-    def as_released(self, system: System, action: Action) -> Action:  # noqa: ARG002  # for subclasses
+    def as_released(self, system: System, action: Action) -> Action:
         """Return an action with its values as earlier releases recorded them, to find it in their traces."""
         return action
 
-    def is_stable_text(self, text: str) -> bool:  # noqa: ARG002  # for subclasses
+    def is_stable_text(self, text: str) -> bool:
         """Return whether a replay must reproduce the values in this text of a stored trace."""
         return True
 
-    def at(self, values: Mapping[str, Any]) -> "Scenario":  # noqa: ARG002  # another scenario may look
-        """Return the scenario with the properties that it has for these values of its parameters."""
+    def at(self, values: Mapping[str, Any]) -> "Scenario":
+        """Return the scenario specialized to these parameter values, on which its properties may depend."""
         return self
 
     @property
     def statements(self) -> tuple[Statement, ...]:
-        """Return its properties, witnesses included, and its liveness properties."""
+        """The safety properties, witnesses and liveness properties, including ``no-failure``."""
         return (*self.properties, no_failure, *self.liveness)
 
     @property
     def has_property(self) -> bool:
-        """Whether it states more than that no reaction fails, and what is reachable."""
-        return bool(self.liveness) or not all(one.is_witness for one in self.properties)
+        """Whether the scenario declares a safety or liveness property."""
+        return bool(self.liveness) or not all(prop.is_witness for prop in self.properties)
 
     def named(self, name: str) -> tuple[Statement, ...]:
         """Return the property with exactly this name, or else the liveness properties of this family.
@@ -280,11 +350,11 @@ class Scenario:
         return {*self.never, *(name for parameter in off for name in parameter.enables)}
 
     def kind_of(self, name: str) -> Kind | None:
-        """Return the kind of the property of that name; None if there is none, as of a deadlock."""
-        return next((stated.kind for stated in self.statements if stated.name == name), None)
+        """Return the kind of the named property, or None for any other name, such as ``deadlock``."""
+        return next((prop.kind for prop in self.statements if prop.name == name), None)
 
     def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
-        """Return the value of every parameter: what was given, else the default.
+        """Return the `given` parameter values, completed with defaults.
 
         Raises WrongUsage for an unknown parameter, a value out of range, or an impossible combination.
         """
@@ -296,13 +366,13 @@ class Scenario:
         for parameter in self.parameters:
             value = given[parameter.name] if parameter.name in given else parameter.by_default(values)
             values[parameter.name] = parameter.checked(value, values)
-        objection = self.objection(values)
-        if objection is not None:
-            raise WrongUsage(objection)
+        problem = self.objection(values)
+        if problem is not None:
+            raise WrongUsage(problem)
         return values
 
     def shown(self, values: Mapping[str, int | None]) -> dict[str, int | str | None]:
-        """Return the values of parameters for readers: sets by their names."""
+        """Return stored parameter values in the form that users type."""
         by_name = {parameter.name: parameter for parameter in self.parameters}
         return {
             name: by_name[name].shown(value, values) if name in by_name else value

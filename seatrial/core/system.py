@@ -1,9 +1,7 @@
-"""A system: its states, the actions that are possible in each, and the step that an action makes.
+"""The transition system: global states, actions, and the successor relation.
 
-A `World` is a state of the whole system: the local states of all processes, and the messages in flight. An
-`Action` is an event at one process, perhaps with a message, or a *joint* action, in which several processes
-take an event in one step, or none does. Actions are enumerated here only: searches, fuzzing and replay all
-call `System.actions` and `System.step`.
+An `Action` is an event at one process or, in a joint action, events at several processes that happen
+atomically. `System.actions` and `System.step` define the semantics for search, fuzzing and replay.
 """
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
@@ -16,12 +14,13 @@ from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
+from seatrial.core.renamed import renamed
 from seatrial.core.text import say
 
 
 @frozen(cache_hash=True)
 class World:
-    """A state of the whole system: local states in the order of `System.processes`, and the messages."""
+    """The local states, in the order of `System.processes`, and the messages in flight."""
 
     locals: tuple[Local, ...]
     messages: Messages = ()
@@ -31,19 +30,31 @@ class World:
 class Stutter:
     """Identifies the states in which a fairness unit can be satisfied without any effect.
 
-    `is_possible` is called with the result of `sees` for each local state.
+    `is_possible` is called with the `projection` of each local state.
     """
 
     sees: Callable[[Local], Hashable]
     is_possible: Callable[[tuple[Any, ...]], bool]
 
 
+@renamed(sentence="description")
 @frozen(cache_hash=True)
 class Action:
-    """One possible step; its text is a sentence.
+    """An atomic step. It is enabled if all of its events are.
 
-    `parts` are the events that happen together, in order. `message` is the message that the action is about,
-    if any; `consumes` tells whether the step removes it from the network.
+    Args:
+        kind: The name of its `ActionKind`.
+        parts: ``(process, event)`` pairs, applied in order. With several, it is a joint action.
+        message: A message that must be in flight.
+        consumes: Whether the step removes that message from the network.
+        description: The text of the step in traces.
+        unit: Actions with equal units share a fairness obligation: taking any of them meets it.
+        fair: Whether ``Fairness(per_action=True)`` applies to it.
+        stutter: Identifies states where a step without effect meets that obligation. One object per unit.
+
+    Example:
+        >>> print(Action("tick", ((ProcessId("clock"), "tick"),), description="the clock ticks"))
+        the clock ticks
     """
 
     kind: str
@@ -52,28 +63,25 @@ class Action:
     consumes: bool = True
     sentence: str = field(default="", eq=False)
     unit: Hashable = field(default=None, eq=False)
-    """Fairness is owed to the actions of one unit together: to take one of them is enough."""
     fair: bool = field(default=False, eq=False)
-    """Whether a `Fairness` that is `per_action` applies to it."""
     stutter: Stutter | None = field(default=None, eq=False)
-    """The same object for all actions of a unit."""
 
     def __str__(self) -> str:
         return self.sentence
 
 
 About: TypeAlias = Callable[[Message], Action | None]
-"""Makes the action of some kind that is about a message, if there is one."""
+"""Returns the action for a message in flight, or None."""
 
 Beyond: TypeAlias = tuple[str, ...]
-"""The names of the bounds that a step leads beyond; empty for a step that is taken."""
+"""The names of the bounds that a step exceeds. Unless it is empty, the step is pruned."""
 
 Reaction: TypeAlias = tuple[Outcome, Beyond] | None
 
 
 @frozen
 class Part:
-    """A part of an action as it is taken: an event at a process, and the outcome; None if it is refused."""
+    """The result of one part of an action. `outcome` is None if the event is disabled."""
 
     process: ProcessId
     event: Event
@@ -81,19 +89,30 @@ class Part:
     outcome: Outcome | None
 
 
+@renamed(sentence="description", about="for_message", patient="waits_for_urgent")
 @frozen
 class ActionKind:
-    """A kind of action: its name, its sentence, and its actions.
+    """A named group of actions, such as deliveries or crashes.
 
-    Those in `static` are offered in every state; `about` makes one for each message in flight (or
-    `None`). A kind has one of the two.
+    Args:
+        name: The name in reports and fairness assumptions.
+        description: A short description.
+        static: A tuple of actions to try in every state.
+        for_message: Returns the action for a message in flight, or None.
+        urgent: Whether its actions have priority over kinds with `waits_for_urgent`.
+        waits_for_urgent: Enable its actions only while no urgent action is enabled. This models timing
+            assumptions without a clock, such as that messages arrive before a timeout.
+        fault: Whether deadlock detection ignores its actions. Implied for those that spend a fault budget of
+            `seatrial.core.faults`.
+        required: Make the verdict vacuous if no such action is taken, even if the kind is empty.
 
-    A *patient* kind waits for the *urgent* ones: its actions are enabled only where no urgent one is. This
-    expresses an assumption on time without a clock: messages arrive before a timer ends.
+    Raises:
+        WrongUsage: If `static` is not a tuple, or both `urgent` and `waits_for_urgent` are set.
+        ValueError: If both `static` and `for_message` are given.
 
-    A `fault` is not progress, so it does not prevent a deadlock. Actions that spend a fault budget of
-    `seatrial.core.faults` are faults without this flag. A `required` kind makes a check vacuous even if it
-    has no actions at all.
+    Example:
+        >>> crash = Action("crash", ((ProcessId("n1"), "crash"),))
+        >>> crashes = ActionKind("crash", "a server crashes", (crash,), fault=True)
     """
 
     name: str
@@ -108,33 +127,53 @@ class ActionKind:
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)
         if self.urgent and self.patient:
-            raise WrongUsage(f"the kind {self.name} is urgent and patient (expected at most one of them)")
+            raise WrongUsage(f"the kind {self.name} sets both urgent and waits_for_urgent; remove one")
         if self.static and self.about is not None:
-            raise ValueError(
-                f"the kind {self.name!r} has static actions and some about messages: make it two"
-            )
+            raise ValueError(f"the kind {self.name!r} sets both static and for_message; split it in two")
 
 
+@renamed(normal="normalize", told="describe_difference")
 @frozen
 class Quotient:
-    """States that are equivalent up to something that only grows, such as terms.
+    """An equivalence on states that factors out an unbounded counter, such as Raft terms.
 
-    `normal` returns the representative of all states that are equivalent to this one: they have the same
-    runs, action for action. `told` says how the second of two such states differs from the first: "every term
-    + 2".
+    `normalize` returns the representative of a state's class. Equivalent states must have the same runs,
+    action for action. `describe_difference` relates two equivalent states, as in "every term + 2".
     """
 
     normal: Callable[[World], World]
     told: Callable[[World, World], str]
 
 
+@renamed(met="interned", menu="action_table", world="global_state", refusal="disabled_reason")
 @frozen
 class System:
-    """Processes, how they react, the kinds of action, the network and the bounds.
+    """A transition system of processes that exchange messages.
 
-    `kinds` are in the order in which their actions are offered, harmless ones first: of several shortest
-    traces, an engine shows the first in this order. `symmetries` are groups of interchangeable ids or values
-    of one class. With a `quotient`, the bounds measure the representative of the state that a step leads to.
+    The methods take a global `state`, which has the attributes ``locals`` and ``messages``.
+
+    Args:
+        processes: A tuple of process ids.
+        initial_locals: A tuple with the initial local state of each process.
+        react: A pure function ``react(process, local, event)`` that returns an `Outcome`, or None if the
+            event is disabled.
+        kinds: A tuple of `ActionKind`. Their order breaks ties between shortest traces, so put faults last.
+        network: The network's semantics and capacity.
+        bounds: A tuple of `Bound`.
+        symmetries: Groups of interchangeable ids or values of one class, for symmetry reduction.
+        quotient: An equivalence on states. Bounds then apply to the representative of each state.
+        checks_purity: Whether `react` checks its own purity, so that the checker need not sample it.
+        trusts_symmetry: Verify `symmetries` with one permutation per call of `react`, instead of all.
+
+    Raises:
+        WrongUsage: If the processes, initial states or actions are malformed.
+        ValueError: If an urgent kind comes after a kind that waits for it.
+
+    Example:
+        >>> tick = ActionKind("tick", "the clock ticks", (Action("tick", (("clock", "tick"),)),))
+        >>> system = System(("clock",), (0,), lambda process, hour, event: Outcome(hour + 1), (tick,))
+        >>> [successor.locals for action, successor, exceeded in system.actions(system.initial())]
+        [(1,)]
     """
 
     processes: tuple[ProcessId, ...]
@@ -146,59 +185,57 @@ class System:
     symmetries: tuple[tuple[str, ...], ...] = ()
     quotient: Quotient | None = None
     checks_purity: bool = False
-    """Whether `react` checks its own purity, so that `guarded` need not sample it."""
     trusts_symmetry: bool = False
-    """Whether `symmetries` are known to be right. A search then tries one renaming per reaction, not all."""
 
     met: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
-    """The local states and messages that reactions led to: each is one object, wherever it occurs."""
+    """The canonical object for each local state and message produced so far."""
 
-    # React is pure, so each of its answers is asked for once and remembered, with what the bounds
-    # say of it. The same goes for the action that a kind makes of a message.
+    # Memoized versions of `react`, with the exceeded bounds, and of each kind's `for_message`.
     reaction: Callable[[ProcessId, Local, Event], Reaction] = field(init=False, eq=False, repr=False)
-    _place: dict[ProcessId, int] = field(init=False, eq=False, repr=False)
-    menu: tuple[tuple[tuple[Action, ...], About | None], ...] = field(init=False, eq=False, repr=False)
+    _index: dict[ProcessId, int] = field(init=False, eq=False, repr=False)
+    menu: tuple[tuple[tuple[Action, ...], About | None], ...] = field(
+        default=Factory(lambda self: _action_table(self.kinds), takes_self=True),
+        init=False,
+        eq=False,
+        repr=False,
+    )
     _urgent: frozenset[str] = field(init=False, eq=False, repr=False)
-    _patient: frozenset[str] = field(init=False, eq=False, repr=False)
+    _waiting: frozenset[str] = field(init=False, eq=False, repr=False)
     _faults: frozenset[str] = field(init=False, eq=False, repr=False)
 
-    def __attrs_pre_init__(self, *given: object, **named: object) -> None:
-        """Look at what a system is made of, before anything is derived from it."""
+    def __attrs_pre_init__(self, *args: object, **kwargs: object) -> None:
+        """Validate the arguments before the derived fields are computed."""
         names = ("processes", "initial_locals", "react", "kinds")
-        for name, value in (dict(zip(names, given, strict=False)) | named).items():
+        for name, value in (dict(zip(names, args, strict=False)) | kwargs).items():
             if name in {"processes", "initial_locals", "kinds"}:
                 check_tuple(name, value)
 
     @reaction.default
-    def _remember_reactions(self) -> Callable[[ProcessId, Local, Event], Reaction]:
+    def _memoize_react(self) -> Callable[[ProcessId, Local, Event], Reaction]:
         known = self.met
-        beyond = cache(partial(exceeded, self.bounds))
+        pruned_by = cache(partial(exceeded, self.bounds))
 
         def reaction(process: ProcessId, local: Local, event: Event) -> Reaction:
             outcome = self.react(process, local, event)
             if outcome is None:
                 return None
-            # One object for all equal values: comparing two of them is then a look at where they are.
+            # Intern the values, so that most comparisons are by identity.
             local = known.setdefault(outcome.local, outcome.local)
             sends = tuple(known.setdefault(message, message) for message in outcome.sends)
-            return Outcome(local, sends, outcome.passes), beyond(local)
+            return Outcome(local, sends, outcome.passes), pruned_by(local)
 
         return cache(reaction)
 
-    @_place.default
-    def _number_the_processes(self) -> dict[ProcessId, int]:
-        return {process: place for place, process in enumerate(self.processes)}
-
-    @menu.default
-    def _remember_actions(self) -> tuple[tuple[tuple[Action, ...], About | None], ...]:
-        return tuple((kind.static, kind.about and cache(kind.about)) for kind in self.kinds)
+    @_index.default
+    def _process_indexes(self) -> dict[ProcessId, int]:
+        return {process: index for index, process in enumerate(self.processes)}
 
     @_urgent.default
-    def _name_the_urgent(self) -> frozenset[str]:
+    def _urgent_kinds(self) -> frozenset[str]:
         return frozenset(kind.name for kind in self.kinds if kind.urgent)
 
-    @_patient.default
-    def _name_the_patient(self) -> frozenset[str]:
+    @_waiting.default
+    def _waiting_kinds(self) -> frozenset[str]:
         return frozenset(kind.name for kind in self.kinds if kind.patient)
 
     @_faults.default
@@ -212,83 +249,84 @@ class System:
         waits = False
         for kind in self.kinds:
             if kind.urgent and waits:
-                raise ValueError(f"the kind {kind.name!r} is urgent: it goes before those that wait for it")
+                raise ValueError(f"the kind {kind.name!r} is urgent; list it before those that wait for it")
             waits |= kind.patient
 
     def initial(self) -> World:
-        """Return the state in which every run begins."""
+        """Return the initial state."""
         return World(self.initial_locals)
 
     def world(self, local_states: tuple[Local, ...], messages: Messages) -> World:
-        """Return a state with these local states, and these messages in any order."""
+        """Build a state from local states and messages. The messages may be in any order."""
         return World(local_states, tuple(sorted(messages, key=order_of)))
 
+    @renamed(world="state")
     def candidates(self, world: World) -> Iterator[Action]:
-        """Yield every action that can be named in this state, enabled or not, in the fixed order."""
-        for static, about in self.menu:
+        """Yield the actions to try in a state, enabled or not, in the order of `kinds`."""
+        for static, for_message in self.menu:
             yield from static
-            if about is not None:
+            if for_message is not None:
                 for message in dict.fromkeys(world.messages):
-                    action = about(message)
+                    action = for_message(message)
                     if action is not None:
                         yield action
 
+    @renamed(world="state")
     def step(self, world: World, action: Action) -> tuple[World, Beyond] | None:
-        """Return the state after an action, and which bounds it is beyond; None if it is not enabled.
-
-        A step beyond a bound is *forbidden*: the protocol allows it, but no engine takes it.
-        """
+        """Return the successor state and the bounds that it exceeds, or None if the action is disabled."""
         if action.message is not None and action.message not in world.messages:
             return None
-        if action.kind in self._patient and self._hurries(world):
+        if action.kind in self._waiting and self._has_urgent(world):
             return None
-        return self._take(world, action)
+        return self._apply(world, action)
 
-    def _hurries(self, world: World) -> bool:
-        """Return whether an urgent action is enabled, for which patient ones wait."""
+    def _has_urgent(self, state: World) -> bool:
+        """Return whether an urgent action is enabled."""
         return any(
-            action.kind in self._urgent and self._take(world, action) is not None
-            for action in self.candidates(world)
+            action.kind in self._urgent and self._apply(state, action) is not None
+            for action in self.candidates(state)
         )
 
-    def _take(self, world: World, action: Action) -> tuple[World, Beyond] | None:
-        after = list(world.locals)
+    def _apply(self, state: World, action: Action) -> tuple[World, Beyond] | None:
+        after = list(state.locals)
         sends: Messages = ()
-        beyond: Beyond = ()
+        pruned_by: Beyond = ()
         passed: Event = None
         for process, event in action.parts:
-            place = self._place[process]
-            reaction = self.reaction(process, after[place], passed if isinstance(event, Passed) else event)
+            index = self._index[process]
+            reaction = self.reaction(process, after[index], passed if isinstance(event, Passed) else event)
             if reaction is None:
                 return None
-            outcome, too_far = reaction
+            outcome, more = reaction
             passed = outcome.passes
-            after[place] = outcome.local
+            after[index] = outcome.local
             sends += outcome.sends
-            beyond += too_far
-        messages = self.network.after(world.messages, action.message if action.consumes else None, sends)
-        world = World(tuple(after), messages)
+            pruned_by += more
+        messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
+        state = World(tuple(after), messages)
         if self.quotient is not None:
-            beyond = self._beyond(self.quotient.normal(world))
-        return world, beyond + self.network.exceeded(messages)
+            pruned_by = self._exceeded(self.quotient.normal(state))
+        return state, pruned_by + self.network.exceeded(messages)
 
-    def _beyond(self, world: World) -> Beyond:
-        return tuple(dict.fromkeys(name for local in world.locals for name in exceeded(self.bounds, local)))
+    def _exceeded(self, state: World) -> Beyond:
+        return tuple(dict.fromkeys(name for local in state.locals for name in exceeded(self.bounds, local)))
 
+    @renamed(world="state")
     def parts(self, world: World, action: Action) -> Iterator[Part]:
-        """Take an action part by part, until a process refuses its event; each reaction is asked for anew."""
+        """Yield the result of each part of an action, up to the first disabled one, without memoization."""
         after = dict(zip(self.processes, world.locals, strict=True))
         passed: Event = None
         for process, event in action.parts:
-            event = passed if isinstance(event, Passed) else event  # noqa: PLW2901  # what stands there
+            event = passed if isinstance(event, Passed) else event  # noqa: PLW2901
             outcome = self.react(process, after[process], event)
             yield Part(process, event, after[process], outcome)
             if outcome is None:
                 return
             after[process], passed = outcome.local, outcome.passes
 
+    @renamed(world="state")
     def refusal(self, world: World, action: Action) -> str | None:
-        """Return why an action is not enabled in a state; None if it is."""
+        """Return why an action is disabled in a state, or None if it is enabled."""
         message = action.message
         if message is not None and message not in world.messages:
             return say("the message is not in flight: {}", message)
@@ -297,28 +335,33 @@ class System:
                 return say(
                     "{} does not accept {} in its current state", part.process, type(part.event).__name__
                 )
-        if action.kind in self._patient and self._hurries(world):
+        if action.kind in self._waiting and self._has_urgent(world):
             return "it waits for an urgent action"
         return None
 
+    @renamed(world="state")
     def actions(self, world: World) -> Iterator[tuple[Action, World, Beyond]]:
-        """Yield each enabled action, the state that it leads to, and the bounds that this exceeds."""
-        hurries = False
+        """Yield each enabled action, its successor state, and the bounds that it exceeds."""
+        has_urgent = False
         for action in self.candidates(world):
-            if hurries and action.kind in self._patient:
+            if has_urgent and action.kind in self._waiting:
                 continue
-            result = self._take(world, action)
+            result = self._apply(world, action)
             if result is not None:
-                hurries |= action.kind in self._urgent
+                has_urgent |= action.kind in self._urgent
                 yield action, *result
 
     def is_fault(self, action: Action) -> bool:
         """Return whether an action is a fault: see `ActionKind`."""
         return action.kind in self._faults or any(is_fault(event) for _, event in action.parts)
 
-    def is_deadlocked(self, world: World) -> bool:
+    def is_deadlocked(self, state: World) -> bool:
         """Return whether nothing but faults is enabled. A step beyond a bound counts as enabled."""
-        return all(self.is_fault(action) for action, _, _ in self.actions(world))
+        return all(self.is_fault(action) for action, _, _ in self.actions(state))
+
+
+def _action_table(kinds: Sequence[ActionKind]) -> tuple[tuple[tuple[Action, ...], About | None], ...]:
+    return tuple((kind.static, kind.about and cache(kind.about)) for kind in kinds)
 
 
 MAX_PROCESSES = 1024
@@ -334,31 +377,30 @@ def check_process_count(count: int) -> None:
 
 
 def _check_processes(processes: Sequence[str], local_states: Sequence[Local]) -> None:
-    """Raise WrongUsage unless there are processes, each once, with an initial local state each."""
+    """Raise WrongUsage unless the ids are unique and each has a hashable initial state."""
     if len(set(processes)) < len(processes):
-        raise WrongUsage(f"invalid processes: {', '.join(processes)} (expected each once)")
+        raise WrongUsage(f"invalid processes: {', '.join(processes)}; give each a unique id")
     if len(processes) != len(local_states):
         raise WrongUsage(
-            f"invalid initial_locals: {len(local_states)} for {len(processes)} processes (expected one each)"
+            f"invalid initial_locals: {len(local_states)} for {len(processes)} processes; pass one for each"
         )
     for local in local_states:
         try:
             hash(local)
         except TypeError as error:
-            raise WrongUsage(f"invalid initial local state: {error} (expected a frozen value)") from None
+            raise WrongUsage(f"invalid initial local state: {error}; use an immutable value") from None
 
 
 def _check_kinds(kinds: Sequence[ActionKind], processes: Sequence[str]) -> None:
-    """Raise WrongUsage unless kinds are kinds, and the parts of their actions name processes."""
+    """Raise WrongUsage if an action kind or one of its static actions is malformed."""
     for kind in kinds:
-        if not isinstance(kind, ActionKind) or not all(isinstance(one, Action) for one in kind.static):
-            raise WrongUsage(f"invalid kind: {kind!r} (expected an ActionKind that has actions)")
+        if not isinstance(kind, ActionKind) or not all(isinstance(action, Action) for action in kind.static):
+            raise WrongUsage(f"invalid kind: {kind!r}; pass an ActionKind that contains Action objects")
         for action in kind.static:
             check_parts(action, processes)
             if action.message is not None:
                 raise WrongUsage(
-                    f"a static action of the kind {kind.name} has a message (expected a kind with `about`, "
-                    "which makes an action for each message in flight)"
+                    f"a static action of the kind {kind.name} has a message; use ActionKind(for_message=...)"
                 )
 
 
@@ -368,17 +410,16 @@ def check_parts(action: Action, processes: Sequence[str]) -> None:
     is_nested = isinstance(parts, tuple) and all(isinstance(part, tuple) and len(part) == 2 for part in parts)
     if not is_nested or not parts:
         raise WrongUsage(
-            f"the parts of an action of the kind {action.kind} are {parts!r} (expected a tuple of pairs: "
-            "((process, event),))"
+            f"the parts of an action of the kind {action.kind} are {parts!r}; pass a tuple of pairs, as in "
+            "((process, event),)"
         )
     if isinstance(action.parts[0][1], Passed):
         raise WrongUsage(
-            f"the first part of an action of the kind {action.kind} is Passed (expected an event: no part is "
-            "before it)"
+            f"the first part of an action of the kind {action.kind} is Passed; start with an actual event"
         )
     for process, _ in action.parts:
         if process not in processes:
             raise WrongUsage(
-                f"an action of the kind {action.kind} is at {process}, an unknown process (expected one of "
-                f"{', '.join(processes)})"
+                f"an action of the kind {action.kind} involves {process}, an unknown process; use one of "
+                f"{', '.join(processes)}"
             )

@@ -1,5 +1,5 @@
-"""Small systems to learn from and to start from, a page each: ``seatrial new my_lock --like lease-lock``.
+"""Small example models. Copy one with ``seatrial new my_lock --like lease-lock``.
 
-A module has the scenario of its name, and in `MUTANTS` what breaks the system, with the property that each
-violates.
+Each module defines a scenario of the same name, and `MUTANTS`, which maps buggy subclasses to the properties
+that they violate.
 """

@@ -1,15 +1,14 @@
-"""Chain replication: writes go from the head of a chain of servers to its tail, which confirms them.
+"""Chain replication: writes travel from the head of a chain of servers to its tail, which confirms them.
 
-So what is confirmed is on every server, and the chain loses nothing when one fails: it is taken out, and its
-neighbours are joined. The tail can answer reads, as it has nothing that could be lost. The client repeats a
-write until it is confirmed.
+A confirmed write is on every server, so a failed server can be removed without losing data, and the tail can
+safely serve reads. The client retries each write until it is confirmed.
 """
 
 from seatrial import Process, Shared, System, may, require, scenario, will
 
 
 class Chain(Shared):
-    servers: list  # that have not failed, from the head to the tail
+    servers: list  # the live servers, from head to tail
 
 
 class Server(Process):
@@ -23,9 +22,9 @@ class Server(Process):
             self._pass_on()
 
     def _pass_on(self):
-        behind = self.chain.servers[self.chain.servers.index(self) + 1 :]
-        if behind:
-            behind[0].store(self.version)
+        successors = self.chain.servers[self.chain.servers.index(self) + 1 :]
+        if successors:
+            successors[0].store(self.version)
         else:
             self.client.confirm(self.version)
 
@@ -61,25 +60,25 @@ chain_replication.enables = {"writes": ["write", "deliver"]}
 
 @chain_replication.always
 def what_is_confirmed_is_everywhere(client, chain, servers):
-    """Every server of the chain has what was confirmed."""
-    return all(one.version >= client.confirmed for one in servers if one in chain.servers)
+    """Every server in the chain has every confirmed write."""
+    return all(server.version >= client.confirmed for server in servers if server in chain.servers)
 
 
 @chain_replication.always
 def nobody_is_ahead(chain, servers):
-    """No server has a newer version than one before it in the chain."""
-    versions = [one.version for one in servers if one in chain.servers]
+    """No server has a newer version than its predecessor."""
+    versions = [server.version for server in servers if server in chain.servers]
     return versions == sorted(versions, reverse=True)
 
 
 @chain_replication.eventually
 def every_write_is_confirmed(client):
-    """In the end every write is confirmed."""
+    """Every write is eventually confirmed."""
     return client.confirmed == client.writes
 
 
 class Hasty(Server):
-    """Each server confirms what it has stored."""
+    """Every server confirms writes, not just the tail."""
 
     def store(self, version):
         super().store(version)
@@ -87,7 +86,7 @@ class Hasty(Server):
 
 
 class Terse(Server):
-    """A server passes on only what is new to it, though the next one may have failed before it had it."""
+    """A server does not forward retries, although its successor may have failed."""
 
     def store(self, version):
         if version > self.version:

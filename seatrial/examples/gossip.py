@@ -1,15 +1,15 @@
-"""Gossip about who is a member: a wrong suspicion spreads, the suspected one denies it, and that prevails.
+"""Membership gossip: a false suspicion spreads until the suspected node refutes it.
 
-What is said of a member has a number, and the higher number is newer: an odd one says that it is suspected,
-and only the member itself answers with an even one.
+Each node keeps a version number per member, and the highest wins. An odd version means suspected. Only the
+member itself can raise it to the next even one.
 """
 
 from seatrial import Process, System, may, require, scenario, will
 
 
 class Node(Process):
-    doubts: int  # how often it suspects somebody wrongly
-    news = {}
+    doubts: int  # how many false suspicions it may still raise
+    news = {}  # the latest version for each member
 
     @may
     def suspect(self, other: "Node"):
@@ -29,7 +29,7 @@ class Node(Process):
 
 @scenario
 def gossip(nodes=3, doubts=1):
-    """Nodes tell each other who is alive; the first one is wrong at times."""
+    """Nodes gossip about membership; the first one raises false suspicions."""
     group = [Node(doubts if number == 0 else 0) for number in range(nodes)]
     return System(nodes=group, merge_messages=True)
 
@@ -39,25 +39,25 @@ gossip.enables = {"doubts": ["suspect", "gossip", "deliver", "nothing-is-forgott
 
 @gossip.each_step
 def nothing_is_forgotten(before: Node, after: Node):
-    """No node goes back to older news."""
+    """Version numbers never decrease."""
     return all(after.news.get(member, 0) >= number for member, number in before.news.items())
 
 
 @gossip.eventually_always
 def everybody_is_trusted(nodes):
-    """In the end nobody is suspected, as all are alive."""
+    """Eventually no node is suspected, because all are alive."""
     return not any(number % 2 for node in nodes for number in node.news.values())
 
 
 class Gullible(Node):
-    """A node believes what it heard last."""
+    """A node accepts the last version it receives, even a stale one."""
 
     def hear(self, member, number):
         self.news[member] = number + (member == self and number % 2)
 
 
 class Silent(Node):
-    """A node that is suspected does not deny it."""
+    """A suspected node does not refute the suspicion."""
 
     def hear(self, member, number):
         if number > self.news.get(member, 0):

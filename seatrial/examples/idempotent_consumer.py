@@ -1,7 +1,7 @@
 """An idempotent consumer: messages arrive at least once and in any order, and each takes effect exactly once.
 
-The account writes down which payments it has booked, in the same step as the booking. Who sends one repeats
-it until it is confirmed, so it may arrive again after a crash, or after others.
+The account records each payment's id atomically with the balance. The sender retries until it gets a
+confirmation, so a payment may arrive again after a crash or after later payments.
 """
 
 from seatrial import Durable, Process, System, scenario, will
@@ -43,18 +43,18 @@ idempotent_consumer.enables = {"payments": ["send-what-is-open", "deliver", "los
 
 @idempotent_consumer.always
 def no_payment_counts_twice(account, payments):
-    """The account never has more than what was paid."""
+    """The balance never exceeds the total of the payments."""
     return account.balance <= payments
 
 
 @idempotent_consumer.eventually
 def every_payment_counts(account, sender, payments):
-    """In the end all payments are on the account, and confirmed."""
+    """Every payment is eventually booked and confirmed."""
     return account.balance == payments and not sender.open
 
 
 class Naive(Account):
-    """Whatever arrives is booked."""
+    """The account does not deduplicate payments."""
 
     def pay(self, payment, sender):
         self.balance += 1
@@ -62,7 +62,7 @@ class Naive(Account):
 
 
 class Forgetful(Account):
-    """What was booked is not written down, and a crash forgets it."""
+    """The ids of booked payments are lost in a crash."""
 
     booked: set = set()
 
@@ -78,7 +78,7 @@ class Brief(Account):
 
 
 class Careless(Sender):
-    """A payment is sent once."""
+    """The sender never retries."""
 
     def send_what_is_open(self):
         for payment in self.open:

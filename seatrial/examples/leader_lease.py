@@ -1,7 +1,7 @@
-"""A leader with a lease, and clocks that differ: two never lead at once, though each trusts its own clock.
+"""Leader leases with clock skew: two servers never lead at once, although each uses its own clock.
 
-A server leads until its clock says that the lease has expired. Clocks are off by up to `DRIFT`, so it must
-stop that much earlier. This needs no message, so a leader may answer reads at once.
+Clocks are off by up to `DRIFT`, so a leader steps down that long before its lease expires. This needs no
+messages, so a leader can serve reads locally.
 """
 
 from typing import Literal
@@ -32,8 +32,8 @@ class Granter(Process):
 class Server(Process):
     time: Time
     granter: Granter
-    error = 0  # of its clock
-    until = -DRIFT  # it has had no lease
+    error = 0  # the offset of its clock
+    until = -DRIFT  # no lease yet
 
     @may
     def drift(self, error: Literal[-1, 0, 1]):
@@ -65,19 +65,19 @@ def one_leader(a: Server, b: Server, time):
 
 @leader_lease.sometimes
 def both_have_led(a: Server, b: Server):
-    """The second one leads after the first."""
+    """Both servers have held the lease."""
     return min(a.until, b.until) > 0
 
 
 class Punctual(Server):
-    """A server trusts its clock, and leads until the lease expires."""
+    """A server ignores clock skew and leads until the lease expires."""
 
     def lead(self, expires):
         self.until = expires
 
 
 class Late(Server):
-    """A server counts from when the lease arrives, and not from when it was granted."""
+    """A server times the lease from its arrival instead of from when it was granted."""
 
     def lead(self, expires):
         self.until = self.time.now + LENGTH - DRIFT

@@ -1,7 +1,7 @@
 """A lock with leases and fencing tokens: a client that was paused cannot write after its lease has expired.
 
-Such a client still believes that it has the lock, and nobody can prevent that. So each lease has a number,
-the token, and the storage refuses a write with an older one than it has seen.
+A paused client cannot know that it has lost the lock. Each lease therefore has a number, its fencing token,
+and the storage rejects writes with an older token than the newest it has seen.
 """
 
 from seatrial import Process, System, may, require, scenario

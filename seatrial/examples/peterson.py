@@ -1,6 +1,6 @@
-"""Peterson's lock: two threads exclude each other with three variables, and none waits for ever.
+"""Peterson's lock: mutual exclusion for two threads with three variables, and without starvation.
 
-Who wants in says so, and lets the other one go first. What stands between two `yield` is one atomic step.
+A thread sets its flag and gives the turn to the other. The code between two `yield` statements is atomic.
 """
 
 from seatrial import Process, Shared, System, require, scenario, will
@@ -36,14 +36,14 @@ def peterson():
 
 @peterson.always
 def one_inside(a: Thread, b: Thread):
-    """At most one thread is inside."""
+    """At most one thread is in the critical section."""
     return not (a.at == b.at == "inside")
 
 
-@peterson.eventually(after=lambda one: one.at == "waiting")
-def who_waits_gets_in(one: Thread):
-    """A thread that waits gets in."""
-    return one.at == "inside"
+@peterson.eventually(after=lambda thread: thread.at == "waiting")
+def who_waits_gets_in(thread: Thread):
+    """A waiting thread eventually enters."""
+    return thread.at == "inside"
 
 
 class Selfish(Thread):
@@ -62,7 +62,7 @@ class Selfish(Thread):
 
 
 class Stubborn(Thread):
-    """A thread that waits only looks whether the other one wants in, and not whose turn it is."""
+    """A waiting thread checks only the other's flag, and ignores the turn."""
 
     def run(self):
         while True:

@@ -1,15 +1,14 @@
-"""A register on three replicas (Attiya, Bar-Noy, Dolev): it reads and writes as if there were one.
+"""The ABD register (Attiya, Bar-Noy, Dolev): a linearizable register on three replicas.
 
-Who reads asks a majority, and writes the newest value that it hears back to a majority before it is done. So
-no later read is behind an earlier one: the register is linearizable. `Finished` is no part of it: it keeps
-what somebody has finished, to compare with.
+A reader queries a majority, and writes the newest value back to a majority before it returns. A later read
+therefore never returns an older value. `Finished` is a history variable that exists only for the property.
 """
 
 from seatrial import Process, Shared, System, may, require, scenario
 
 
 class Finished(Shared):
-    newest = 0  # of the values that somebody has finished writing or reading
+    newest = 0  # the newest value of any completed read or write
 
 
 class Replica(Process):
@@ -26,14 +25,14 @@ class Replica(Process):
 class Client(Process):
     replicas: list[Replica]
     finished: Finished
-    does = "nothing"
-    phase = 0  # the number of a question to the replicas, as answers may come late
+    does = "nothing"  # the operation in progress
+    phase = 0  # numbers the requests, so that stale replies are ignored
     answers = 0
     value = 0
-    at_least = 0  # what was finished before it began
+    at_least = 0  # `finished.newest` when the read began
 
-    def _begin(self, what):
-        self.does, self.phase, self.answers = what, self.phase + 1, 0
+    def _begin(self, operation):
+        self.does, self.phase, self.answers = operation, self.phase + 1, 0
 
     def _write_to_all(self):
         self._begin("writes")
@@ -75,7 +74,7 @@ class Reader(Client):
 
 @scenario
 def register(replicas=3, reads=2, messages=5):
-    """One client writes, and another one reads again and again."""
+    """One client writes while another reads repeatedly."""
     group = [Replica() for _ in range(replicas)]
     limits = {"reader.phase": 2 * reads, "messages": messages}
     return System(replicas=group, writer=Writer(), reader=Reader(), finished=Finished(), limits=limits)
@@ -86,18 +85,18 @@ register.enables = {"reads": ["read", "the-old-value-is-read"]}
 
 @register.always
 def linearizable(client: Client):
-    """Who has read is not behind what was finished before it began."""
+    """A read never returns an older value than an operation that completed before it began."""
     return client.does != "nothing" or client.value >= client.at_least
 
 
 @register.sometimes
 def the_old_value_is_read(reader, writer):
-    """A read returns the value from before a write that has begun."""
+    """A read returns the old value although a write has begun."""
     return writer.value and reader.phase and reader.does == "nothing" and reader.value == 0
 
 
 class Hurried(Reader):
-    """A reader does not write back what it has read."""
+    """A reader skips the write-back phase."""
 
     def _write_to_all(self):
         self.does = "writes"
@@ -105,7 +104,7 @@ class Hurried(Reader):
 
 
 class Hasty(Reader):
-    """A reader is content with the first answer."""
+    """A reader accepts the first reply instead of waiting for a majority."""
 
     def answer(self, phase, value):
         self.answers += 1

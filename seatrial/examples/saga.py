@@ -1,7 +1,7 @@
 """A saga: a journey is booked step by step, and if a step fails, those before it are cancelled.
 
-No lock spans the steps. Each is repeated until it is answered, so a booking may arrive twice, even after it
-was cancelled: what was cancelled is not booked again.
+No lock spans the steps. Each request is retried until it is answered, so a duplicate may arrive after the
+cancellation. A service must therefore refuse to book again once it has cancelled.
 """
 
 from seatrial import Durable, Process, System, may, require, scenario, will
@@ -60,7 +60,7 @@ def saga(services=2, crashes=1):
 @saga.always
 def all_or_nothing(saga, services):
     """When the saga is over, all services are booked, or none is."""
-    booked = [one for one in services if one.state == "booked"]
+    booked = [service for service in services if service.state == "booked"]
     return not saga.is_over() or len(booked) == saga.booked
 
 
@@ -72,12 +72,12 @@ def cancelled(service: Service):
 
 @saga.eventually
 def it_ends(saga):
-    """In the end everything is booked, or nothing."""
+    """The saga eventually completes or rolls back."""
     return saga.is_over()
 
 
 class Reopening(Service):
-    """What was cancelled can be booked again: also by a message that comes late."""
+    """A cancelled service can be booked again, even by a delayed duplicate."""
 
     def cancel(self, saga):
         self.state = "free"
@@ -93,13 +93,13 @@ class Silent(Service):
 
 
 class Forgetful(Saga):
-    """How far it is, is not written down."""
+    """The saga's progress is lost in a crash."""
 
     booked: int = 0
 
 
 class Impatient(Saga):
-    """A step that fails ends the saga, and those before it stay booked."""
+    """A failed step ends the saga without cancelling the earlier steps."""
 
     def answer(self, service, is_booked):
         super().answer(service, is_booked)

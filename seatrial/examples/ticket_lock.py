@@ -1,7 +1,6 @@
-"""A ticket lock: who comes takes a number and waits until it is called, so all get in, in order.
+"""A ticket lock: each thread takes a number and waits for its turn, so threads enter in order.
 
-To take a number is one atomic step, fetch-and-add. The numbers start anew after `SIZE`, which must be more
-than there are threads.
+Taking a number is an atomic fetch-and-add. Numbers wrap around at `SIZE`, which must exceed the thread count.
 """
 
 from seatrial import Process, Shared, System, require, scenario, will
@@ -31,24 +30,24 @@ class Thread(Process):
 
 @scenario
 def ticket_lock(threads=3):
-    """Who comes takes a number, and waits for it."""
+    """Threads take a ticket and wait until it is served."""
     return System(memory=Memory(), threads=[Thread() for _ in range(threads)])
 
 
 @ticket_lock.always
 def one_inside(a: Thread, b: Thread):
-    """At most one thread is inside."""
+    """At most one thread is in the critical section."""
     return not (a.at == b.at == "inside")
 
 
-@ticket_lock.eventually(after=lambda one: one.at == "waiting")
-def who_waits_gets_in(one: Thread):
-    """A thread that waits gets in."""
-    return one.at == "inside"
+@ticket_lock.eventually(after=lambda thread: thread.at == "waiting")
+def who_waits_gets_in(thread: Thread):
+    """A waiting thread eventually enters."""
+    return thread.at == "inside"
 
 
 class Careless(Thread):
-    """Two threads may read one number before either adds to it."""
+    """Taking a ticket is not atomic, so two threads may get the same one."""
 
     def run(self):
         while True:
@@ -63,7 +62,7 @@ class Careless(Thread):
 
 
 class Forgetful(Thread):
-    """A thread that leaves does not call the next one."""
+    """A leaving thread does not serve the next ticket."""
 
     def run(self):
         while True:

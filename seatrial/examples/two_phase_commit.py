@@ -1,7 +1,7 @@
-"""Two-phase commit: all participants commit a transaction, or none does, though everybody may crash.
+"""Two-phase commit: all participants commit a transaction or none does, even if processes crash.
 
-The coordinator writes its decision down before it tells anybody. If it starts again without one, it aborts:
-the votes that it had are lost.
+The coordinator persists its decision before announcing it. If it restarts undecided, it aborts, because it
+has lost the votes.
 """
 
 from seatrial import Durable, Process, System, may, require, scenario, will
@@ -54,44 +54,44 @@ class Coordinator(Process):
 
 @scenario
 def two_phase_commit(participants=2, crashes=1):
-    """Participants commit a transaction together; everybody may crash."""
+    """Participants commit a transaction together; any process may crash."""
     group = [Participant() for _ in range(participants)]
     return System(coordinator=Coordinator(), participants=group, crashes=crashes)
 
 
 @two_phase_commit.always
 def all_or_nobody(a: Participant, b: Participant):
-    """No participant commits what another one aborts."""
+    """No participant commits if another aborts."""
     return not (a.state == "committed" and b.state == "aborted")
 
 
 @two_phase_commit.sometimes
 def committed(participants):
-    """Everybody commits."""
-    return all(one.state == "committed" for one in participants)
+    """All participants commit."""
+    return all(participant.state == "committed" for participant in participants)
 
 
 @two_phase_commit.eventually
 def everybody_knows(participants):
-    """In the end every participant has committed or aborted."""
-    return all(one.state in {"committed", "aborted"} for one in participants)
+    """Every participant eventually commits or aborts."""
+    return all(participant.state in {"committed", "aborted"} for participant in participants)
 
 
 class Forgetful(Coordinator):
-    """The decision is not written down."""
+    """The decision is lost in a crash."""
 
     decision: str = ""
 
 
 class Hasty(Coordinator):
-    """One vote will do."""
+    """The coordinator decides after the first vote."""
 
     def vote(self, participant, yes):
         self._decide("committed" if yes else "aborted")
 
 
 class Silent(Coordinator):
-    """Who starts again knows that it has asked, and waits for votes that it has lost."""
+    """A restarted coordinator keeps waiting for the votes that it has lost."""
 
     asked: Durable[bool] = False
 

@@ -1,7 +1,7 @@
-"""A queue that delivers at least once: workers crash, messages are lost, and no job is.
+"""An at-least-once work queue: no job is lost, although workers crash and messages are dropped.
 
-A job stays in the queue until a worker says that it has done it. If the queue hears nothing, it hands the job
-out once more. So two workers may do the same job: see idempotent_consumer.
+A job stays queued until a worker acknowledges it, and is reassigned after a timeout. Two workers may
+therefore run the same job; see idempotent_consumer.
 """
 
 from seatrial import Durable, Process, System, require, scenario, will
@@ -38,7 +38,7 @@ class Queue(Process):
 
 @scenario
 def work_queue(jobs=1, workers=2, crashes=1, losses=1):
-    """A queue hands out jobs to workers, and once more if it hears nothing."""
+    """A queue assigns jobs to workers, and reassigns them after a timeout."""
     group = [Worker() for _ in range(workers)]
     queue = Queue(list(range(1, jobs + 1)))
     return System(queue=queue, workers=group, crashes=crashes, losses=losses, merge_messages=True)
@@ -49,7 +49,7 @@ work_queue.enables = {"jobs": ["hand-out-a-job", "lose-patience", "deliver", "lo
 
 @work_queue.always
 def no_job_is_lost(queue, workers, jobs):
-    """A job leaves the queue only when somebody has done it."""
+    """A job leaves the queue only after a worker has done it."""
     done = set().union(*(worker.did for worker in workers))
     return done | set(queue.jobs) == set(range(1, jobs + 1))
 
@@ -62,12 +62,12 @@ def done_twice(a: Worker, b: Worker):
 
 @work_queue.eventually
 def all_is_done(queue):
-    """In the end nothing is left to do."""
+    """The queue is eventually empty."""
     return not queue.jobs
 
 
 class Eager(Queue):
-    """A job is forgotten as soon as it is handed out."""
+    """A job is removed as soon as it is assigned."""
 
     def hand_out_a_job(self, worker: Worker):
         require(self.jobs)
@@ -75,7 +75,7 @@ class Eager(Queue):
 
 
 class Patient(Queue):
-    """A queue that waits for ever."""
+    """The queue never times out."""
 
     def lose_patience(self):
         require(False)

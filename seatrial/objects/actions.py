@@ -36,7 +36,7 @@ def compiled(system: System) -> core.System:
             ),
         )
     return core.System(
-        processes=(*map(ProcessId, system.places), *([system.environment] if has_environment else [])),
+        processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
         initial_locals=(*system.start.values(), *([Surroundings()] if has_environment else [])),
         react=reactions.react,
         kinds=(*kinds, *faults_of(system)),
@@ -53,7 +53,7 @@ def compiled(system: System) -> core.System:
 def fairness_of(system: System) -> Fairness:
     """Return the fairness of a system. Each action carries its own, as a subclass or mutant may change it."""
     prefix = "messages arrive, and " if _has_messages(system) else ""
-    return Fairness(f"{prefix}a process does what it will do", per_action=True)
+    return Fairness(f"{prefix}enabled @will and @timeout actions are eventually taken", per_action=True)
 
 
 def _has_messages(system: System) -> bool:
@@ -65,7 +65,7 @@ def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
 
     The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
     """
-    classes = {type(process) for process in system.places.values()}
+    classes = {type(process) for process in system.participants.values()}
     origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in deeds_of(cls)}
     names = {}
     for (cls, method), origin in origins.items():
@@ -85,29 +85,29 @@ def _method_kinds(system: System, reactions: Reactions) -> Iterator[ActionKind]:
     names = _kind_names(system)
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
-    for process, instance in system.places.items():
+    for process, instance in system.participants.items():
         for method in deeds_of(type(instance)):
             kind = names[type(instance), method]
             kinds[kind] += _actions(system, reactions, process, method, kind)
     for kind, actions in kinds.items():
-        sentence = f"a process: {kind.replace('-', ' ')}"
-        yield ActionKind(kind, sentence, tuple(actions), patient=kind in timeouts, required=True)
+        description = f"a process: {kind.replace('-', ' ')}"
+        yield ActionKind(kind, description, tuple(actions), patient=kind in timeouts, required=True)
 
 
 def _actions(system: System, reactions: Reactions, process: str, method: str, kind: str) -> Iterator[Action]:
     """Yield an action for each choice of arguments and, for a thread, each position."""
-    cls = type(system.places[process])
+    cls = type(system.participants[process])
     positions = getattr(deeds_of(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
     calls, units = [], defaultdict[Hashable, list[Do]](list)
     for choice in choices_of(system, process, method):
         arguments = tuple((argument.name, argument.value) for argument in choice if not argument.implicit)
-        shown = f" ({', '.join(words(argument.value) for argument in choice)})" if choice else ""
+        suffix = f" ({', '.join(words(argument.value) for argument in choice)})" if choice else ""
         unit = (process, method, *(argument for argument in choice if isinstance(argument.value, Who)))
         for position, code in positions.items():
             event = Do(method, arguments, at=position)
             calls.append(
-                (event, unit, f"{process} goes on: {code}" if code else f"{process} {phrase}{shown}")
+                (event, unit, f"{process} continues: {code}" if code else f"{process} {phrase}{suffix}")
             )
             units[unit].append(event)
     # With a single choice, having no effect is the same as being disabled.
@@ -116,26 +116,26 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
         for unit, events in units.items()
         if len(events) > len(positions)
     }
-    for event, unit, sentence in calls:
+    for event, unit, description in calls:
         parts = parts_of(system, process, event)
-        yield Action(kind, parts, sentence=sentence, unit=unit, fair=fair, stutter=stutters.get(unit))
+        yield Action(kind, parts, sentence=description, unit=unit, fair=fair, stutter=stutters.get(unit))
 
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
     """Return a test for whether one of the calls is enabled and has no effect."""
     involved = (process, *system.shares[process])
 
-    def sees(local: Local) -> Hashable:
+    def project(local: Local) -> Hashable:
         return local if isinstance(local, State) and local.place_ in involved else None
 
-    def is_possible(seen: tuple[Any, ...]) -> bool:
-        states = {state.place_: state for state in seen if state is not None}
+    def is_possible(projections: tuple[Any, ...]) -> bool:
+        states = {state.place_: state for state in projections if state is not None}
         if len(states) < len(involved):  # a step has failed
             return False
         local, *shared = (states[name] for name in involved)
         return any(reactions.has_no_effect(local, event, tuple(shared)) for event in events)
 
-    return Stutter(sees, is_possible)
+    return Stutter(project, is_possible)
 
 
 def _phrase(cls: type, method: str) -> str:
@@ -155,7 +155,7 @@ def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
     text = "".join(starts.values())
 
     def are_alike(group: tuple[str, ...]) -> bool:
-        variants = {(type(system.places[name]), starts[name], system.shares[name]) for name in group}
+        variants = {(type(system.participants[name]), starts[name], system.shares[name]) for name in group}
         return len(group) > 1 and len(variants) == 1 and not any(dumps(name) in text for name in group)
 
     return tuple(tuple(map(ProcessId, group)) for group in system.groups.values() if are_alike(group))

@@ -39,7 +39,7 @@ class Attempt:
     is_running = False
     is_setup = False
     must_repeat = False
-    mistake: Mistake | None = None
+    model_error: Mistake | None = None
     swallowed = 0
 
     def __init__(self) -> None:

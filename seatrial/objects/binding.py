@@ -110,7 +110,7 @@ class Binder:
 
     def step_binding(self) -> tuple[Binding, Collection[str]]:
         """Return the binding of a step property, and the processes whose steps it applies to."""
-        everyone = tuple(self._system.places)
+        everyone = tuple(self._system.participants)
         if (
             any(parameter.kind is Parameter.VAR_POSITIONAL for parameter in self._parameters.values())
             and not self._positional
@@ -157,7 +157,7 @@ class Binder:
         return [argument]
 
     def _user_classes(self, names: Collection[Argument]) -> set[type]:
-        processes = (process for name, process in self._system.places.items() if name in names)
+        processes = (process for name, process in self._system.participants.items() if name in names)
         return {cls for process in processes for cls in type(process).__mro__} - {*Process.__mro__, Shared}
 
     def _range(self, name: str) -> Sequence[Argument]:
@@ -173,7 +173,7 @@ class Binder:
             return self._annotated(name, instances)
         if (group := self._group(name)) is not None:
             return [group]
-        if name in self._system.places and not self._is_number(name):
+        if name in self._system.participants and not self._is_number(name):
             return [name]
         if name in self._values or parameter.default is not parameter.empty:
             return [Fixed(self._values.get(name, parameter.default))]
@@ -187,7 +187,7 @@ class Binder:
         return name in self._values and self._hints[name] in (int, bool)
 
     def _named(self, name: str) -> tuple[str, ...]:
-        return (name,) if name in self._system.places else self._system.groups.get(name, ())
+        return (name,) if name in self._system.participants else self._system.groups.get(name, ())
 
     def _names_all(self, instances: Iterable[str]) -> bool:
         """Return whether binding by name would leave none of these processes unchecked."""
@@ -195,7 +195,7 @@ class Binder:
         return {process for name in roles for process in self._named(name)}.issuperset(instances)
 
     def _annotated(self, name: str, instances: tuple[str, ...]) -> Sequence[str]:
-        if not instances and name in self._system.places:  # as after redefining a class in a notebook
+        if not instances and name in self._system.participants:  # as after redefining a class in a notebook
             return [name]
         if not instances:
             raise Mistake(f"no process matches the annotation of {name}; add one to the System, or change it")
@@ -219,7 +219,7 @@ class Binder:
         if element is InFlight:
             raise Mistake("a collection of messages is not supported; use one InFlight parameter")
         instances = self._instances(element)
-        if name not in self._system.groups or name in self._system.places or self._is_number(name):
+        if name not in self._system.groups or name in self._system.participants or self._is_number(name):
             return None if instances is None else Group(instances, container)
         members = self._system.groups[name]
         if instances is not None and not self._names_all(set(instances) - set(members)):
@@ -235,7 +235,7 @@ class Binder:
         classes = [cls for cls in origins if isinstance(cls, type) and cls not in {object, Any}]
         found = tuple(
             name
-            for name, process in self._system.places.items()
+            for name, process in self._system.participants.items()
             if any(_matches(process, cls) for cls in classes)
         )
         return found if found or any(Place in cls.__mro__ for cls in classes) else None
@@ -246,7 +246,7 @@ class Binder:
             return None
         functions = layers(self._function)
         namespace = functions[-1].__globals__ if functions else {}
-        classes = [cls for process in self._system.places.values() for cls in type(process).__mro__]
+        classes = [cls for process in self._system.participants.values() for cls in type(process).__mro__]
         local = {
             cls.__name__: cls for cls in classes if not any(namespace.get(cls.__name__) is c for c in classes)
         }

@@ -39,7 +39,7 @@ class Borrowed:
         attempt = current.attempt
         outside = SCOPE.get().copied if attempt is None or attempt.is_setup else attempt.outside
         return tuple(
-            [freezer.number_of(key) for key in freezer.met() if key in outside or key in self._parts]
+            [freezer.number_of(key) for key in freezer.object_ids() if key in outside or key in self._parts]
         )
 
     def check_unchanged(self) -> None:

@@ -29,7 +29,7 @@ class Argument:
 
 def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argument, ...]]:
     """Return every combination of arguments. Raises WrongUsage if they cannot be enumerated."""
-    cls = type(system.places[process])
+    cls = type(system.participants[process])
     if any(
         isinstance(layer, staticmethod | classmethod | property) for _, layer in definitions_of(cls, method)
     ):
@@ -71,7 +71,9 @@ def _is_default(value: object, parameter: Parameter) -> bool:
 
 def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any, Mapping[str, Any]]:
     """Return the nearest annotation of a parameter, and the namespace in which to evaluate it."""
-    classes = {base.__name__: base for process in system.places.values() for base in type(process).__mro__}
+    classes = {
+        base.__name__: base for process in system.participants.values() for base in type(process).__mro__
+    }
     for owner, layer in definitions_of(cls, method):
         if isinstance(layer, FunctionType):
             parameter = signature(layer, follow_wrapped=False).parameters.get(name)
@@ -90,7 +92,7 @@ def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any,
 def _values(system: System, process: str, annotation: Any, namespace: Mapping[str, Any]) -> list[Any] | None:
     """Return the values of a type, or None if they cannot be enumerated."""
     hint = get_type_hints(SimpleNamespace(__annotations__={"hint": annotation}), {}, namespace)["hint"]
-    itself = system.places[process]
+    itself = system.participants[process]
     if get_origin(hint) is Literal:
         return list(get_args(hint))
     members = [getattr(hint, alias) for alias in ("__value__", "__supertype__") if hasattr(hint, alias)]
@@ -101,7 +103,9 @@ def _values(system: System, process: str, annotation: Any, namespace: Mapping[st
     if isinstance(hint, type) and issubclass(hint, Enum):
         return list(hint)
     if isinstance(hint, type) and issubclass(hint, Process):
-        return [other for other in system.places.values() if isinstance(other, hint) and other is not itself]
+        return [
+            other for other in system.participants.values() if isinstance(other, hint) and other is not itself
+        ]
     simple: dict[Any, list[Any]] = {bool: [False, True], NoneType: [None], Self: [itself]}
     return simple.get(hint)
 

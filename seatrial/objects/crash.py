@@ -98,7 +98,7 @@ def check_can_crash(process: Place) -> None:
             )
     freezer = Freezer()
     freezer.freeze(tuple(value for name, value in vars(process).items() if name in durable))
-    surviving = set(freezer.met())
+    surviving = set(freezer.object_ids())
     freezer.freeze(tuple(vars(process).values()))
     for value in freezer.objects():
         if id(value) not in surviving and durable_fields(type(value)):

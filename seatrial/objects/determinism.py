@@ -26,18 +26,18 @@ def evaluate(
     attempt: Callable[[Callable[..., Any]], T],
     key: Callable[[T], object] | None = None,
     *,
-    question: Hashable = None,
+    cache_key: Hashable = None,
     is_setup: bool = False,
 ) -> T:
     """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
 
     `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
-    results, passed through `key`, must be equal. `question` identifies the evaluation, so that a timeout is
+    results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that a timeout is
     waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
 
     Raises Mistake with the file and line, also for a Mistake that the model caught.
     """
-    evaluation = _Evaluation(attempt, question, is_setup=is_setup)
+    evaluation = _Evaluation(attempt, cache_key, is_setup=is_setup)
     try:
         first, result = evaluation.run()
         if first.choices or is_setup:
@@ -66,9 +66,9 @@ class _Evaluation(Generic[T]):
     _use_shortcuts = True
 
     def __init__(
-        self, body: Callable[[Callable[..., Any]], T], question: Hashable, *, is_setup: bool
+        self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
     ) -> None:
-        self._body, self._question, self._is_setup = body, question, is_setup
+        self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
         outer = current.attempt
@@ -94,7 +94,7 @@ class _Evaluation(Generic[T]):
         call = partial(monitor.call, self._attempt, args, kwargs)
         if self._is_setup:
             return call()
-        return call_with_timeout(call, None if self._question is None else (function, self._question))
+        return call_with_timeout(call, None if self._cache_key is None else (function, self._cache_key))
 
     def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
         """Return the result that all iteration orders agree on."""

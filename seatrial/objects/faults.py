@@ -42,26 +42,26 @@ def arrival(system: System, message: Message, event: type[Receive] = Receive) ->
     link = frozenset((message.source, message.destination))
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
         parts += ((system.environment, Carry(link)),)
-    sentence = f"{message.destination} gets {message.payload} from {message.source}"
-    return Action("deliver", parts, message, sentence=sentence, fair=True)
+    description = f"{message.destination} gets {message.payload} from {message.source}"
+    return Action("deliver", parts, message, sentence=description, fair=True)
 
 
 def faults_of(system: System) -> Iterator[ActionKind]:
     """Yield the kinds of fault that have a budget, and their repairs."""
-    processes = [ProcessId(name) for name, value in system.places.items() if isinstance(value, Process)]
+    processes = [ProcessId(name) for name, value in system.participants.items() if isinstance(value, Process)]
 
     def lost(message: Message) -> Action:
-        sentence = f"{message.payload} from {message.source} to {message.destination} is lost"
-        missed: Parts = ((message.destination, Miss(message)),) if system.numbers else ()
+        description = f"{message.payload} from {message.source} to {message.destination} is lost"
+        missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
         if system.has_queues:
             missed = ((message.source, Dequeue(message)),)
-        return Action("lose", (*missed, *_cost(system, "losses")), message, sentence=sentence)
+        return Action("lose", (*missed, *_cost(system, "losses")), message, sentence=description)
 
-    def doubled(message: Message) -> Action:
+    def duplicated(message: Message) -> Action:
         once = arrival(system, message, ReceiveOnce)
         parts = (*once.parts, *_cost(system, "duplicates"))
-        sentence = f"{once}, and will again"
-        return evolve(once, kind="duplicate", parts=parts, consumes=False, fair=False, sentence=sentence)
+        description = f"{once}, and a duplicate stays in flight"
+        return evolve(once, kind="duplicate", parts=parts, consumes=False, fair=False, sentence=description)
 
     def failing(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
         actions = [
@@ -73,10 +73,12 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         return ActionKind(kind, f"a process {phrase}", tuple(actions))
 
     kinds: dict[str, Callable[[], list[ActionKind]]] = {
-        "crashes": lambda: [failing("crash", Crash(), "crashes", "crashes and starts again")],
-        "stops": lambda: [failing("stop", Stop(), "stops", "stops for ever")],
+        "crashes": lambda: [failing("crash", Crash(), "crashes", "crashes and restarts")],
+        "stops": lambda: [failing("stop", Stop(), "stops", "stops permanently")],
         "losses": lambda: [ActionKind("lose", "a message is lost", about=lost)],
-        "duplicates": lambda: [ActionKind("duplicate", "a message arrives, and will again", about=doubled)],
+        "duplicates": lambda: [
+            ActionKind("duplicate", "a message arrives, and a duplicate stays in flight", about=duplicated)
+        ],
         "cuts": lambda: _cuts(system, processes),
         "partitions": lambda: _partitions(system, processes),
     }
@@ -92,7 +94,7 @@ def _cost(system: System, counter: str) -> Parts:
 def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
     """Return the kinds that cut and heal one link."""
     kinds = []
-    for kind, event, phrase in (("cut", Cut, "fails"), ("heal", Heal, "is back")):
+    for kind, event, phrase in (("cut", Cut, "fails"), ("heal", Heal, "recovers")):
         actions = [
             Action(
                 kind,
@@ -120,13 +122,13 @@ def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKi
     actions = []
     for size in range(len(others)):
         for joined in combinations(others, size):
-            here, there = (first, *joined), [name for name in others if name not in joined]
-            links = frozenset(frozenset(pair) for pair in product(here, there))
-            sentence = f"the network separates {', '.join(here)} from {', '.join(there)}"
+            left, right = (first, *joined), [name for name in others if name not in joined]
+            links = frozenset(frozenset(pair) for pair in product(left, right))
+            description = f"the network separates {', '.join(left)} from {', '.join(right)}"
             parts = ((system.environment, Partition(links)), *_cost(system, "partitions"))
-            actions.append(Action("partition", parts, sentence=sentence))
-    whole = Action("reunite", ((system.environment, Reunite()),), sentence="the network is whole again")
+            actions.append(Action("partition", parts, sentence=description))
+    repair = Action("reunite", ((system.environment, Reunite()),), sentence="the partition heals")
     return [
         ActionKind("partition", "the network separates two groups", tuple(actions)),
-        ActionKind("reunite", str(whole), (whole,)),
+        ActionKind("reunite", str(repair), (repair,)),
     ]

@@ -9,7 +9,12 @@ from typing import Annotated, Any, ClassVar, Final, ForwardRef, Literal, TypeVar
 T = TypeVar("T")
 
 Durable = Annotated[T, "durable"]
-"""The type of a field that survives a crash: ``log: Durable[list[int]] = []``."""
+"""The annotation for a field that survives a crash. Other fields are reset to their initial values.
+
+Example:
+    >>> class Server(Process):
+    ...     log: Durable[list[int]] = []
+"""
 
 Scope = Mapping[str, Any]
 

@@ -1,4 +1,4 @@
-"""Rewrite a model's bytecode so that the guard sees its sets, its C functions and the exceptions it catches.
+"""Rewrite a model's bytecode to intercept its sets, its C functions and the exceptions it catches.
 
 After each instruction that loads or computes a value, the new code does the equivalent of::
 
@@ -30,7 +30,7 @@ from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_si
 from seatrial.objects.watch import Interrupted
 
 MAX_SWALLOWED = 100
-"""After this many handlers have caught a refusal, handlers are skipped. That ends a retry loop."""
+"""After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""
 
 _PRODUCERS = {
     *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
@@ -144,7 +144,7 @@ def _is_same(left: object, right: object) -> bool:
 def _note_exception(error: BaseException) -> BaseException:
     if isinstance(error, Mistake | Interrupted) and (attempt := running()):
         if isinstance(error, Mistake):
-            attempt.mistake = attempt.mistake or error
+            attempt.model_error = attempt.model_error or error
         attempt.swallowed += 1
         if attempt.swallowed > MAX_SWALLOWED:
             raise error

@@ -1,4 +1,4 @@
-"""Memoize a property by the fields it reads, and describe those fields in findings.
+"""Memoize a property by the fields it reads, and describe those fields in violation messages.
 
 Which field a property reads next depends only on the values it has read so far. Its results therefore form a
 decision tree: each node is a field, each branch a value, and each leaf a result.
@@ -23,8 +23,8 @@ class _Node:
 
     __slots__ = ("children", "field", "process")
 
-    def __init__(self, look: Look) -> None:
-        self.process, self.field = look
+    def __init__(self, read: Look) -> None:
+        self.process, self.field = read
         self.children: dict[Any, Any] = {}
 
 
@@ -41,10 +41,10 @@ class Memo:
             node = node.children.get(_key(states[node.process], node.field))
         return node
 
-    def add(self, states: Mapping[Any, Any], looks: Sequence[Look], result: object) -> None:
+    def add(self, states: Mapping[Any, Any], reads: Sequence[Look], result: object) -> None:
         """Store a result that `find` did not know, with the reads that it depends on."""
         # Set iteration may reorder reads, so follow the existing path and then add the fields that it lacks.
-        remaining = dict.fromkeys(_fields_read(states, looks))
+        remaining = dict.fromkeys(_fields_read(states, reads))
         children, key = self._root, None
         while key in children or remaining:
             if key not in children:
@@ -60,10 +60,10 @@ def _key(state: Any, field: str) -> Any:
     return state if state.has_aliases_ else getattr(state, field)
 
 
-def _fields_read(states: Mapping[Any, Any], looks: Sequence[Look]) -> Sequence[Look]:
+def _fields_read(states: Mapping[Any, Any], reads: Sequence[Look]) -> Sequence[Look]:
     """Return the state fields that were read, each once, in order. Methods and fixed peers are not state."""
     found: dict[Look, None] = {}
-    for process, name in dict.fromkeys(looks):
+    for process, name in dict.fromkeys(reads):
         fields = states[process].names_
         if name in fields:
             found[process, name] = None
@@ -81,25 +81,25 @@ def value_of(state: Any, field: str) -> Any:
     return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
 
 
-_words: Callable[[Any], str] = per_check(words)
+_format_value: Callable[[Any], str] = per_check(words)
 """A liveness property describes every state that misses its goal, and many have the same values."""
 
 
-def describe_state(states: Mapping[Any, Any], looks: Sequence[Look]) -> str:
+def describe_state(states: Mapping[Any, Any], reads: Sequence[Look]) -> str:
     """Describe the fields that were read: ``lock.free is yes``."""
     return ", ".join(
-        f"{process}.{name} is {_words(value_of(states[process], name))}"
-        for process, name in _fields_read(states, looks)
+        f"{process}.{name} is {_format_value(value_of(states[process], name))}"
+        for process, name in _fields_read(states, reads)
     )
 
 
-def describe_step(before: Any, after: Any, looks: Sequence[Look]) -> str:
+def describe_step(before: Any, after: Any, reads: Sequence[Look]) -> str:
     """Describe how the fields that were read changed. Of a whole process, describe only the changes."""
     parts = []
-    for process, name in _fields_read({after.place_: after}, looks):
+    for process, name in _fields_read({after.place_: after}, reads):
         old, new = (words(value_of(state, name)) for state in (before, after))
         if old != new:
             parts.append(f"{process}.{name} was {old} and is {new}")
-        elif (process, name) in looks:
+        elif (process, name) in reads:
             parts.append(f"{process}.{name} stays {new}")
     return ", ".join(parts)

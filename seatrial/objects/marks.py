@@ -26,24 +26,62 @@ _LOCAL_TYPES: WeakKeyDictionary[FunctionType, dict[str, Any]] = WeakKeyDictionar
 
 
 def may(method: M = NOTHING) -> M:
-    """Mark an action that a process may take whenever it is enabled, or never."""
+    """Mark an action that a process may take whenever it is enabled, or never.
+
+    Args:
+        method: A method of a `Process`. Its parameters are nondeterministic choices: annotate each with bool,
+            a Literal, an Enum or a process class. With ``yield``, the method is a thread.
+
+    Returns:
+        A marked copy of the method.
+
+    Raises:
+        WrongUsage: If the decorator is not applied directly to a method.
+
+    Example:
+        >>> class Switch(Process):
+        ...     on = False
+        ...     @may
+        ...     def turn(self, on: bool):
+        ...         self.on = on
+    """
     return _marked(method, MAY)  # type: ignore[no-any-return]
 
 
 def will(method: M = NOTHING) -> M:
-    """Mark an action that a process eventually takes if it stays enabled (weak fairness)."""
+    """Mark an action that a process eventually takes if it stays enabled (weak fairness).
+
+    For the argument, result and exceptions, see `may`.
+
+    Example:
+        >>> class Worker(Process):
+        ...     done = False
+        ...     @will
+        ...     def finish(self):
+        ...         self.done = True
+    """
     return _marked(method, WILL)  # type: ignore[no-any-return]
 
 
 def timeout(method: M = NOTHING) -> M:
-    """Mark an action like `will`, but enable it only while no message can be delivered."""
+    """Mark an action like `will`, but enable it only while no message can be delivered.
+
+    For the argument, result and exceptions, see `may`.
+
+    Example:
+        >>> class Client(Process):
+        ...     waiting = True
+        ...     @timeout
+        ...     def give_up(self):
+        ...         self.waiting = False
+    """
     return _marked(method, TIMEOUT)  # type: ignore[no-any-return]
 
 
 def _marked(method: Any, mode: str) -> Any:
     """Return a marked copy: ``finish = may(Worker.finish)`` must not change `Worker`."""
     if method is NOTHING:
-        raise WrongUsage(f"@{mode}() has parentheses (expected @{mode})")
+        raise WrongUsage(f"@{mode}() has parentheses; write @{mode}")
     if not _is_method(method):
         raise WrongUsage(f"@{mode} takes a method, not {method!r}; write @{mode} directly above a def")
     marked: Any
@@ -153,13 +191,13 @@ def mode_of(cls: type, name: str) -> str | None:
     return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
 
 
-def _actions_of(cls: type) -> Mapping[str, Any]:
+def _action_methods(cls: type) -> Mapping[str, Any]:
     """Return the actions of a class by name, in the order in which they were first marked."""
     names = (name for base in reversed(cls.__mro__[:-1]) for name in vars(base) if mode_of(base, name))
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
 
 
-deeds_of: Callable[[type], Mapping[str, Any]] = per_check(_actions_of)
+deeds_of: Callable[[type], Mapping[str, Any]] = per_check(_action_methods)
 
 
 def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:

@@ -107,7 +107,7 @@ class Handler:
 handler_of: Callable[[type, str], Handler] = per_check(Handler)
 
 
-def _only_messages(cls: type) -> Mapping[str, str]:
+def _remote_only_handlers(cls: type) -> Mapping[str, str]:
     """Return the qualified names of the methods that return nothing and that the class does not call."""
     found = {}
     for name in messages_of(cls):
@@ -123,7 +123,7 @@ def _only_messages(cls: type) -> Mapping[str, str]:
     return found
 
 
-only_messages: Callable[[type], Mapping[str, str]] = per_check(_only_messages)
+only_messages: Callable[[type], Mapping[str, str]] = per_check(_remote_only_handlers)
 
 
 class Sent:
@@ -251,7 +251,20 @@ class Reference:
 
 @frozen
 class InFlight:
-    """A message in flight, for properties: its method, its arguments by name, and the names of both ends."""
+    """A message in flight. A property with a parameter of this type is checked for every message.
+
+    Attributes:
+        method: The name of the handler.
+        arguments: The handler's arguments by name.
+        source: The name of the sender.
+        destination: The name of the receiver.
+
+    Example:
+        >>> def valid_token(message: InFlight):
+        ...     return message.method != "grant" or message.arguments["token"] > 0
+        >>> valid_token(InFlight("grant", {"token": 1}, "lock", "client1"))
+        True
+    """
 
     method: str
     arguments: Mapping[str, Any]

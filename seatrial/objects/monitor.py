@@ -113,8 +113,8 @@ class Monitor:
             name = name or external.undo_changes()
         if not (attempt.is_setup or name or self._external.is_unchanged()):
             name = self._external.undo_changes()
-        if attempt.mistake:
-            raise attempt.mistake
+        if attempt.model_error:
+            raise attempt.model_error
         if name and not attempt.is_setup:
             subject = name if " " in name else f"global {name}"
             raise Mistake(f"it changes the {subject}, which is not part of the state; {self._remedy(name)}")
@@ -179,7 +179,7 @@ class Monitor:
         elif not is_exempt(frame):
             identity = code, code.co_filename, code.co_qualname
             if identity in self._discovered and not external.find_functions(code):
-                return  # compiled anew in every call, as by eval()
+                return  # recompiled in every call, as by eval()
             functions = external.find_functions(code) or [
                 value for value in gc.get_referrers(code) if type(value) is FunctionType
             ]
@@ -249,7 +249,7 @@ class Monitor:
         """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
         value = sort_key(result)
         if _cached_results.setdefault((code, self._cache_key(arguments)), value) != value:
-            self._attempt.mistake = Mistake(
+            self._attempt.model_error = Mistake(
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"
             )

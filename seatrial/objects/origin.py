@@ -9,6 +9,8 @@ from traceback import walk_stack, walk_tb
 from types import CodeType, FrameType
 from typing import Any
 
+from seatrial.core.modules import is_installed
+
 STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
 
 ORIGINALS: dict[int, CodeType] = {}
@@ -50,7 +52,7 @@ def _is_user_file(module: str, file: str | None) -> bool:
     package = module.partition(".")[0]
     if is_internal(module) or module == "seatrial":
         return False
-    if file and ("site-packages" in file or "dist-packages" in file):
+    if file and is_installed(file):
         return package in _model_packages
     return package not in sys.stdlib_module_names or bool(file and not file.startswith(STDLIB))
 

@@ -35,9 +35,9 @@ def located(name: str, function: Callable[..., Any], text: object) -> str:
 
 
 class Predicate:
-    """The function of a property or trigger. Its checks return a finding, or raise WrongUsage to refuse it.
+    """The function of a property or trigger. Its checks raise WrongUsage if it is unsupported.
 
-    A finding says how a property is violated, or how a witness (`Kind.SOMETIMES`) is reached.
+    A check returns a message if the property is violated or a witness (`Kind.SOMETIMES`) is reached.
     """
 
     def __init__(self, name: str, function: Callable[..., Any], when: Kind | When, system: System) -> None:
@@ -46,7 +46,7 @@ class Predicate:
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is Kind.SOMETIMES)
 
     def title(self, subject: str) -> str:
-        """Return how findings refer to the property: ``“is free” of lock``."""
+        """Return how messages refer to the property: ``“is free” of lock``."""
         return f"“{self._name.replace('-', ' ')}” of {subject}"
 
     def state_check(self, binding: Binding) -> Callable[[States], Finding]:
@@ -54,42 +54,42 @@ class Predicate:
         memo, subject, scope = Memo(), ", ".join(binding.names), self.preflight.scope(binding.names)
 
         def check(states: States) -> Finding:
-            known: tuple[Finding] | None = memo.find(states)
-            if known is not None:
-                return known[0]
+            cached: tuple[Finding] | None = memo.find(states)
+            if cached is not None:
+                return cached[0]
             used = {name: states[name] for name in scope}
             system = next(iter(states.values())).system_
-            result, looks = self._evaluate(
-                binding, used, lambda reads: system.thaw(used.values(), looks=reads)
+            result, all_reads = self._evaluate(
+                binding, used, lambda reads: system.thaw(used.values(), reads=reads)
             )
-            finding = self._finding(result, subject, lambda: describe_state(used, looks))
-            memo.add(used, [*looks, *product(used, self.preflight.assigned)], finding)
-            return finding
+            text = self._message(result, subject, lambda: describe_state(used, all_reads))
+            memo.add(used, [*all_reads, *product(used, self.preflight.assigned)], text)
+            return text
 
         return check
 
     def step_check(self, binding: Binding) -> Callable[[State, State], Finding]:
         """Return a memoized check of one process before and after a step."""
-        memos = {name: Memo() for name in self._system.places}
+        memos = {name: Memo() for name in self._system.participants}
 
         def check(before: State, after: State) -> Finding:
             name, states = after.place_, {BEFORE: before, AFTER: after}
-            known: tuple[Finding] | None = memos[name].find(states)
-            if known is not None:
-                return known[0]
+            cached: tuple[Finding] | None = memos[name].find(states)
+            if cached is not None:
+                return cached[0]
 
             def thaw(reads: list[Look]) -> dict[str, Any]:
                 # The process exists twice, so its references to itself point to neither copy.
                 return {
-                    side: state.system_.thaw([state], meet=False, looks=reads)[name]
+                    side: state.system_.thaw([state], linked=False, reads=reads)[name]
                     for side, state in states.items()
                 }
 
-            result, looks = self._evaluate(binding, states, thaw)
-            finding = self._finding(result, f"a step of {name}", lambda: describe_step(before, after, looks))
-            fields = [*(field for _, field in looks), *self.preflight.assigned]
-            memos[name].add(states, [(side, field) for field in fields for side in states], finding)
-            return finding
+            result, all_reads = self._evaluate(binding, states, thaw)
+            text = self._message(result, f"a step of {name}", lambda: describe_step(before, after, all_reads))
+            fields = [*(field for _, field in all_reads), *self.preflight.assigned]
+            memos[name].add(states, [(side, field) for field in fields for side in states], text)
+            return text
 
         return check
 
@@ -98,7 +98,7 @@ class Predicate:
 
         def check(message: Message) -> Finding:
             def attempt(call: Callable[..., Any]) -> _Result:
-                view = view_of(message, self._system.places)
+                view = view_of(message, self._system.participants)
                 original = Freezer().freeze(view.arguments)
                 result = self._call(call, binding, {MESSAGE: view})
                 if Freezer().freeze(view.arguments) != original:
@@ -106,21 +106,21 @@ class Predicate:
                 return result
 
             subject = f"{message.payload} from {message.source} to {message.destination}"
-            return self._finding(self._guarded(attempt, [message]), subject, str)
+            return self._message(self._guarded(attempt, [message]), subject, str)
 
         return check
 
     def _evaluate(
         self, binding: Binding, states: States, thaw: Callable[[list[Look]], Mapping[str, Any]]
     ) -> tuple[_Result, list[Look]]:
-        """Return the result, and what was read under any set order that the guard tried."""
-        looks: list[Look] = []
+        """Return the result, and what was read under any set order that the monitor tried."""
+        all_reads: list[Look] = []
 
         def attempt(call: Callable[..., Any]) -> _Result:
             reads: list[Look] = []
             objects = thaw(reads)
             result = self._call(call, binding, objects)
-            looks.extend(reads)
+            all_reads.extend(reads)
             for key, state in states.items():
                 if state.system_.freeze(objects[key], state) != state and _without_reads(
                     objects[key], state
@@ -128,11 +128,11 @@ class Predicate:
                     raise _mutation(state.place_)
             return result
 
-        return self._guarded(attempt, [*binding.singles, *states.values()]), looks
+        return self._guarded(attempt, [*binding.singles, *states.values()]), all_reads
 
     def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
         try:
-            return evaluate(attempt, itemgetter(0), question=(self, *inputs))
+            return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs))
         except Mistake as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 
@@ -161,8 +161,9 @@ class Predicate:
             raise Mistake(f"it raised {raised(error)}; it must return a result in every reachable state")
         return False, f"{self._name} raised {raised(error)}"
 
-    def _finding(self, result: _Result, subject: str, describe: Callable[[], str]) -> Finding:
+    def _message(self, result: _Result, subject: str, describe: Callable[[], str]) -> Finding:
         is_satisfied, message = result
+        # Tests generated by ``--format pytest`` compare these messages exactly.
         if self._when is Kind.SOMETIMES:
             return (message or f"seen of {subject}") if is_satisfied else None
         return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"

@@ -15,7 +15,7 @@ from seatrial.objects.system import System, places_of
 
 
 class Preflight:
-    """What the code of a property and of its helpers shows without running it."""
+    """A static analysis of a property function and its helpers."""
 
     def __init__(self, function: Callable[..., Any], system: System) -> None:
         self._system = system
@@ -35,12 +35,14 @@ class Preflight:
             raise Mistake("a generator or coroutine does not run when called; use a plain def with return")
         if sys.flags.optimize and any(map(_lost_assertions, self._reachable)):
             raise Mistake("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
-        places = self._system.places
+        participants = self._system.participants
         labels = [
-            places_of(type(places[name])) for name in processes if "at" in self._system.start[name].names_
+            places_of(type(participants[name]))
+            for name in processes
+            if "at" in self._system.start[name].names_
         ]
         if labels and all(labels):  # otherwise `at` may be an ordinary field
-            known = sorted({label for process in places.values() for label in places_of(type(process))})
+            known = sorted({label for process in participants.values() for label in places_of(type(process))})
             for label in sorted({label for body in self._reachable for label in _labels_tested(body)}):
                 if label not in known:
                     raise Mistake(f"no thread is ever at {label!r} ({expected(label, known)})")
@@ -54,21 +56,21 @@ class Preflight:
         for name in found:
             reached = set[str]()
             for field, following in self._attributes:
-                if field in system.known[name]:
-                    reached.update(system.known[name][field])
+                if field in system.wired_peers[name]:
+                    reached.update(system.wired_peers[name][field])
                 elif field in system.start[name].names_:
                     reached.update(
                         other
                         for other, state in system.start.items()
-                        if following in state.names_ or hasattr(type(system.places[other]), following)
+                        if following in state.names_ or hasattr(type(system.participants[other]), following)
                     )
-            found.extend([other for other in system.places if other in reached and other not in found])
+            found.extend([other for other in system.participants if other in reached and other not in found])
         return tuple(found)
 
 
 def _model_classes(system: System) -> tuple[type, ...]:
     """Return the user's classes whose methods a property may call: of processes and of what they contain."""
-    values: list[Any] = list(system.places.values())
+    values: list[Any] = list(system.participants.values())
     seen = set(map(id, values))
     for value in values:
         if isinstance(value, dict | list | tuple):

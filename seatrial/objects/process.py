@@ -57,9 +57,19 @@ STEP = _Step()
 
 
 def require(condition: object) -> None:
-    """Disable the current step unless the condition is true.
+    """Disable the current step unless `condition` is true.
 
     A disabled step has no effect, and its message stays in flight. An ``except`` clause does not change that.
+
+    Args:
+        condition: The guard of the running action or message handler.
+
+    Example:
+        >>> class Lock(Process):
+        ...     free = True
+        ...     def acquire(self):
+        ...         require(self.free)
+        ...         self.free = False
     """
     if not condition:
         STEP.is_disabled = True
@@ -67,9 +77,22 @@ def require(condition: object) -> None:
 
 
 def remote(process: T) -> T:
-    """Return a reference to a process, or to the process of that name, on which every call sends a message.
+    """Get a reference through which every call sends a message, even from a process to itself.
 
-    A call on the process itself is otherwise direct. Use ``remote(self).retry()`` to send yourself a message.
+    Args:
+        process: A process, or its name.
+
+    Returns:
+        The reference.
+
+    Raises:
+        WrongUsage: From the check, if the process is unknown or no action or handler is running.
+
+    Example:
+        >>> class Client(Process):
+        ...     def retry(self, attempts):
+        ...         if attempts:
+        ...             remote(self).retry(attempts - 1)
     """
     if STEP.outbox is None:
         raise Mistake("only an action or a handler can send a message; send it from a @will action")
@@ -199,11 +222,11 @@ def _copy(process: Place, copy_fields: Callable[[Any], Any], memo: dict[int, Any
         if role_of(process) is not REFERENCE and _is_copied_for_its_fields(process):
             raise Mistake(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
         return process
-    twin = Place.__new__(type(process))
+    clone = Place.__new__(type(process))
     if memo is not None:
-        memo[id(process)] = twin
-    vars(twin).update(copy_fields(vars(process)))
-    return twin
+        memo[id(process)] = clone
+    vars(clone).update(copy_fields(vars(process)))
+    return clone
 
 
 def _is_copied_for_its_fields(process: Place) -> bool:
@@ -419,15 +442,45 @@ class Process(Place):
     Calling a method of another process sends it a message. Methods marked `may`, `will` or `timeout` are
     actions, which the process takes by itself. A field has a default, or is annotated with a process class,
     as in ``lock: Lock`` or ``peers: list["Server"]``, and is then filled in by the `System`.
+
+    As with a dataclass, the constructor takes the fields as arguments.
+
+    Example:
+        >>> class Server(Process):
+        ...     pinged = False
+        ...     def ping(self):
+        ...         self.pinged = True
+        >>> class Client(Process):
+        ...     server: Server
+        ...     @may
+        ...     def call(self):
+        ...         self.server.ping()
+        >>> system = System(client=Client(), server=Server())
     """
 
     def send(self, to: object, message: object) -> None:
-        """Send a value to a process, or the name of one, which handles it in ``receive(message, sender)``."""
+        """Send any value as a message: shorthand for ``remote(to).receive(message, self)``.
+
+        `to` is a process or its name, and must define ``receive(self, message, sender)``.
+        """
         remote(to).receive(message, self)  # type: ignore[attr-defined]
 
 
 class Shared(Place):
-    """An object that several processes access directly within their steps, such as memory."""
+    """An object that several processes access directly within their steps, such as memory.
+
+    Fields and constructor arguments work as in `Process`.
+
+    Example:
+        >>> class Memory(Shared):
+        ...     turn = 0
+        >>> class Thread(Process):
+        ...     memory: Memory
+        ...     @may
+        ...     def pass_turn(self):
+        ...         self.memory.turn = 1 - self.memory.turn
+        >>> system = System(memory=Memory(), threads=[Thread(), Thread()])
+    """
 
 
 def is_method(value: object) -> bool:
@@ -437,11 +490,11 @@ def is_method(value: object) -> bool:
     return hasattr(type(value), "__get__") and not hasattr(type(value), "__set__")
 
 
-def _messages_of(cls: type) -> tuple[str, ...]:
+def _handler_names(cls: type) -> tuple[str, ...]:
     """Return the names of the methods that other processes can call."""
     names = {name for base in user_bases(cls) for name in vars(base) if not name.startswith("_")}
     names -= {*deeds_of(cls), *fields_of(cls)}
     return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
 
 
-messages_of: Callable[[type], tuple[str, ...]] = per_check(_messages_of)
+messages_of: Callable[[type], tuple[str, ...]] = per_check(_handler_names)

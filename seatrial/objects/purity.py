@@ -112,9 +112,11 @@ def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> Non
             break
         if not is_internal(module := caller.f_globals.get("__name__")):
             name = f"{module}.{caller.f_code.co_name}"  # the function that the model called
-    mistake = Mistake(f"it calls {name}, which is not determined by the state; {remedy} ({user_location()})")
-    attempt.mistake = attempt.mistake or mistake
-    raise mistake
+    model_error = Mistake(
+        f"it calls {name}, which is not determined by the state; {remedy} ({user_location()})"
+    )
+    attempt.model_error = attempt.model_error or model_error
+    raise model_error
 
 
 def checked(function: Any) -> Any:

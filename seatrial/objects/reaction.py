@@ -76,7 +76,7 @@ class Reactions:
 
     def __init__(self, system: System) -> None:
         self._system = system
-        for process in system.places.values():
+        for process in system.participants.values():
             for name, method in deeds_of(type(process)).items():
                 if iscoroutinefunction(method) or isasyncgenfunction(method):
                     raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
@@ -90,16 +90,16 @@ class Reactions:
             case Become():
                 return Outcome(event.states[0], passes=Become(event.states[1:]))
             case Miss():
-                return _with_links(local, accept(local.links_, event.message, system.numbers))
+                return _with_links(local, accept(local.links_, event.message, system.sequence_modulus))
             case Dequeue():
                 return _with_links(local, dequeue(local.links_, event))
-            case With() if isinstance(system.places[process], Shared):
+            case With() if isinstance(system.participants[process], Shared):
                 return Outcome(local, passes=With(event.event, (*event.seen, local)))
             case With():
                 states, event = (local, *event.seen), event.event
         outcome = self._step(states, event)
         if outcome is not None and isinstance(event, Receive):
-            system.received.add((type(system.places[process]), call_of(event).method))
+            system.received.add((type(system.participants[process]), call_of(event).method))
         return None if outcome is NO_EFFECT else outcome
 
     def has_no_effect(self, local: State, event: Do, seen: tuple[State, ...]) -> bool:
@@ -114,18 +114,18 @@ class Reactions:
         ):
             return None
         links = local.links_
-        if self._system.numbers and isinstance(event, Receive):
-            advanced = accept(links, event.message, self._system.numbers)
+        if self._system.sequence_modulus and isinstance(event, Receive):
+            advanced = accept(links, event.message, self._system.sequence_modulus)
             if advanced is None:
                 return None
             links = links if isinstance(event, ReceiveOnce) else advanced
         try:
-            return evaluate(partial(self._attempt, states, event, links), _effect, question=(event, states))
+            return evaluate(partial(self._attempt, states, event, links), _effect, cache_key=(event, states))
         except (Mistake, WrongUsage) as error:
             method = call_of(event).method
             reason = f"{local.place_} in {method}: {error}"
             if ", line " not in reason:
-                reason += location_of(class_attribute(type(self._system.places[local.place_]), method))
+                reason += location_of(class_attribute(type(self._system.participants[local.place_]), method))
             return Outcome(Refusal(reason), passes=Become(states[1:]))
 
     def _attempt(
@@ -164,14 +164,14 @@ class Reactions:
         return self._outcome(after, outbox, links)
 
     def _run(self, process: Place, event: Event, call: Callable[..., Any]) -> None:
-        """Call the method for an event through the guard's `call`."""
+        """Call the method for an event through the monitor's `call`."""
         if isinstance(event, Stop):
             object.__setattr__(process, "is_stopped", True)
             return
         cls: type = type(process)
         payload = call_of(event)
         name = payload.method
-        thawer = Thawer(self._system.places.__getitem__, message=isinstance(event, Receive))
+        thawer = Thawer(self._system.participants.__getitem__, message=isinstance(event, Receive))
         arguments = {
             key: value if type(value) in PLAIN else thawer.thaw(value) for key, value in payload.arguments
         }
@@ -190,8 +190,8 @@ class Reactions:
 
     def _outcome(self, states: tuple[State, ...], outbox: Outbox, links: Any) -> Outcome:
         local = states[0]
-        if self._system.numbers:
-            links, outbox = number_messages(links, outbox, self._system.numbers)
+        if self._system.sequence_modulus:
+            links, outbox = number_messages(links, outbox, self._system.sequence_modulus)
         elif self._system.has_queues:
             links = enqueue(links, outbox)
         sends = tuple([Message(local.place_, ProcessId(name), payload) for name, payload in outbox])

@@ -61,7 +61,7 @@ def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
 
 
 def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
-    """Return the code for a function that is rebuilt in each step, where the guard cannot find it."""
+    """Return the code for a function that is rebuilt in each step, where the monitor cannot find it."""
     from seatrial.objects.instrument import instrument_code  # noqa: PLC0415  # slow to import
 
     if is_user_code(code, namespace):

@@ -18,6 +18,7 @@ from seatrial.core.liveness import LivenessProperty, When
 from seatrial.core.migrations import shows_object
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Kind, Property
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, sentence_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
@@ -45,8 +46,32 @@ _OMITTED: Any = object()
 class Scenario:
     """A system with its parameters and properties. Create one with `scenario`.
 
-    Its methods are decorators that add a property. Set `never` to the names of witnesses, properties and
-    kinds of action that need not occur, and `description` to change how traces show states and messages.
+    Each decorator below adds a function as a property and returns it unchanged, or raises `WrongUsage` if it
+    is not callable. The function's parameters select processes, by name or by annotation, and scenario
+    parameters. It returns a bool or a violation message, or uses ``assert``.
+
+    Attributes:
+        never: Names of properties and action kinds that need not occur.
+        enables: For each parameter, the names that need not occur if the user sets it to 0.
+        description: Controls how traces display states and messages.
+
+    Example:
+        >>> class Counter(Process):
+        ...     n = 0
+        ...     @will
+        ...     def count(self):
+        ...         self.n = min(self.n + 1, 3)
+        >>> model = scenario(lambda: System(counter=Counter()))
+        >>> @model.always
+        ... def bounded(counter):
+        ...     return counter.n <= 3
+        >>> _ = model.each_step(lambda before, after: after.n > before.n)
+        >>> _ = model.sometimes(lambda counter: counter.n == 2)
+        >>> _ = model.eventually(lambda counter: counter.n == 2, after=lambda counter: counter.n == 1)
+        >>> _ = model.always_eventually(lambda counter: counter.n > 0)
+        >>> _ = model.eventually_always(lambda counter: counter.n == 3)
+        >>> print(check(model).verdict)
+        holds
     """
 
     def __init__(self, make: Callable[..., System]) -> None:
@@ -55,39 +80,44 @@ class Scenario:
         self.make = make
         self.name = property_name(make)
         self._functions: list[object] = []  # properties and triggers
-        self.statements: list[Statement] = []
+        self.definitions: list[Statement] = []
         self.enables: Mapping[str, Collection[str]] = {}
-        """For each parameter, the names that need not occur if the user sets it to 0."""
         self.never: Collection[str] = ()
         self.description: Description = Told()
 
-    def always(self, says: F = _OMITTED) -> F:
+    @renamed(says="function")
+    def always(self, function: F = _OMITTED) -> F:
         """Add an invariant, which must hold in every reachable state."""
-        return self._add(says, Kind.ALWAYS)
+        return self._add(function, Kind.ALWAYS)
 
-    def each_step(self, says: F = _OMITTED) -> F:
+    @renamed(says="function")
+    def each_step(self, function: F = _OMITTED) -> F:
         """Add a property of every step that changes a process: ``def f(before: Server, after: Server)``."""
-        return self._add(says, Kind.STEP)
+        return self._add(function, Kind.STEP)
 
-    def sometimes(self, says: F = _OMITTED) -> F:
-        """Add a witness. Unless some reachable state satisfies it, the verdict is vacuous."""
-        return self._add(says, Kind.SOMETIMES)
+    @renamed(says="function")
+    def sometimes(self, function: F = _OMITTED) -> F:
+        """Add a reachability property (a witness). If no state satisfies it, the verdict is vacuous."""
+        return self._add(function, Kind.SOMETIMES)
 
     @overload
-    def eventually(self, says: F, *, after: PropertyFunction | None = None) -> F: ...
+    def eventually(self, function: F, *, after: PropertyFunction | None = None) -> F: ...
     @overload
     def eventually(self, *, after: PropertyFunction | None = None) -> Callable[[F], F]: ...
-    def eventually(self, says: Any = _OMITTED, *, after: PropertyFunction | None = None) -> Any:
+    @renamed(says="function")
+    def eventually(self, function: Any = _OMITTED, *, after: PropertyFunction | None = None) -> Any:
         """Add a goal that every fair run must reach; with ``after=``, whenever that function is true."""
-        return self._add(says, When.EVENTUALLY if after is None else When.LEADS_TO, after)
+        return self._add(function, When.EVENTUALLY if after is None else When.LEADS_TO, after)
 
-    def always_eventually(self, says: F = _OMITTED) -> F:
+    @renamed(says="function")
+    def always_eventually(self, function: F = _OMITTED) -> F:
         """Add a goal that every fair run must reach infinitely often."""
-        return self._add(says, When.ALWAYS_EVENTUALLY)
+        return self._add(function, When.ALWAYS_EVENTUALLY)
 
-    def eventually_always(self, says: F = _OMITTED) -> F:
+    @renamed(says="function")
+    def eventually_always(self, function: F = _OMITTED) -> F:
         """Add a goal that must hold from some point on in every fair run."""
-        return self._add(says, When.EVENTUALLY_ALWAYS)
+        return self._add(function, When.EVENTUALLY_ALWAYS)
 
     def _add(self, function: F, when: Kind | When, after: PropertyFunction | None = None) -> F:
         if function is _OMITTED:
@@ -99,14 +129,14 @@ class Scenario:
             self._functions.append(value)
         name = property_name(function)
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
-            earlier = sum(property_name(statement.says) == name for statement in self.statements)
+            earlier = sum(property_name(definition.function) == name for definition in self.definitions)
             name += f"-{earlier + 1}" if earlier else ""
-        self.statements.append(Statement(name, function, when, after))
+        self.definitions.append(Statement(name, function, when, after))
         return function
 
     def name_of(self, prop: object) -> str:
         """Return the name of a property that is given as its function or by name."""
-        names = (statement.name for statement in self.statements if statement.says is prop)
+        names = (definition.name for definition in self.definitions if definition.function is prop)
         return next(names, property_name(prop))
 
     def arguments(self, parameters: Mapping[str, Any]) -> dict[str, Any]:
@@ -146,7 +176,9 @@ class Scenario:
             raise WrongUsage(f"{error} ({where})" if where else str(error)) from None
         finally:
             MUTANT.reset(token)
-        if mutant is not None and not any(isinstance(process, mutant) for process in system.places.values()):
+        if mutant is not None and not any(
+            isinstance(process, mutant) for process in system.participants.values()
+        ):
             raise WrongUsage(
                 f"{mutant.__name__} replaces no process, because {self.name} has no "
                 f"{mutant.__bases__[0].__name__}; derive the mutant from a class in the System"
@@ -169,14 +201,29 @@ class Scenario:
 def scenario(make: Callable[..., System] = _OMITTED) -> Scenario:
     """Turn a function that returns a `System` into a `Scenario`.
 
-    Each parameter needs an int or bool default. It becomes a command-line option and an argument of `check`.
+    Args:
+        make: The function. Each of its parameters needs an int or bool default, and becomes a command-line
+            option and a keyword argument of `check`.
+
+    Returns:
+        The scenario, whose decorators add properties.
+
+    Raises:
+        WrongUsage: If `make` is not callable.
+
+    Example:
+        >>> class Server(Process):
+        ...     term = 0
+        >>> @scenario
+        ... def cluster(servers=3):
+        ...     return System(servers=[Server() for _ in range(servers)])
     """
     return cast("Scenario", Scenario) if make is _OMITTED else Scenario(make)
 
 
 @contextmanager
 def _locating(make: Callable[..., System]) -> Iterator[None]:
-    """Point a refusal that has no file and line at the scenario function."""
+    """Add the location of the scenario function to errors that have none."""
     try:
         yield
     except WrongUsage as error:
@@ -220,7 +267,7 @@ def _parameter(given: Any, enables: Collection[str]) -> Parameter:
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:
     """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
     system, arguments = source.system(values), source.arguments(values)
-    properties = [prop for statement in source.statements for prop in statement.compile(system, arguments)]
+    properties = [prop for definition in source.definitions for prop in definition.compile(system, arguments)]
 
     def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
         with _locating(source.make):
@@ -238,7 +285,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         never=(source.never,) if isinstance(source.never, str) else tuple(source.never),
         source=source,
         scope=system.scope,
-        classes={name: type(process) for name, process in system.places.items()},
+        classes={name: type(process) for name, process in system.participants.items()},
     )
 
 
@@ -261,13 +308,13 @@ class _Compiled(CoreScenario):
                     *handler_of(cls, method).signature.parameters,
                     *UNBOUND,
                 }:
-                    raise WrongUsage(f"{to} takes no message {method}({', '.join(given)})")
+                    raise WrongUsage(f"{to} has no handler {method}({', '.join(given)})")
                 return given.get("message") if method == "receive" else None  # see Process.send
         return None
 
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)
-        classes = {type(process) for process in objects.places.values() if isinstance(process, Process)}
+        classes = {type(process) for process in objects.participants.values() if isinstance(process, Process)}
         handlers = {(cls, name): label for cls in classes for name, label in only_messages(cls).items()}
         received = {handlers.get(key) for key in objects.received}
         return sorted(set(handlers.values()) - received)
@@ -351,14 +398,14 @@ class Told(Description):
         return str(message.payload)
 
     def cuts(self, local_states: tuple[Any, ...]) -> Any:
-        around = local_states[-1]
-        return sorted(map(sorted, around.cut_links)) if isinstance(around, Surroundings) else ()
+        environment = local_states[-1]
+        return sorted(map(sorted, environment.cut_links)) if isinstance(environment, Surroundings) else ()
 
     def refusal(self, process: str, local: Any, event: Any) -> str | None:
-        asked = event.event if isinstance(event, With) else event
-        if isinstance(asked, Do) and asked.at is not None:
-            return f"{process} does not go on from {asked.at} now"
-        return f"{process} does not take {call_of(asked).method} now" if isinstance(local, State) else None
+        call = event.event if isinstance(event, With) else event
+        if isinstance(call, Do) and call.at is not None:
+            return f"{process} cannot continue from {call.at} now"
+        return f"{process} cannot run {call_of(call).method} now" if isinstance(local, State) else None
 
     def fate(self, action: Any) -> str | None:
         return {"deliver": "received", "lose": "lost", "duplicate": "duplicated"}.get(action.kind)

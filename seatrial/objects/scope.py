@@ -1,4 +1,4 @@
-"""What is known about one model, kept apart from other models and from earlier checks."""
+"""Per-model registries and caches, isolated from other models and from earlier checks."""
 
 from collections.abc import Callable
 from contextvars import ContextVar
@@ -14,7 +14,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 @define(eq=False)
 class Scope:
-    """The results of surveying a system."""
+    """The results of scanning a model's code and objects."""
 
     constants: dict[int, Constant] = Factory(dict)
     """The objects that keep their identity, by id."""

@@ -78,7 +78,7 @@ class Freezer:
         """The names of the processes that the values refer to."""
         return list(self._processes)
 
-    def met(self) -> Iterable[int]:
+    def object_ids(self) -> Iterable[int]:
         """Return the ids of the mutable objects in the values."""
         return [*map(id, self.objects())] if self._shareable else self._numbers
 

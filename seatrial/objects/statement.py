@@ -31,18 +31,18 @@ class _StatesOf(type):
 
 @frozen
 class Statement:
-    """A property as the user wrote it: the function `says`, `when` it must hold, and its trigger `after`."""
+    """A property as the user wrote it: its `function`, `when` it must hold, and its trigger `after`."""
 
     name: str
-    says: PropertyFunction
+    function: PropertyFunction
     when: Kind | When
     after: PropertyFunction | None = None
     _warned: set[str] = field(factory=set, init=False, eq=False, repr=False)
 
     @property
-    def sentence(self) -> str:
+    def description(self) -> str:
         """The summary in its docstring, or its name in words."""
-        summaries = filter(None, map(sentence_of, layers(self.says)))
+        summaries = filter(None, map(sentence_of, layers(self.function)))
         return next(summaries, f"{self.name.replace('-', ' ').capitalize()}.")
 
     def compile(self, system: System, parameters: Mapping[str, Any]) -> Sequence[Property | LivenessProperty]:
@@ -50,13 +50,13 @@ class Statement:
         try:
             return list(self._compile(system, parameters))
         except Mistake as error:
-            raise WrongUsage(located(self.name, self.says, error)) from None
+            raise WrongUsage(located(self.name, self.function, error)) from None
 
     def _compile(
         self, system: System, parameters: Mapping[str, Any]
     ) -> Iterable[Property | LivenessProperty]:
-        binder = Binder(self.says, system, parameters)
-        predicate = Predicate(self.name, self.says, self.when, system)
+        binder = Binder(self.function, system, parameters)
+        predicate = Predicate(self.name, self.function, self.when, system)
         if self.when is Kind.STEP:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
@@ -87,14 +87,16 @@ class Statement:
             )
         predicate.preflight.validate(names - {MESSAGE})
         if binder.warnings and not self._warned:
-            text = located(self.name, self.says, binder.warnings[0])
+            text = located(self.name, self.function, binder.warnings[0])
             warnings.warn(text, ModelWarning, stacklevel=1)
             self._warned.add(text)
         return bindings
 
-    def _property(self, shape: Shape, of: type, check: Callable[..., Finding], sees: Sees = None) -> Property:
+    def _property(
+        self, shape: Shape, of: type, check: Callable[..., Finding], projection: Sees = None
+    ) -> Property:
         assert isinstance(self.when, Kind)
-        return Property(self.name, self.sentence, "", self.when, shape, of, check, sees)
+        return Property(self.name, self.description, "", self.when, shape, of, check, projection)
 
     def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
         """Return a property of the narrowest shape, which the engines tabulate best."""
@@ -133,7 +135,7 @@ class Statement:
                 trigger = _goal(condition, causes, f"{goal.title(', '.join(binding.names))} is called for")
             yield LivenessProperty(
                 name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.names]),
-                sentence=self.sentence,
+                sentence=self.description,
                 cites="",
                 when=self.when,
                 of=State,
@@ -145,21 +147,21 @@ class Statement:
 
 
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
-    """Return a function of all local states that gives the first finding, or `text` in its place."""
+    """Return a function of all local states that gives the first check's message, or `text` instead."""
     checks = [predicate.state_check(binding) for binding in bindings]
 
     def goal(local_states: tuple[State, ...]) -> Finding:
         states = _by_name(local_states)
         for check in checks:
-            if (finding := check(states)) is not None:
-                return text or finding
+            if (message := check(states)) is not None:
+                return text or message
         return None
 
     return goal
 
 
-def _first(findings: Iterable[Finding]) -> Finding:
-    return next(filter(None, findings), None)
+def _first(messages: Iterable[Finding]) -> Finding:
+    return next(filter(None, messages), None)
 
 
 def _by_name(local_states: Iterable[State | None]) -> States:

@@ -13,6 +13,7 @@ from seatrial.core.encoding import words
 from seatrial.core.errors import Mistake, WrongUsage, expected
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
+from seatrial.core.renamed import renamed
 from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
@@ -46,8 +47,8 @@ from seatrial.objects.wiring import wire
 class State:
     """The frozen state of a process. A subclass adds the fields of the process.
 
-    Names that end in an underscore are seatrial's. See `seatrial.objects.links` for `links_`, and
-    `seatrial.objects.borrowed` for `borrowed_`.
+    Names that end in an underscore are seatrial's. `place_` is the name of the process. See
+    `seatrial.objects.links` for `links_`, and `seatrial.objects.borrowed` for `borrowed_`.
     """
 
     names_: ClassVar[tuple[str, ...]] = ()
@@ -78,17 +79,32 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
 
 
 class System:
-    """The named processes of a model, the faults that may occur, and the limits of the search::
+    """The processes of a model, the faults that may occur, and the limits of the search.
 
-        System(lock=Lock(), clients=[Client(), Client()], crashes=1, limits={"lock.leases": 3})
+    Each fault argument is the maximum number of such faults in one run.
 
-    The members of a list are named after it: client1, client2. Each fault has a budget for the whole run:
-    `crashes` (a process restarts with its `Durable` fields), `stops` (it never restarts), `losses` and
-    `duplicates` of messages, `cuts` of the link between two processes, and `partitions` into two groups.
+    Args:
+        crashes: A process restarts, keeping only its `Durable` fields.
+        stops: A process stops permanently.
+        losses: A message is lost.
+        duplicates: A message is delivered and stays in flight.
+        cuts: The link between two processes fails, and may recover.
+        partitions: The network splits into two groups, and may recover.
+        ordered: Make each link FIFO. By default, messages arrive in any order.
+        merge_messages: Ignore a message if an equal one is already in flight.
+        limits: Bounds on the ``messages`` in flight, the ``copies`` of one message, or the value or length of
+            ``<process, list or class>.<field>``. A step that exceeds one is pruned.
+        **processes: Processes, shared objects or lists of them. The members of ``clients`` are named client1,
+            client2 and so on.
 
-    Messages arrive in any order, unless links are `ordered`. With `merge_messages`, sending a message that is
-    already in flight has no effect. `limits` bound the ``messages`` in flight, the ``copies`` of one message,
-    and the size or value of a field of a process, a list or a class. A step beyond a limit is not taken.
+    Raises:
+        WrongUsage: If an option is invalid, there is no process, or a field has no supported value.
+
+    Example:
+        >>> from seatrial.examples.lease_lock import Client, Lock, Store
+        >>> system = System(
+        ...     lock=Lock(), store=Store(), clients=[Client(), Client()], crashes=1, limits={"lock.leases": 3}
+        ... )
     """
 
     def __init__(
@@ -114,49 +130,49 @@ class System:
         self.limits = dict(limits or {})
         self.merge_messages = merge_messages
         self.has_queues = bool(ordered and merge_messages)
-        self.numbers = 0
+        self.sequence_modulus = 0
         """The modulus of sequence numbers, such that no two messages on a link have the same; 0 if unused."""
         if ordered and not merge_messages:
             self.use_sequence_numbers()
 
         self.groups: dict[str, tuple[str, ...]] = {}
-        self.places: dict[str, Place] = {}
+        self.participants: dict[str, Place] = {}
         check_process_count(
             sum(len(group) if isinstance(group, list | tuple) else 1 for group in processes.values())
         )
         for name, given in processes.items():
             self._add(name, given)
-        if not self.places:
+        if not self.participants:
             raise WrongUsage("the system has no process; pass at least one, as in System(lock=Lock())")
         self.environment = ENVIRONMENT
         """The name of the pseudo-process that counts faults."""
-        while self.environment in self.places:
+        while self.environment in self.participants:
             self.environment = ProcessId(f"{self.environment}_")
 
-        link_threads(self.places.values(), Shared, register_model(self.places.values()))
+        link_threads(self.participants.values(), Shared, register_model(self.participants.values()))
         self.scope = SCOPE.get()
-        self.known: dict[str, dict[str, list[str]]] = {name: {} for name in self.places}
+        self.wired_peers: dict[str, dict[str, list[str]]] = {name: {} for name in self.participants}
         """The processes that each field was filled in with."""
-        self._wired = {name: self._fill_fields(name) for name in self.places}
+        self._wired = {name: self._fill_fields(name) for name in self.participants}
         """Snapshots of the fields that were filled in and never change. States leave them out."""
-        self.shares = {name: self._shared_by(name) for name in self.places}
+        self.shares = {name: self._shared_by(name) for name in self.participants}
         self._common = self._common_objects()
         if crashes:
-            check_durable_syntax(list(dict.fromkeys(map(type, self.places.values()))))
+            check_durable_syntax(list(dict.fromkeys(map(type, self.participants.values()))))
         self.resets: dict[str, Reset] = {}
-        for name, process in self.places.items():
+        for name, process in self.participants.items():
             if crashes and not isinstance(process, Shared):
                 check_can_crash(process)
                 self.resets[name] = Reset(process)
         self._optional = {
-            name: tuple(optional_fields(type(process))) for name, process in self.places.items()
+            name: tuple(optional_fields(type(process))) for name, process in self.participants.items()
         }
-        self._initial = {name: vars(process) for name, process in self.places.items()}
-        self.borrowed = Borrowed(self.places.__getitem__)
-        self.start = {name: self._initial_state(name) for name in self.places}
+        self._initial = {name: vars(process) for name, process in self.participants.items()}
+        self.borrowed = Borrowed(self.participants.__getitem__)
+        self.start = {name: self._initial_state(name) for name in self.participants}
         self.handlers = self._find_handlers()
         """The messages that each process can receive."""
-        self._references = {name: self._reference(name) for name in self.places}
+        self._references = {name: self._reference(name) for name in self.participants}
         self.references = {name: reference.detached for name, reference in self._references.items()}
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
@@ -168,7 +184,7 @@ class System:
         capacity = self.limits.get("messages", self.limits.get("in-flight"))
         if not isinstance(capacity, int):
             raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
-        self.numbers, self.has_queues = capacity + 1, False
+        self.sequence_modulus, self.has_queues = capacity + 1, False
 
     def _add(self, group: str, given: object) -> None:
         members: dict[str, object] = {group: given}
@@ -189,24 +205,24 @@ class System:
                     f"{name} and {name_of(process)} are one object; create each process separately, inside "
                     "the scenario function"
                 )
-            if name in self.places:
+            if name in self.participants:
                 raise WrongUsage(f"there are two processes named {name}; rename one")
             object.__setattr__(process, "name_", name)
             _make_acting(process)
-            self.places[name] = process
+            self.participants[name] = process
 
     def _fill_fields(self, name: str) -> dict[str, Any]:
         """Give every field a value. Return snapshots of those that were wired and that no method changes."""
-        process = self.places[name]
+        process = self.participants[name]
         values, usage, wired = vars(process), usage_of(type(process)), {}
         for field in fields_of(type(process)):
             if values.get(field, UNKNOWN) is UNKNOWN:
                 fill_default(process, field)
             if values.get(field, UNKNOWN) is UNKNOWN:
-                values[field] = value = wire(name, field, self.places)
+                values[field] = value = wire(name, field, self.participants)
                 freezer = Freezer()
                 snapshot = freezer.freeze(value)
-                self.known[name][field] = list(freezer.names)
+                self.wired_peers[name][field] = list(freezer.names)
                 if field not in usage.assigned and (isinstance(value, Place) or field not in usage.mutated):
                     wired[field] = snapshot
         return wired
@@ -216,27 +232,27 @@ class System:
         found, pending = {name}, [name]
         while pending:
             current, freezer = pending.pop(), Freezer()
-            for field, value in vars(self.places[current]).items():
+            for field, value in vars(self.participants[current]).items():
                 try:
                     freezer.freeze(value, f"{current}.{field}")
                 except Mistake as error:
-                    raise WrongUsage(f"{error}{class_location(type(self.places[current]))}") from None
-            reached = {other for other in freezer.names if isinstance(self.places.get(other), Shared)}
+                    raise WrongUsage(f"{error}{class_location(type(self.participants[current]))}") from None
+            reached = {other for other in freezer.names if isinstance(self.participants.get(other), Shared)}
             pending += reached - found
             found |= reached
-        return tuple(other for other in self.places if other in found and other != name)
+        return tuple(other for other in self.participants if other in found and other != name)
 
     def _common_objects(self) -> dict[str, dict[str, str]]:
         """Return, by process and field, another process that starts with the same mutable object."""
         holders: dict[int, list[tuple[str, str]]] = {}
         freezers = []  # they keep temporary objects alive, and so their ids distinct
-        for name, process in self.places.items():
+        for name, process in self.participants.items():
             for field, value in vars(process).items():
                 freezers.append(Freezer())
                 freezers[-1].freeze(value)
-                for identity in freezers[-1].met():
+                for identity in freezers[-1].object_ids():
                     holders.setdefault(identity, []).append((name, field))
-        common: dict[str, dict[str, str]] = {name: {} for name in self.places}
+        common: dict[str, dict[str, str]] = {name: {} for name in self.participants}
         for fields in holders.values():
             first, last = fields[0][0], fields[-1][0]
             for name, field in fields if first != last else ():
@@ -244,7 +260,7 @@ class System:
         return common
 
     def _initial_state(self, name: str) -> State:
-        cls = type(self.places[name])
+        cls = type(self.participants[name])
         values = {
             field: value for field, value in self._initial[name].items() if field not in self._wired[name]
         }
@@ -263,21 +279,21 @@ class System:
 
     def _find_handlers(self) -> dict[str, set[str]]:
         is_sent = any(
-            "restart" in usage_of(type(process)).read_from_others for process in self.places.values()
+            "restart" in usage_of(type(process)).read_from_others for process in self.participants.values()
         )
         hooks = set() if is_sent else {"restart"}
         return {
             name: set() if isinstance(process, Shared) else {*messages_of(type(process))} - hooks
-            for name, process in self.places.items()
+            for name, process in self.participants.items()
         }
 
     def _reference(self, name: str) -> Reference:
-        process, values = self.places[name], self._initial[name]
+        process, values = self.participants[name], self._initial[name]
         constants = {}
         for field in {*self.start[name].names_}.intersection(values) - usage_of(type(process)).assigned:
             freezer = Freezer()
             freezer.freeze(values[field])
-            if not freezer.met() and not freezer.names:
+            if not freezer.object_ids() and not freezer.names:
                 constants[field] = values[field]
         return Reference(process, {*values, *self._optional[name]}, constants, self.handlers[name])
 
@@ -286,24 +302,24 @@ class System:
     def activate(self, states: Sequence[State]) -> list[Place]:
         """Load states into the processes for a step. Call `deactivate` afterwards."""
         self.borrowed.clear()
-        processes = [self.places[state.place_] for state in states]
+        processes = [self.participants[state.place_] for state in states]
         for process in processes:
             _make_acting(process)
         for process, state in zip(processes, states, strict=True):
-            self._load(process, state, self.places)
+            self._load(process, state, self.participants)
         return processes
 
     def deactivate(self, states: Sequence[State]) -> None:
         """Turn the processes of a step back into references."""
         for state in states:
-            _set_fields(self.places[state.place_], self._initial[state.place_])
+            _set_fields(self.participants[state.place_], self._initial[state.place_])
             self._references[state.place_].attach()
 
     def _load(self, process: Place, state: State, processes: Mapping[str, Place]) -> None:
         name, values = state.place_, {}
         SCOPE.set(self.scope)
         thawer = Thawer(processes.__getitem__)
-        thaw, borrowed = thawer.thaw, state.borrowed_ if processes is self.places else ()
+        thaw, borrowed = thawer.thaw, state.borrowed_ if processes is self.participants else ()
         wired = {field: thaw(value) for field, value in self._wired[name].items()}
         thawer.restart_numbering()
         for field in state.names_:
@@ -343,7 +359,7 @@ class System:
             snapshots.append(value if type(value) in PLAIN else freezer.freeze(value, f"{name}.{field}"))
         if others is not None:
             for other, earlier in others.items():
-                if common := set(freezer.met()).intersection(earlier.met()):
+                if common := set(freezer.object_ids()).intersection(earlier.object_ids()):
                     raise Mistake(
                         f"{self._holder(name, common)} and {self._holder(other, common)} now share a mutable "
                         "object; store a copy, or keep such objects in a list of the Shared object and refer "
@@ -356,10 +372,10 @@ class System:
 
     def _holder(self, name: str, objects: set[int]) -> str:
         """Name the field or variable through which an acting process reaches one of some objects, by id."""
-        for field, value in _get_fields(self.places[name]).items():
+        for field, value in _get_fields(self.participants[name]).items():
             freezer = Freezer()
             freezer.freeze(value)
-            if not field.endswith("_") and objects.intersection(freezer.met()):
+            if not field.endswith("_") and objects.intersection(freezer.object_ids()):
                 return f"{name}.{field}"
         return name
 
@@ -369,7 +385,7 @@ class System:
         for field in values:
             if field not in declared:
                 return Mistake(
-                    f"{name} sets {field}, which {type(self.places[name]).__name__} does not declare "
+                    f"{name} sets {field}, which {type(self.participants[name]).__name__} does not declare "
                     f"({expected(field, declared)}); give it an initial value in the class or in __init__"
                 )
         deleted = next(field for field in declared if field not in values)
@@ -391,20 +407,21 @@ class System:
 
     # Properties
 
+    @renamed(meet="linked", looks="reads")
     def thaw(
-        self, states: Iterable[State], *, meet: bool = True, looks: list[Look] | None = None
+        self, states: Iterable[State], *, linked: bool = True, reads: list[Look] | None = None
     ) -> dict[str, Any]:
         """Return new processes with the given states, by name, for reading.
 
         Args:
             states: At most one state per process.
-            meet: Whether fields that refer to these processes hold the new objects, rather than references.
-            looks: A list to which each attribute access is appended.
+            linked: Whether fields that refer to these processes hold the new objects, not references.
+            reads: A list to which each attribute access is appended.
 
         """
         by_name: dict[str, State] = {state.place_: state for state in states}
-        views = {name: _view(type(self.places[name]), name, looks) for name in by_name}
-        processes = self.references | views if meet else self.references
+        views = {name: _view(type(self.participants[name]), name, reads) for name in by_name}
+        processes = self.references | views if linked else self.references
         for name, view in views.items():
             _set_fields(view, self._initial[name])  # a user's __hash__ may run while loading
         for name, view in views.items():
@@ -420,24 +437,24 @@ def _make_acting(process: Place) -> None:
     set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
 
 
-def _places_of(cls: type) -> frozenset[str]:
+def _thread_labels(cls: type) -> frozenset[str]:
     """Return the positions of the thread of a class and of its bases."""
     threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 
 
-places_of: Callable[[type], frozenset[str]] = per_check(_places_of)
+places_of: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 
-def _view(cls: type, name: str, looks: list[Look] | None) -> Place:
+def _view(cls: type, name: str, reads: list[Look] | None) -> Place:
     """Return an empty instance that records which attributes are read."""
     view: Place = object.__new__(cls)
     target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
 
     def read(attribute: str) -> Any:
         process = target()
-        if looks is not None and attribute != "name_":
-            looks.append((name, attribute))
+        if reads is not None and attribute != "name_":
+            reads.append((name, attribute))
         if attribute not in _get_fields(process):
             descriptor = class_attribute(cls, attribute)
             if isinstance(descriptor, cached_property):
@@ -445,7 +462,7 @@ def _view(cls: type, name: str, looks: list[Look] | None) -> Place:
         value = object.__getattribute__(process, attribute)
         if attribute == "at" and places_of(cls):
             value = At(value)
-            value.places_ = places_of(cls)
+            value.labels_ = places_of(cls)
         return value
 
     set_role(view, VIEW, read, lambda attribute, value: object.__setattr__(target(), attribute, value))

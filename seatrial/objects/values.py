@@ -16,7 +16,7 @@ BUILT_IN_ATTRIBUTES = frozenset({"__dict__", "__cause__", "__context__", "__supp
 
 
 class Named:
-    """What is known by its name alone: a process, of which a snapshot has nothing else."""
+    """Base class of processes and shared objects, which snapshots refer to by name."""
 
     __slots__ = ("__dict__", "__weakref__", "name_")
 
@@ -44,14 +44,14 @@ class Truth(Enum):
 
 
 class At(str):
-    """Where a thread is, for properties: it is compared with the names of its places only."""
+    """A thread's position as properties see it. Comparing it with an unknown label is an error."""
 
-    __slots__ = ("places_",)
-    places_: frozenset[str]
+    __slots__ = ("labels_",)
+    labels_: frozenset[str]
 
     def __eq__(self, other: object) -> bool:
-        if type(other) is str and other not in self.places_:
-            raise Mistake(f"no thread of that class is ever at {other!r} ({expected(other, self.places_)})")
+        if type(other) is str and other not in self.labels_:
+            raise Mistake(f"no thread of that class is ever at {other!r} ({expected(other, self.labels_)})")
         return str.__eq__(self, other)
 
     def __ne__(self, other: object) -> bool:

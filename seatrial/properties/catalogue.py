@@ -1,7 +1,6 @@
-"""What the command line offers: scenarios, lemmas and tables, by name.
+"""The built-in scenarios, lemmas and tables, for `seatrial.core.catalogue`.
 
-What is asked for is loaded, and nothing else: to search a group of servers takes no Kubernetes, no Z3 and no
-Chinese. A scenario of your own is found without being listed here: ``seatrial check my_module:scenario``.
+Everything is imported lazily, so that checking Raft does not load Kubernetes, Z3 or the translations.
 """
 
 from collections.abc import Callable, Mapping
@@ -15,7 +14,7 @@ REAL = {"etcd": "seatrial.real.scenarios:on_etcd", COMMAND: "seatrial.real.scena
 
 
 def _raft() -> tuple[Scenario, ...]:
-    from seatrial.properties.raft.liveness_scenarios import LIVENESS_SCENARIOS  # noqa: PLC0415  # as above
+    from seatrial.properties.raft.liveness_scenarios import LIVENESS_SCENARIOS  # noqa: PLC0415
     from seatrial.properties.raft.operations import OPERATIONS  # noqa: PLC0415
     from seatrial.properties.raft.scenarios import RAFT_SCENARIOS  # noqa: PLC0415
 
@@ -23,13 +22,13 @@ def _raft() -> tuple[Scenario, ...]:
 
 
 def _ongaro() -> tuple[Scenario, ...]:
-    from seatrial.properties.ongaro.scenario import ONGARO  # noqa: PLC0415  # as above
+    from seatrial.properties.ongaro.scenario import ONGARO  # noqa: PLC0415
 
     return (ONGARO,)
 
 
 def _kubernetes() -> tuple[Scenario, ...]:
-    from seatrial.properties.kubernetes.scenarios import SCENARIOS  # noqa: PLC0415  # as above
+    from seatrial.properties.kubernetes.scenarios import SCENARIOS  # noqa: PLC0415
 
     return SCENARIOS
 
@@ -45,13 +44,13 @@ SCENARIOS_OF: Mapping[str, Callable[[], tuple[Scenario, ...]]] = {
 def __getattr__(name: str) -> Any:
     """Return `SCENARIOS`, `PHRASES`, `LEMMAS`, `INDUCTIONS`, `TABLES` or `SURVEYS`."""
     if name == "SCENARIOS":
-        return tuple(scenario for of_model in SCENARIOS_OF.values() for scenario in of_model())
+        return tuple(scenario for load in SCENARIOS_OF.values() for scenario in load())
     if name == "PHRASES":
-        from seatrial.locale.zh_tw import CHINESE  # noqa: PLC0415  # as above
+        from seatrial.locale.zh_tw import CHINESE  # noqa: PLC0415
 
         return dict.fromkeys(("zh-Hant", "zh-TW"), CHINESE)
     if name not in {"LEMMAS", "INDUCTIONS", "TABLES", "SURVEYS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from seatrial.properties import proofs  # noqa: PLC0415  # as above
+    from seatrial.properties import proofs  # noqa: PLC0415
 
     return getattr(proofs, name)

@@ -1,4 +1,4 @@
-"""What is proved: the lemmas, the inductions, and the tables and surveys that rest on lemmas."""
+"""The built-in lemmas and inductive proofs, and the tables derived from them."""
 
 from seatrial.core.lemma import Induction, Lemma, Table, lemmas_in
 from seatrial.properties.kubernetes import topology

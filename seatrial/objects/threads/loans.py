@@ -21,13 +21,13 @@ _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LI
 
 
 def register_shared(shared: Iterable[object], survey: Survey) -> None:
-    """Record which fields of shared objects can be lent."""
+    """Record which fields of shared objects a thread's variables may refer to."""
     for owner in shared:
         SCOPE.get().reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
 
 
 class Loan:
-    """A recipe, in the form that ``__reduce__`` returns, whose arguments may be loans."""
+    """A stored reference into a shared object: a ``__reduce__`` recipe, whose arguments may be loans."""
 
     def __init__(self, *recipe: Any) -> None:
         self.recipe = recipe

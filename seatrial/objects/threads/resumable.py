@@ -208,7 +208,7 @@ def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str
         register_code(code, namespace)
         hook = sys.getprofile()
         try:
-            if isinstance(hook, FunctionType):  # the guard would blame a step for reading the source
+            if isinstance(hook, FunctionType):  # the monitor would blame a step for reading the source
                 sys.setprofile(None)
             _helpers[id(code)] = Resumable(code, namespace)
         except WrongUsage as error:
