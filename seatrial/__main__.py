@@ -1,4 +1,4 @@
-"""``python -m seatrial`` is ``seatrial``."""
+"""Entry point of the ``seatrial`` command and of ``python -m seatrial``."""
 
 import atexit
 import gc
@@ -7,13 +7,13 @@ import sys
 
 
 def main() -> None:
-    """Run the command line. A Ctrl-C while it is being loaded, which takes a moment, is no crash either."""
-    gc.set_threshold(100_000)  # what is loaded stays: to look for garbage among it takes long, and finds none
-    atexit.register(gc.freeze)  # the same at the end, when Python would look at everything three times
-    # Numpy starts a thread for each processor, for products of matrices. Nothing here multiplies any.
+    """Run the command line, exiting cleanly even if Ctrl-C arrives during the imports."""
+    gc.set_threshold(100_000)  # imports create many long-lived objects and little garbage
+    atexit.register(gc.freeze)  # skip the full collections at interpreter shutdown
+    # OpenBLAS would start one thread per CPU, and seatrial multiplies no matrices.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     try:
-        from seatrial.checker.cli.main import main as run  # noqa: PLC0415  # what is loaded here can be interrupted
+        from seatrial.checker.cli.main import main as run  # noqa: PLC0415  # inside the try block
 
         run()
     except KeyboardInterrupt:

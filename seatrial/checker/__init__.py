@@ -1,18 +1,18 @@
-"""The checker: what the command line, a test and a notebook call, by names and numbers.
+"""The checker: exhaustive search, fuzzing and proof for any model.
 
-==============  =====================================================================================
-`check`         search every state of a scenario; settle its liveness properties
-`simulate`      walk a scenario at random; shorten a run that fails
-`fuzz`          fuzz a scenario with Hypothesis, as a test class
-`prove`         prove a lemma with Z3
-`table`         confirm a table, row by row, by proofs and searches
-`zoo`           hunt the mutants of the catalogue, each with the correct protocol as control
-==============  =====================================================================================
+==============  ==============================================================
+`check`         Run an exhaustive search on a `case` and return a `report`.
+`search`        Search engines, checkpoints and liveness checking.
+`fuzzing`       Hypothesis state machines, random simulation and shrinking.
+`proof`         Proofs with Z3.
+`mutation`      Mutation testing of protocol rules.
+`jit`           Compilation of the search kernels with Numba.
+`trace`         Counterexample files, replay and citation.
+`render`        Output formats for reports and traces.
+`teaching`      Interactive pages and the trace gallery.
+`cli`           The command line.
+==============  ==============================================================
 
-Each returns a record that knows its verdict and its JSON. `case` makes of names what is to be searched;
-`report` is what `check` returns. The engines are in `search`, traces in `trace`, all formats in `render`,
-and the commands in `cli`.
-
-The checker knows no Raft and no Kubernetes: it imports neither `model` nor `properties`. The scenarios
-come to it by an entry point (`seatrial.core.catalogue`).
+Nothing here is specific to Raft or Kubernetes. The checker imports neither `model` nor `properties`, and
+looks up scenarios through `seatrial.core.catalogue`.
 """

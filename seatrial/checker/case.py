@@ -1,4 +1,4 @@
-"""A case: a scenario with its parameters, a mutant or none, and the properties that are asked about."""
+"""Resolve a scenario, its parameters and an optional mutant into a model that is ready to check."""
 
 import re
 import sys
@@ -32,13 +32,17 @@ from seatrial.core.system import System
 
 @frozen
 class Case:
-    """What is to be searched or simulated.
+    """A built model and the properties to check on it.
 
-    `name` is what the scenario was asked for by, and a trace is found again by. `checked` are the properties
-    that are held against it, and `liveness` the liveness properties: all of the scenario's, or the one asked
-    for and the witnesses. If the one asked for is a `witness`, what is checked is that it is never reached.
-    With a mutant, its rule is under `watch` in the system; else `coverage` says which rules are called.
-    `apart` are those properties that are checked and answer a question of their own.
+    Attributes:
+        name: The name that traces use to find the scenario again.
+        checked: The selected safety properties, and the witnesses (reachability properties).
+        liveness: The selected liveness properties.
+        witness: The witness selected with ``--property``, if any. It is checked as an invariant ("never
+            reached"), so that the counterexample is a run that reaches it.
+        watch: Records calls of the mutated rule, if there is a mutant.
+        coverage: Records which rules are called, if there is no mutant.
+        secondary: Properties that get a verdict of their own, such as availability beside safety.
     """
 
     scenario: Scenario
@@ -54,19 +58,16 @@ class Case:
     apart: tuple[Property, ...] = ()
 
     def at_first(self) -> "Case":
-        """Return the case in which the properties `apart` are witnesses: to violate one ends no search."""
-        checked = (evolve(one, kind=Kind.SOMETIMES) if one in self.apart else one for one in self.checked)
+        """Return a copy in which violations of `secondary` properties do not stop the search."""
+        checked = (evolve(prop, kind=Kind.SOMETIMES) if prop in self.apart else prop for prop in self.checked)
         return evolve(self, checked=tuple(checked))
 
     def confirming(self) -> AbstractContextManager[None]:
-        """Run what is inside, and then confirm what the mutant's rule answered, if there is a mutant.
-
-        Raises WrongUsage if the rule turns out to be no function of its arguments alone.
-        """
+        """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""
         return nullcontext() if self.watch is None else self.watch.confirming()
 
     def tally(self) -> Tally | None:
-        """Return what the mutant's rule was asked since the case was made; None without a mutant."""
+        """Return call statistics for the mutated rule, or None without a mutant."""
         return None if self.watch is None else self.watch.tally()
 
 
@@ -74,21 +75,22 @@ def make_case(
     scenario: Scenario | str,
     given: Mapping[str, object],
     mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # the word of the command line
+    property: str | None = None,  # noqa: A002  # matches --property
     *,
     counts: bool = False,
 ) -> Case:
-    """Return the case of a scenario or its name. With a mutant, what is not given is what its hunt uses.
+    """Build a case from a scenario or its name.
 
-    If it `counts`, the coverage says how often each rule is called, which takes time.
+    `given` overrides the default parameters. With a mutant, the defaults are those of its mutation test.
+    `count_calls` counts the calls of each rule, which slows the search.
 
-    Raises WrongUsage for names that do not exist, and for parameters out of range.
+    Raises WrongUsage for unknown names and out-of-range parameters.
     """
     if isinstance(scenario, str):
         name = scenario_name(scenario)
         return case_of(find_scenario(name), name, given, mutant, property, counts=counts)
     found = resolve_scenario(scenario)
-    name = _name_of(scenario, listed(found.name), found.name)
+    name = _importable_name(scenario, listed(found.name), found.name)
     return case_of(found, name, given, mutant, property, counts=counts)
 
 
@@ -106,85 +108,85 @@ def resolve_scenario(value: object) -> Scenario:
 def stated_in(
     name: str, given: Mapping[str, object], mutant: str | None, only: str | None
 ) -> tuple[System, Sequence[Property]]:
-    """Return the system of a case, and what is checked of it: for a process that knows the names only."""
+    """Build a system and its properties from names, for a worker of a distributed search."""
     case = make_case(name, given, mutant, only)
     return case.system, case.checked
 
 
 def case_of(
-    found: Scenario,
+    scenario: Scenario,
     name: str,
     given: Mapping[str, object],
     mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # as above
+    property: str | None = None,  # noqa: A002  # matches --property
     *,
     counts: bool = False,
 ) -> Case:
-    """Return the case of a scenario that goes by a name, as `make_case` does."""
+    """Like `make_case`, for a scenario that is already resolved."""
     overrides: object = mutant
     if not isinstance(overrides, type | str | None):
         kind = type(mutant).__name__
-        raise WrongUsage(f"the mutant is an object of {kind} (expected the class itself: mutant={kind})")
+        raise WrongUsage(f"the mutant is an instance of {kind}; pass the class itself: mutant={kind}")
     if isinstance(mutant, type):
-        hunts = {hunt.mutant.name: hunt.mutant.protocol for hunt in found.hunts}
-        mutant = _name_of(mutant, hunts, mutant.__name__)
+        known = {test.mutant.name: test.mutant.protocol for test in scenario.hunts}
+        mutant = _importable_name(mutant, known, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
-    which, hunted_with = find_mutant(found, mutant) if mutant is not None else (None, {})
-    parameters = found.complete({**hunted_with, **given})
-    found = evolve(found.at(parameters), hunts=found.hunts)
+    mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
+    parameters = scenario.complete({**defaults, **given})
+    scenario = evolve(scenario.at(parameters), hunts=scenario.hunts)
     watch, coverage = None, None
-    if which is None and found.protocol is not None and rules_of(found.protocol):
-        system, coverage = covered(found, parameters, found.protocol, counts=counts)
+    if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
+        system, coverage = covered(scenario, parameters, scenario.protocol, counts=counts)
     else:
-        system, watch = built(found, parameters, which)
-    _check_statements(found, name, system)
-    checked, liveness, witness = (*found.properties, no_failure), found.liveness, None
+        system, watch = built(scenario, parameters, mutation)
+    _validate_properties(scenario, name, system)
+    checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
-        selected = find_properties(found, property)
-        liveness = tuple(stated for stated in liveness if stated in selected)
+        selected = find_properties(scenario, property)
+        liveness = tuple(prop for prop in liveness if prop in selected)
         checked = tuple(
-            stated for stated in checked if stated in {*selected, no_failure} or stated.is_witness
+            prop for prop in checked if prop in {*selected, no_failure} or prop.is_witness
         )
         only = selected[0]
         if isinstance(only, Property) and only.is_witness:
             witness = only
             checked = (evolve(only, kind=Kind.STEP if only.shape is Shape.STEP else Kind.ALWAYS), no_failure)
-    apart = tuple(one for one in checked if one.name in found.apart and property is None)
-    return Case(found, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart)
+    apart = tuple(prop for prop in checked if prop.name in scenario.apart and property is None)
+    return Case(scenario, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart)
 
 
-def _name_of(thing: object, known: Mapping[str, object], otherwise: str) -> str:
-    """Return the name by which the command line finds a scenario or a mutant: known, or ``my_module:thing``.
+def _importable_name(target: object, known: Mapping[str, object], fallback: str) -> str:
+    """Return the catalogue name or ``module:attribute`` reference of a scenario or mutant.
 
-    Anything else gets a `LocalName`: its traces replay from memory, but not from a file.
+    An object with neither gets a `LocalName`: its traces replay from memory, but not from a file.
     """
     for name, value in known.items():
-        if value is thing:
+        if value is target:
             return name
     for module in list(sys.modules.values()):
         for name, value in list(getattr(module, "__dict__", {}).items()):
-            if value is thing and not re.fullmatch(r"_+\d*", name):  # a notebook's output history
+            if value is target and not re.fullmatch(r"_+\d*", name):  # a notebook's output history
                 return f"{module.__name__}:{name}"
-    return LocalName.of(thing, otherwise)
+    return LocalName.of(target, fallback)
 
 
-def _check_statements(scenario: Scenario, name: str, system: System) -> None:
-    """Raise WrongUsage if a scenario states what is no property, the same twice, or speaks of no process."""
-    given: dict[str, tuple[object, type]] = {
+def _validate_properties(scenario: Scenario, name: str, system: System) -> None:
+    """Raise WrongUsage if a property has the wrong type, a duplicate name or no matching process."""
+    fields: dict[str, tuple[object, type]] = {
         "properties": (scenario.properties, Property),
         "liveness": (scenario.liveness, LivenessProperty),
     }
-    for where, (stated, kind) in given.items():
-        if not isinstance(stated, tuple | list) or not all(isinstance(one, kind) for one in stated):
-            raise WrongUsage(f"{where} of {name} is {stated!r} (expected a tuple of {kind.__name__})")
-    for stated_as, count in Counter(one.name for one in scenario.statements).items():
+    for field, (value, kind) in fields.items():
+        if not isinstance(value, tuple | list) or not all(isinstance(prop, kind) for prop in value):
+            raise WrongUsage(f"{field} of {name} must be a tuple of {kind.__name__}, not {value!r}")
+    for prop_name, count in Counter(prop.name for prop in scenario.statements).items():
         if count > 1:
-            raise WrongUsage(f"{name} has {count} statements named {stated_as} (expected one)")
-    there = tuple(dict.fromkeys(type(local) for local in system.initial().locals))
-    for one in scenario.liveness:
-        if not any(issubclass(process, one.of) for process in there):
+            raise WrongUsage(f"{name} has {count} properties named {prop_name}; give each a unique name")
+    process_types = tuple(dict.fromkeys(type(local) for local in system.initial().locals))
+    for prop in scenario.liveness:
+        if not any(issubclass(process, prop.of) for process in process_types):
             raise WrongUsage(
-                f"{one.name} of {name} speaks of {one.of.__name__}, and no process is one (expected one of: "
-                f"{', '.join(process.__name__ for process in there)})"
+                f"{prop.name} applies to {prop.of.__name__}, but {name} has no such process; use one of: "
+                f"{', '.join(process.__name__ for process in process_types)}"
             )

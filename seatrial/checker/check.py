@@ -1,4 +1,4 @@
-"""One check, from names and numbers to a report: what ``seatrial check`` does, for any caller."""
+"""Run an exhaustive check and build its report. Used by ``seatrial check`` and `seatrial.check`."""
 
 from collections.abc import Collection, Container, Mapping
 from contextlib import closing, nullcontext
@@ -29,7 +29,7 @@ from seatrial.core.guard import no_failure
 from seatrial.core.scenario import Scenario
 
 SHORT = Limits(states=5_000)
-"""How far a search goes that looks for what occurred in no random run: below a second."""
+"""Limits for the short search in `confirm_vacuity`."""
 
 
 def check(  # noqa: C901  # the phases of a check, in order
@@ -37,7 +37,7 @@ def check(  # noqa: C901  # the phases of a check, in order
     given: Mapping[str, object] | None = None,
     *,
     mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # the word of the command line
+    property: str | None = None,  # noqa: A002  # matches --property
     limits: Limits = Limits(),
     engine: Engine = Engine(),
     fair: bool = True,
@@ -46,15 +46,24 @@ def check(  # noqa: C901  # the phases of a check, in order
     coverage: bool = False,
     folder: OpenFolder | None = None,
 ) -> Report:
-    """Search every reachable state of a scenario, itself or its name, for a violation of its properties.
+    """Search every reachable state of a scenario for a property violation.
 
-    `given` are parameters that do not have their defaults, `property` is the name of the only one to check.
-    The report has a `verdict` ("holds", "violated", …) and for a violation the `trace`. Unless it is `fair`,
-    liveness properties may assume no fairness. `never` names witnesses, properties and kinds of action that
-    need not occur: others that do not make the verdict "vacuous". With `coverage`, the report counts with how
-    many different sets of arguments each rule of the protocol was called. `folder` opens the one in which the
-    search keeps how far it is, given what it is of. Raises WrongUsage for names and
-    values that do not exist.
+    Args:
+        scenario: A scenario or its name.
+        given: Parameter values that override the defaults.
+        mutant: A mutant class or name, to check instead of the correct protocol.
+        property: The name of the only property to check.
+        limits: When to stop early.
+        engine: The search engine and its options.
+        fair: Whether liveness properties keep their fairness assumptions.
+        on_progress: Called periodically during the search.
+        never: Witnesses, properties and action kinds that need not occur. Any other that never occurs makes
+            the verdict "vacuous".
+        coverage: Whether to count the distinct arguments passed to each protocol rule.
+        open_checkpoint: Opens the checkpoint directory, given the settings that identify this run.
+
+    Raises:
+        WrongUsage: A name is unknown, or a value is invalid.
     """
     deadline = time_limit(limits.seconds)
     try:
@@ -65,33 +74,33 @@ def check(  # noqa: C901  # the phases of a check, in order
         return Report(unbuilt_case(scenario, given or {}, mutant), result, None)
     if coverage and case.coverage is None:
         raise WrongUsage(
-            f"invalid --coverage: {case.name} has no protocol, or a mutant of it is checked (expected the "
-            "correct protocol, a class of rules)"
+            f"--coverage counts calls of the correct protocol's rules, but {case.name} has no rules or is "
+            "checked with a mutant; remove --coverage"
         )
     check_never(case, never)
     if not fair:
         if not case.liveness:
             raise WrongUsage(
-                f"invalid --no-fairness: {property or case.name} has no liveness property (expected none)"
+                f"--no-fairness has no effect: {property or case.name} has no liveness property; remove it"
             )
         case = evolve(case, liveness=tuple(map(without_fairness, case.liveness)))
     if engine.cluster is not None:
-        anew = partial(stated_in, case.name, dict(case.parameters), case.mutant, property)
-        engine = evolve(engine, anew=anew)
-    of: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
-    of |= {"symmetry": engine.symmetric, "deadlock": limits.deadlock, **case.scenario.shown(case.parameters)}
-    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
-        result = search_case(case.at_first(), limits, evolve(engine, folder=mine), tell)
-        idle = _idle_in_search(case, result, never)
-        if idle and result.verdict is Verdict.HOLDS and case.witness is None:
+        rebuild = partial(stated_in, case.name, dict(case.parameters), case.mutant, property)
+        engine = evolve(engine, anew=rebuild)
+    identity: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
+    identity |= {"symmetry": engine.symmetric, "deadlock": limits.deadlock, **case.scenario.shown(case.parameters)}
+    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(identity)) as checkpoint:
+        result = search_case(case.at_first(), limits, evolve(engine, folder=checkpoint), tell)
+        unexercised = _unexercised_in_search(case, result, never)
+        if unexercised and result.verdict is Verdict.HOLDS and case.witness is None:
             result = evolve(result, verdict=Verdict.VACUOUS)
-        at_first = result.verdict
-        result = _with_apart(case, result, engine, tell, budget.memory)
-        if mine is not None:
-            mine.end(result.verdict.value)
+        primary_verdict = result.verdict
+        result = _add_secondary_violations(case, result, engine, tell, budget.memory)
+        if checkpoint is not None:
+            checkpoint.end(result.verdict.value)
     if case.watch and case.watch.stopped_by and result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}:
-        at_first = Verdict.INCOMPLETE
-        result = evolve(result, verdict=at_first, stopped_by=case.watch.stopped_by, liveness={})
+        primary_verdict = Verdict.INCOMPLETE
+        result = evolve(result, verdict=primary_verdict, stopped_by=case.watch.stopped_by, liveness={})
     trace = None
     if result.violation is not None:
         violation = result.violation
@@ -100,7 +109,7 @@ def check(  # noqa: C901  # the phases of a check, in order
         if mutant is not None:
             assert_replays(trace)
     return Report(
-        case, result, trace, symmetric=engine.symmetric, tally=case.tally(), idle=idle, at_first=at_first
+        case, result, trace, symmetric=engine.symmetric, tally=case.tally(), idle=unexercised, at_first=primary_verdict
     )
 
 
@@ -109,29 +118,29 @@ def _in_memory(limits: Limits, *, has_checkpoint: bool) -> Limits:
     return evolve(limits, memory=None) if has_checkpoint else limits
 
 
-def _with_apart(case: Case, result: Result, engine: Engine, tell: Tell, memory: int) -> Result:
-    """Return the result with those properties apart that it reached a violation of, and the run to one."""
-    violated = [one for one in case.apart if one.name in result.witnesses]
+def _add_secondary_violations(case: Case, result: Result, engine: Engine, on_progress: Tell, memory: int) -> Result:
+    """Add violated secondary properties to a result, searching again for a trace if it has none."""
+    violated = [prop for prop in case.apart if prop.name in result.witnesses]
     if not violated:
         return result
-    names = [one.name for one in violated]
-    witnesses = {name: said for name, said in result.witnesses.items() if name not in names}
+    names = [prop.name for prop in violated]
+    witnesses = {name: message for name, message in result.witnesses.items() if name not in names}
     result = evolve(result, witnesses=witnesses, violated=(*result.violated, *names))
     if result.violation is not None:
         return result
     with overtime():
-        again = engine.search(case.system, violated, Limits(memory=memory), tell)
-    return evolve(result, verdict=again.verdict, violation=again.violation, stopped_by=again.stopped_by)
+        rerun = engine.search(case.system, violated, Limits(memory=memory), on_progress)
+    return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stopped_by=rerun.stopped_by)
 
 
 def kinds_of(case: Case) -> list[str]:
-    """Name the kinds of action that a system has some of."""
+    """Return the names of the action kinds that apply to this system."""
     return [kind.name for kind in case.system.kinds if kind.required or kind.static or kind.about is not None]
 
 
 def check_never(case: Case, never: Collection[str]) -> None:
-    """Raise WrongUsage if `never` names what is no witness, property or kind of action."""
-    known = [*kinds_of(case), *(one.name for one in case.checked if one is not no_failure)]
+    """Raise WrongUsage unless every name in `never` is a witness, a property or an action kind."""
+    known = [*kinds_of(case), *(prop.name for prop in case.checked if prop is not no_failure)]
     known += [prop.name for prop in case.liveness]
     for name in never:
         if name not in known and not any(prop.name in known for prop in case.scenario.named(name)):
@@ -147,23 +156,24 @@ def idle_in(
     taken: Mapping[str, int],
     uncalled: Collection[str] = (),
 ) -> tuple[str, ...]:
-    """Name what did not occur and should have: witnesses, properties to ask, kinds of action.
+    """Return the witnesses, properties and action kinds that were required to occur but did not.
 
-    What did occur are the witnesses `reached`, the properties `asked`, and the actions `taken` of each kind.
+    The keyword arguments are the witnesses reached, the properties evaluated, the number of actions taken
+    per kind, and the liveness properties whose trigger never occurred.
     """
-    stated = [one for one in case.checked if one is not no_failure]
+    properties = [prop for prop in case.checked if prop is not no_failure]
     absent = [
-        *(one.name for one in stated if one.is_witness and one.name not in reached),
-        *(one.name for one in stated if not one.is_witness and one.name not in asked),
+        *(prop.name for prop in properties if prop.is_witness and prop.name not in reached),
+        *(prop.name for prop in properties if not prop.is_witness and prop.name not in asked),
         *uncalled,
         *(kind for kind in kinds_of(case) if not taken.get(kind)),
     ]
-    excused = {*never, *case.scenario.not_required(case.parameters)}
-    excused |= {prop.name for name in excused for prop in case.scenario.named(name)}
-    return tuple(name for name in absent if name not in excused)
+    exempt = {*never, *case.scenario.not_required(case.parameters)}
+    exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
+    return tuple(name for name in absent if name not in exempt)
 
 
-def _idle_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:
+def _unexercised_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:
     return idle_in(
         case,
         never,
@@ -175,15 +185,14 @@ def _idle_in_search(case: Case, result: Result, never: Collection[str]) -> tuple
 
 
 def look_for(
-    case: Case, idle: Collection[str], never: Collection[str]
+    case: Case, unexercised: Collection[str], never: Collection[str]
 ) -> tuple[tuple[str, ...], Violation | None]:
-    """Search briefly for what was `idle` in random runs, of which there may only have been too few.
+    """Run a short search to check whether random runs missed the `unexercised` items only by chance.
 
-    Return what is missing for certain, which makes the verdict of the runs "vacuous": what is in no state,
-    if every one was visited; and a property that was not asked here either. If the search comes upon a
-    violation, return that, too.
+    Returns the items that make the verdict "vacuous", and any violation found on the way. If the search is
+    cut short, only properties that it never evaluated count as missing.
     """
-    if not idle:
+    if not unexercised:
         return (), None
     with overtime():
         result = Engine(REFERENCE).search(case.system, case.checked, SHORT)
@@ -191,33 +200,31 @@ def look_for(
         raise KeyboardInterrupt
     if result.stopped_by and not SHORT.reached(result.states, 0):  # out of time or memory: no evidence
         return (), result.violation
-    missing = [name for name in _idle_in_search(case, result, never) if name in idle]
+    missing = [name for name in _unexercised_in_search(case, result, never) if name in unexercised]
     if result.verdict is not Verdict.HOLDS:
-        properties = {one.name for one in case.checked if not one.is_witness}
+        properties = {prop.name for prop in case.checked if not prop.is_witness}
         missing = [name for name in missing if name in properties]
     return tuple(missing), result.violation
 
 
 def assert_replays(trace: Trace) -> None:
-    """Raise WrongUsage unless what a mutant was found to do is done again by the system built anew."""
+    """Raise WrongUsage unless a mutant's counterexample reproduces on a freshly built system."""
     try:
-        again = replay(trace)
-        why = None if again.finding is not None else again.why_gone or f"{trace.property} is not violated"
+        replayed = replay(trace)
+        reason = None if replayed.finding is not None else replayed.why_gone or f"{trace.property} is not violated"
     except NotPossible as error:
-        why = str(error).removeprefix(f"{trace.id}: ")
-    if why is not None:
+        reason = str(error).removeprefix(f"{trace.id}: ")
+    if reason is not None:
         raise WrongUsage(
-            f"{trace.mutant} was found to violate {trace.property}, and when that run is made again it does "
-            f"not ({why}); {PURE}"
+            f"{trace.mutant} violated {trace.property} during the search, but not on replay ({reason}); "
+            f"{PURE}"
         )
 
 
 def _is_fair(case: Case, violation: Violation) -> bool:
-    """Return whether a violation that was found without fairness is one under the property's own, too."""
-    stated = next((one for one in case.scenario.liveness if one.name == violation.property), None)
-    if stated is None:
-        return True
-    return judge(case.system, stated, violation.actions, violation.loop).standing is not None
+    """Return whether a counterexample found without fairness also satisfies the fairness assumptions."""
+    prop = next((prop for prop in case.scenario.liveness if prop.name == violation.property), None)
+    return prop is None or judge(case.system, prop, violation.actions, violation.loop).standing is not None
 
 
 def search_case(
@@ -226,7 +233,7 @@ def search_case(
     engine: Engine = Engine(),
     tell: Tell = untold,
 ) -> Result:
-    """Search for a violation of what is checked in a case; then settle its liveness properties."""
+    """Check the safety properties of a case, then its liveness properties."""
     try:
         with time_limit(limits.seconds):
             return _search_case(case, limits, engine, tell)
@@ -234,13 +241,13 @@ def search_case(
         return not_started(stop_reason(error), engine.name)
 
 
-def _search_case(case: Case, limits: Limits, engine: Engine, tell: Tell) -> Result:
+def _search_case(case: Case, limits: Limits, engine: Engine, on_progress: Tell) -> Result:
     if not case.liveness:
-        return engine.search(case.system, case.checked, limits, tell)
-    result, graph = engine.explore(case.system, case.checked, limits, tell)
+        return engine.search(case.system, case.checked, limits, on_progress)
+    result, graph = engine.explore(case.system, case.checked, limits, on_progress)
     if graph is None:
         return result
-    # It loads numpy and scipy: only where there is something to settle.
+    # Imported late because NumPy and SciPy are slow to load.
     from seatrial.checker.search.liveness.settle import settle  # noqa: PLC0415
 
     return settle(result, graph, case.liveness, _in_memory(limits, has_checkpoint=engine.folder is not None))

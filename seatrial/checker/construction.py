@@ -1,4 +1,4 @@
-"""Describe a model whose construction a limit interrupted, so that it still gets a report."""
+"""Build a placeholder case, so that a report exists even if a limit interrupts building the model."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -11,7 +11,7 @@ from seatrial.core.system import System
 
 
 def unbuilt_case(scenario: Scenario | str, given: Mapping[str, Any], mutant: type | str | None) -> Case:
-    """Return a case with only the names and values that were asked for. It must never be searched."""
+    """Return a case that holds only the requested names and values. It must never be searched."""
     name = scenario if isinstance(scenario, str) else scenario.name
     system = System((ProcessId(name),), (None,), lambda *_: None, ())
     parameters = tuple(Parameter(key, key, None) for key in given)
@@ -20,5 +20,5 @@ def unbuilt_case(scenario: Scenario | str, given: Mapping[str, Any], mutant: typ
 
 
 def while_building(error: BaseException) -> str:
-    """Name the limit that interrupted the construction of a model."""
+    """Describe the limit that interrupted building the model."""
     return f"{error}, while building the model"

@@ -1,13 +1,7 @@
-"""Fuzzing in three lines of a test file: any scenario, under pytest and Hypothesis::
+"""`Fuzz`, a pytest base class that fuzzes a scenario with Hypothesis.
 
-    from seatrial import Fuzz
-
-    class TestMine(Fuzz):
-        scenario = my_scenario
-
-A failure is shrunk to a short run (`seatrial.checker.search.shrink`), which is shown as the trace that it
-is, and written to a file that ``seatrial replay`` takes. What a run does is in
-`seatrial.checker.search.state_machine`.
+A failing run is shrunk, printed, and saved as a trace for ``seatrial replay``.
+`seatrial.checker.fuzzing.state_machine` generates the runs.
 """
 
 from collections import Counter
@@ -39,28 +33,42 @@ from seatrial.core.text import listed
 E = TypeVar("E", bound=BaseException)
 
 TRACES = "seatrial-traces"
-"""The folder for traces, in the current one."""
+"""The default directory for counterexamples, relative to the working directory."""
 
-TOO_STRICT = (HealthCheck.too_slow,)
-"""Health checks that do not apply: to draw the next message of a burst takes a step of the model."""
+SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow,)
+"""Drawing each message executes a model step, which Hypothesis would report as slow data generation."""
 
-NOT_NEEDED = (Phase.shrink, Phase.explain)
-"""Phases of Hypothesis that are left out: `seatrial.checker.search.shrink` shrinks the run instead.
+SKIPPED_PHASES = (Phase.shrink, Phase.explain)
+"""Hypothesis phases replaced by `seatrial.checker.fuzzing.shrink`.
 
-Hypothesis shrinks its choices, and the same choices mean other messages as soon as an earlier one is
-gone: it takes half a minute, and what it ends with is no shorter than what leaving actions out comes to
-in a tenth of a second.
+Hypothesis shrinks its sequence of choices, but removing one choice changes which messages the later ones
+select. Removing actions directly is much faster and gives runs that are at least as short.
 """
 
 
 class Fuzz:
-    """A test class that fuzzes a scenario: subclass it under a name that pytest collects.
+    """Base class for a pytest test that fuzzes a scenario with Hypothesis.
 
-    `scenario` is a scenario or its name. `mutant` is the name of a mutant, or its class. `parameters`
-    are those that do not have their defaults, or what the mutant's hunt uses. `traces` is the folder to
-    which a failure's trace goes. `never` names witnesses, properties and kinds of action that need not
-    occur. `rests` and `bursts` are as in `machine_of`. `settings` are those of the Hypothesis profile unless
-    given. `fuzzed` is what was done: pytest's closing summary has it.
+    Subclass it under a name that pytest collects, and set the class attributes.
+
+    Attributes:
+        scenario: The scenario to fuzz, or its name. Required.
+        parameters: Values that override the defaults of the scenario or mutant.
+        mutant: A mutant class or name, to fuzz instead of the correct protocol.
+        traces: The directory in which counterexamples are saved.
+        never: Names of witnesses, properties and action kinds that need not occur.
+        rests: Per action kind, the longest cooldown after it is used, in Hypothesis steps.
+        bursts: Per action kind, the maximum number of actions in one Hypothesis step.
+        settings: Hypothesis settings. Defaults to the active profile.
+        fuzzed: Coverage statistics, set by the test and shown in pytest's summary.
+
+    Raises:
+        CheckFailed: A run violates a property, or a required witness, property or action cannot occur.
+        WrongUsage: A setting or the model is invalid.
+
+    Example:
+        >>> class TestLeaseLock(Fuzz):
+        ...     scenario = "lease-lock"
     """
 
     scenario: ClassVar[Scenario | str | None] = None
@@ -74,47 +82,40 @@ class Fuzz:
     fuzzed: ClassVar[Mapping[str, Json] | None] = None
 
     def test_keeps_its_properties(self) -> None:
-        """No run comes to a state, or takes a step, that violates a property."""
+        """Check that no generated run violates a property."""
         __tracebackhide__ = True
         _fuzz(type(self))
 
-    # Hypothesis's plugin for pytest then shows the statistics, as it does for a machine's TestCase.
-    test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]  # a function takes any
+    # Makes Hypothesis's pytest plugin report statistics for this test.
+    test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
 
 
 SETTINGS = tuple(Fuzz.__annotations__)
-"""What a test class can set."""
+"""The attribute names that a subclass can set."""
 
 
 @with_cleanup
 def _fuzz(fuzz: type[Fuzz]) -> None:
-    """Run the machine of a test class; raises Violated, shrunk and with its trace as a note.
-
-    Raises WrongUsage for what `make_case` refuses, and for a rule that is no function of its arguments: the
-    sentence alone, with no word on how Hypothesis came to it.
-    """
+    """Validate a test class and run it. Usage errors are re-raised without Hypothesis's notes."""
     __tracebackhide__ = True
     for name in vars(fuzz):
-        meant = get_close_matches(name, SETTINGS, n=1, cutoff=0.75)
-        if name not in SETTINGS and meant:
-            raise WrongUsage(f"{fuzz.__name__} has no setting {name!r} (did you mean {meant[0]}?)")
+        suggestions = get_close_matches(name, SETTINGS, n=1, cutoff=0.75)
+        if name not in SETTINGS and suggestions:
+            raise WrongUsage(f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)")
     if fuzz.scenario is None:
-        raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz (expected scenario = my_scenario)")
+        raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz; set scenario = my_scenario in the class")
     try:
         _run(fuzz, make_case(fuzz.scenario, fuzz.parameters, fuzz.mutant))
     except (WrongUsage, BaseExceptionGroup) as failure:
-        # To Hypothesis a rule that changes its answer is a flaky test, which is a group of failures.
-        refused = next(_of_kind(WrongUsage, failure), None)
-        if refused is None:
+        # Hypothesis reports an impure rule as a flaky test, which is an exception group.
+        usage_error = next(_find_exceptions(WrongUsage, failure), None)
+        if usage_error is None:
             raise
-        raise WrongUsage(str(refused)) from None
+        raise WrongUsage(str(usage_error)) from None
 
 
 def _run(fuzz: type[Fuzz], case: Case) -> None:
-    """Run the machine of a test class, and tell what it violates; raises whatever Hypothesis raises.
-
-    Raises AssertionError if something that should occur cannot: a test that passes has tested something.
-    """
+    """Run the state machine, and attach a shrunk trace to each violation that it raises."""
     __tracebackhide__ = True
     check_never(case, fuzz.never)
     runs: list[Run] = []
@@ -130,40 +131,40 @@ def _run(fuzz: type[Fuzz], case: Case) -> None:
     settings = Settings(
         current,
         deadline=None,
-        suppress_health_check={*current.suppress_health_check, *TOO_STRICT},
-        phases=[phase for phase in current.phases if phase not in NOT_NEEDED],
+        suppress_health_check={*current.suppress_health_check, *SUPPRESSED_HEALTH_CHECKS},
+        phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
     )
     try:
         with case.confirming():
             run_state_machine_as_test(machine, settings=settings)
             _assert_not_vacuous(case, runs, machine.inspector.asked, fuzz.never)
     except (Violated, BaseExceptionGroup) as failure:
-        for violated in _of_kind(Violated, failure):
-            _tell(case, violated, Path(fuzz.traces))
+        for violated in _find_exceptions(Violated, failure):
+            _attach_trace(case, violated, Path(fuzz.traces))
         raise failure.with_traceback(None) from None
     finally:
-        fuzz.fuzzed = _summed_up(case, runs, fuzz.never)
+        fuzz.fuzzed = _statistics(case, runs, fuzz.never)
 
 
 def _assert_not_vacuous(
-    case: Case, runs: Sequence[Run], asked: Collection[str], never: Collection[str]
+    case: Case, runs: Sequence[Run], evaluated: Collection[str], never: Collection[str]
 ) -> None:
-    """Raise AssertionError if what should occur never can, and Violated if the search for it finds that."""
+    """Fail if a required event cannot occur, or if searching for it finds a violation."""
     __tracebackhide__ = True
-    idle = idle_in(case, never, reached=_reached(runs), asked=asked, taken=_taken(runs))
-    missing, violation = look_for(case, idle, never)
+    unexercised = idle_in(case, never, reached=_reached(runs), asked=evaluated, taken=_taken(runs))
+    missing, violation = look_for(case, unexercised, never)
     if violation is not None:
         raise Violated(violation)
     if missing:
         raise CheckFailed(
-            f"vacuous: no run violated a property, but this never occurred: {listed(missing)} (what is "
-            f"expected not to occur can be named: never = {missing[:1]})"
+            f"vacuous: no run violated a property, but this never occurred: {listed(missing)}; "
+            f"if that is intended, set never = {missing[:1]}"
         )
 
 
-def _summed_up(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapping[str, Json]:
-    """Return how much was fuzzed, which witnesses were reached, and which actions taken, as plain values."""
-    witnesses = {stated.name for stated in case.checked if stated.is_witness}
+def _statistics(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapping[str, Json]:
+    """Return run counts and coverage as JSON values, for the pytest plugin."""
+    witnesses = {prop.name for prop in case.checked if prop.is_witness}
     reached, taken = _reached(runs), set(_taken(runs))
     expected = set(kinds_of(case)) - {*never, *case.scenario.not_required(case.parameters)}
     return {
@@ -185,21 +186,20 @@ def _taken(runs: Sequence[Run]) -> Counter[str]:
     return Counter(action.kind for run in runs for action in run.actions)
 
 
-def _tell(case: Case, violated: Violated, folder: Path) -> None:
-    """Shrink a violation, write its trace to a file, and note the trace and how to replay it."""
-    stated = next(stated for stated in case.checked if stated.name == violated.violation.property)
-    violated.violation = shrink(case.system, stated, violated.violation)
+def _attach_trace(case: Case, violated: Violated, directory: Path) -> None:
+    """Shrink a violation, save its trace, and attach the trace and replay command to the exception."""
+    prop = next(prop for prop in case.checked if prop.name == violated.violation.property)
+    violated.violation = shrink(case.system, prop, violated.violation)
     trace = make_trace(case.name, case.parameters, case.mutant, case.system, violated.violation)
-    folder.mkdir(parents=True, exist_ok=True)
-    path = folder / f"{trace.id}.json"
+    directory.mkdir(parents=True, exist_ok=True)
+    path = directory / f"{trace.id}.json"
     path.write_text(written(trace), encoding="utf-8")
     modules = modules_of(case.name, case.mutant)
     where = f" (where Python can import {' and '.join(modules)})" if modules else ""
-    # In place of what Hypothesis noted: how it came to the run before it was shrunk.
-    again = Replay(
+    replayed = Replay(
         trace, case.scenario, case.system, violated.violation.actions, trace.finding, len(trace.actions)
     )
-    shown = render_trace(trace, case.scenario, narrate(again))
+    rendered = render_trace(trace, case.scenario, narrate(replayed))
     command = f"seatrial replay {path}{trust_options(case.name, case.mutant)}"
     hint = f"To replay it{where}: {command}"
     if isinstance(case.name, LocalName) or isinstance(case.mutant, LocalName):
@@ -207,13 +207,14 @@ def _tell(case: Case, violated: Violated, folder: Path) -> None:
             f"The trace is in {path}. For a file that replays, define the model at the top level of a module."
         )
     violated.trace = trace
-    violated.__notes__ = [f"\n{shown}\n\n{hint}"]
+    # Replace Hypothesis's notes, which describe the run before shrinking.
+    violated.__notes__ = [f"\n{rendered}\n\n{hint}"]
 
 
-def _of_kind(kind: type[E], failure: BaseException) -> Iterator[E]:
-    """Yield a failure if it is of a kind, or those of a group that are."""
+def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:
+    """Yield the exceptions of a given type, looking inside exception groups."""
     if isinstance(failure, kind):
         yield failure
     elif isinstance(failure, BaseExceptionGroup):
-        for one in failure.exceptions:
-            yield from _of_kind(kind, one)
+        for nested in failure.exceptions:
+            yield from _find_exceptions(kind, nested)

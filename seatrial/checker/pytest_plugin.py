@@ -1,9 +1,7 @@
-"""The plugin for pytest: its closing summary says what `seatrial.Fuzz` did, in one line a scenario.
+"""A pytest plugin that adds `seatrial.Fuzz` coverage to the terminal summary, one line per scenario.
 
-The line has the runs and the steps, the witnesses that were reached and those that were not, and the kinds
-of action that were never taken. pytest loads this module wherever seatrial is installed, so that it loads
-neither an engine nor Hypothesis. What a test fuzzed travels with its report, and so arrives from the workers
-of pytest-xdist, too.
+pytest loads this module wherever seatrial is installed, so it must not import an engine or Hypothesis.
+Statistics are attached to test reports, so they also arrive from pytest-xdist workers.
 """
 
 import sys
@@ -13,12 +11,12 @@ from typing import Any
 import pytest
 
 PROPERTY = "seatrial-fuzzed"
-"""The name under which a test's report, and a JUnit file, has what was fuzzed."""
+"""The key of the statistics in test reports and JUnit files."""
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> None:
-    """Note in the report of a test class that fuzzes what it has fuzzed."""
+    """Attach the statistics of a `Fuzz` test to its report."""
     fuzz = sys.modules.get("seatrial.checker.fuzz")
     if fuzz is None or call.when != "call" or not isinstance(item, pytest.Function):
         return
@@ -28,7 +26,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Write a line for each scenario that was fuzzed."""
-    reports = (report for some in terminalreporter.stats.values() for report in some)
+    reports = (report for group in terminalreporter.stats.values() for report in group)
     fuzzed = [
         value
         for report in reports
@@ -38,22 +36,22 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     ]
     if fuzzed:
         terminalreporter.section("fuzzed by seatrial")
-        for line in summary(fuzzed):  # type: ignore[arg-type]  # what the hook above has put there
+        for line in summary(fuzzed):  # type: ignore[arg-type]  # set by the hook above
             terminalreporter.write_line(line)
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
-    """Yield a line for each scenario, in the order in which they were fuzzed first."""
+    """Merge the statistics of each scenario into one line, in order of first appearance."""
     by_scenario: dict[str, list[Mapping[str, Any]]] = {}
-    for one in fuzzed:
-        by_scenario.setdefault(one["scenario"], []).append(one)
-    for scenario, some in by_scenario.items():
-        runs, steps = (sum(one[what] for one in some) for what in ("runs", "steps"))
-        reached, taken = ({name for one in some for name in one[what]} for what in ("reached", "taken"))
-        missed = {name for one in some for name in one["not reached"]} - reached
-        idle = {name for one in some for name in one["never taken"]} - taken
-        told = [f"{scenario}: {runs:,} runs, {steps:,} steps"]
-        told += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
-        told += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
-        told += [f"never taken: {', '.join(sorted(idle))}"] if idle else []
-        yield "; ".join(told)
+    for stats in fuzzed:
+        by_scenario.setdefault(stats["scenario"], []).append(stats)
+    for scenario, group in by_scenario.items():
+        runs, steps = (sum(stats[key] for stats in group) for key in ("runs", "steps"))
+        reached, taken = ({name for stats in group for name in stats[key]} for key in ("reached", "taken"))
+        missed = {name for stats in group for name in stats["not reached"]} - reached
+        never_taken = {name for stats in group for name in stats["never taken"]} - taken
+        parts = [f"{scenario}: {runs:,} runs, {steps:,} steps"]
+        parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
+        parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
+        parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
+        yield "; ".join(parts)

@@ -1,4 +1,4 @@
-"""The report of a check: one JSON object, the same whichever engine searched."""
+"""`Report`, the engine-independent outcome of a check, and its JSON form."""
 
 from collections.abc import Mapping
 
@@ -15,7 +15,7 @@ from seatrial.core.process import Message
 
 @frozen
 class Deepening:
-    """Which parameters are `clean`, no set within another; which come `next`; how many runs were random."""
+    """Summary of iterative deepening: the largest violation-free bounds (`clean`) and the `next` to try."""
 
     clean: tuple[Mapping[str, int | str | None], ...]
     next: Mapping[str, int | str | None] | None
@@ -24,10 +24,23 @@ class Deepening:
 
 @frozen
 class Report:
-    """What was checked, and what came out of it.
+    """The outcome of a check, as returned by `seatrial.check`.
 
-    `symmetric` says whether renamed states counted as one. `tally` is what a mutant's rule was asked in the
-    search.
+    Attributes:
+        case: The scenario, parameters, mutant and properties that were checked.
+        result: Search statistics, such as ``states``, ``transitions``, ``depth`` and ``seconds``.
+        trace: The counterexample, or the run that reaches a selected witness. None if there is neither.
+        symmetric: Whether symmetry reduction was used.
+        tally: Call statistics for the mutated rule, if there is a mutant.
+        idle: Witnesses, properties and action kinds that were required to occur but did not.
+        at_first: The verdict without the properties that `answers` reports separately.
+        deepened: The bounds covered by iterative deepening, if it was used.
+
+    Example:
+        >>> from seatrial import check
+        >>> report = check("lease-lock")
+        >>> report.verdict, report.exit_code
+        ('holds', 0)
     """
 
     case: Case
@@ -36,104 +49,107 @@ class Report:
     symmetric: bool = False
     tally: Tally | None = None
     idle: tuple[str, ...] = ()
-    """Witnesses, properties and kinds of action that did not occur, though they should have."""
     at_first: Verdict | None = None
-    """The verdict on all but the properties that answer a question of their own."""
     deepened: Deepening | None = None
-    """How far wider bounds were searched, if they were."""
 
     @property
     def is_reached(self) -> bool | None:
-        """Whether the witness that was asked for is reached; None if that is open, or none was."""
+        """Whether the selected witness is reachable. None if that is unknown, or none was selected."""
         if self.case.witness is None or no_failure.name in self.result.violated:
             return None
         return {Verdict.VIOLATED: True, Verdict.HOLDS: False}.get(self.result.verdict)
 
     @property
     def verdict(self) -> str:
-        """The verdict in a word; of a witness that was asked for ``reached`` or ``not reached``."""
+        """The verdict, such as ``holds``. For a selected witness, ``reached`` or ``not reached``."""
         if self.is_reached is None:
             return self.result.verdict.value
         return "reached" if self.is_reached else "not reached"
 
     @property
     def exit_code(self) -> int:
-        """The result's own, but for a witness: to have reached it is well, and that it is nowhere is not."""
+        """The command line's exit code. For a selected witness, 0 if reached and 12 if unreachable."""
         if self.is_reached is None:
             return self.result.exit_code
         return (Verdict.HOLDS if self.is_reached else Verdict.VIOLATED).exit_code
 
     def most_varied(self) -> tuple[str, int] | None:
-        """Return the field of a local state, as ``Store.writes``, that took the most values, and how many.
+        """Return the unbounded field with the most distinct values, such as ``("Store.writes", 812)``.
 
-        It is what keeps a search from its end: one with a bound does not count. None if the search came to
-        its end, or there is no field.
+        This field is the likely reason that a search did not finish. Returns None if the search finished or
+        there is no such field.
         """
         if self.result.verdict is not Verdict.INCOMPLETE:
             return None
         values: dict[str, set[object]] = {}
         bounded = {bound.name.rpartition(".")[2] for bound in self.case.system.bounds}
-        for one in self.case.system.met:
-            kind = type(one)
+        for value in self.case.system.met:
+            kind = type(value)
             for name in () if issubclass(kind, Message) else fields_of(kind) or ():
                 if not name.endswith("_") and name not in bounded:
-                    values.setdefault(f"{kind.__name__}.{name}", set()).add(getattr(one, name))
-        found = [(name, len(some)) for name, some in values.items()]
-        return max(found, key=lambda item: item[1], default=None)
+                    values.setdefault(f"{kind.__name__}.{name}", set()).add(getattr(value, name))
+        counts = [(name, len(distinct)) for name, distinct in values.items()]
+        return max(counts, key=lambda item: item[1], default=None)
 
     @property
     def violated_without_mutant(self) -> bool:
-        """Whether what is shown came about though the mutant's rule was never wrong."""
+        """Whether there is a trace although the mutated rule always agreed with the correct rule."""
         return self.trace is not None and self.tally is not None and not self.tally.otherwise
 
     def standing(self) -> dict[str, str]:
-        """Return how each property but the witnesses stands: as `Standing` has it.
+        """Return each property's status: ``holds``, ``violated``, ``undetermined`` or ``unchecked``.
 
-        One holds if the space was exhausted; after a violation the rest of the space is unknown.
+        Witnesses are omitted. A property holds only if the state space was exhausted, so a violation that
+        stops the search leaves the other properties unchecked.
         """
         case, result = self.case, self.result
-        # Liveness is settled only on a space that was exhausted, and in which every property holds.
-        is_kept = (self.at_first or result.verdict) in {Verdict.HOLDS, Verdict.VACUOUS} or bool(
+        # Liveness is only checked after an exhaustive search without a safety violation.
+        is_safe = (self.at_first or result.verdict) in {Verdict.HOLDS, Verdict.VACUOUS} or bool(
             result.liveness
         )
-        holding = {stated.name for stated in case.checked if stated.name in result.asked} if is_kept else ()
+        holding = {prop.name for prop in case.checked if prop.name in result.asked} if is_safe else ()
         violated = set(result.violated) - {DEADLOCK, case.witness and case.witness.name}
-        stated = [
-            one.name for one in case.scenario.statements if not one.is_witness and one is not no_failure
+        names = [
+            prop.name for prop in case.scenario.statements if not prop.is_witness and prop is not no_failure
         ]
-        standing = {name: "holds" if name in holding else "unchecked" for name in stated}
-        return standing | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness)
+        statuses = {name: "holds" if name in holding else "unchecked" for name in names}
+        return statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness)
 
     def answers(self) -> dict[str, str]:
-        """Return the answers, ``yes``, ``no`` or ``open``, if some properties answer a question of their own.
+        """Return ``yes``, ``no`` or ``open`` for each question that the scenario reports separately.
 
-        The first question is about all others. A space in which something never occurred settles none.
+        The first entry, "is it safe?", covers all other properties. A vacuous search never answers ``yes``.
+        The result is empty if the scenario defines no separate questions.
         """
         if not self.case.apart:
             return {}
-        found = {Verdict.HOLDS: "yes", Verdict.VIOLATED: "no", Verdict.DEADLOCK: "no"}
-        first = found.get(self.at_first or self.result.verdict, "open")
-        otherwise = "yes" if first == "yes" else "open"
-        return {"is it safe?": first} | {
-            self.case.scenario.apart[one.name]: "no" if one.name in self.result.violated else otherwise
-            for one in self.case.apart
+        by_verdict = {Verdict.HOLDS: "yes", Verdict.VIOLATED: "no", Verdict.DEADLOCK: "no"}
+        safe = by_verdict.get(self.at_first or self.result.verdict, "open")
+        otherwise = "yes" if safe == "yes" else "open"
+        return {"is it safe?": safe} | {
+            self.case.scenario.apart[prop.name]: "no" if prop.name in self.result.violated else otherwise
+            for prop in self.case.apart
         }
 
     def fairness(self) -> dict[str, str]:
-        """Return for each liveness property that was settled the fairness that it assumes, in words."""
+        """Return a description of the fairness assumed for each liveness property that was checked."""
         return {
-            one.name: one.fairness.words for one in self.case.liveness if one.name in self.result.liveness
+            prop.name: prop.fairness.words for prop in self.case.liveness if prop.name in self.result.liveness
         }
 
     def kinds_missing(self, words: str) -> list[str]:
-        """Name the kinds of action that a fairness speaks of and this system has none of."""
-        there = {kind.name for kind in self.case.system.kinds}
-        assumed = (one.fairness for one in self.case.liveness if one.fairness.words == words)
-        named = dict.fromkeys(kind for one in assumed for kind in (*one.weak, *one.strong))
-        return [kind for kind in named if kind not in there]
+        """Return the action kinds that a fairness assumption mentions but this system lacks.
+
+        Args:
+            words: The description of the assumption, as returned by `fairness`.
+        """
+        present = {kind.name for kind in self.case.system.kinds}
+        assumed = (prop.fairness for prop in self.case.liveness if prop.fairness.words == words)
+        named = dict.fromkeys(kind for fairness in assumed for kind in (*fairness.weak, *fairness.strong))
+        return [kind for kind in named if kind not in present]
 
     def as_json(self) -> Json:
-        """Return the report as one JSON object."""
+        """Return the object that ``seatrial check --format json`` prints."""
         case, result, rules = self.case, self.result, self.case.coverage
         reached = {case.witness.name} if case.witness is not None and self.is_reached else set[str]()
         return {

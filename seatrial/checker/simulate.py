@@ -1,7 +1,8 @@
-"""One simulation, from names and numbers to a report: what ``seatrial simulate`` does, for any caller.
+"""Run a random simulation and build its report. Used by ``seatrial simulate``.
 
-A run that fails is shrunk, and then held against a search breadth first that looks no further than its
-length: if that is exhausted, the trace is the shortest; if it finds a shorter one, that is shown instead.
+Random runs are followed by macro-step searches, which treat an action and all the message deliveries that
+it causes as one step. A failing run is shrunk, and a breadth-first search up to its length then either
+finds a shorter run or proves that there is none.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -29,18 +30,17 @@ from seatrial.core.errors import WrongUsage, unknown
 from seatrial.core.scenario import Scenario
 
 CALM = Limits(states=10_000, seconds=5)
-"""How far a calm search goes where no time limit is given."""
+"""Limits for each macro-step search when no time limit is given."""
 
 CONFIRM = Limits(states=3_000_000, seconds=5)
-"""How far the search goes that looks for a shorter trace."""
+"""Limits for the search for a shorter trace."""
 
 
 @frozen
 class Shortened:
-    """What became of the run that failed.
+    """The length of a failing run before (`found`) and after (`shrunk`) shrinking.
 
-    `found` and `shrunk` are the numbers of its actions before and after shrinking. `stopped_by` says what
-    ended the search for a shorter run before it could show that there is none; else it is None.
+    `stopped_by` is the limit that ended the search for a shorter run, or None if that search finished.
     """
 
     found: int
@@ -55,10 +55,10 @@ class Shortened:
 
 @frozen
 class SimulationReport:
-    """What was simulated, and what came of it.
+    """The outcome of a simulation.
 
-    `idle` names the witnesses, properties and kinds of action that should occur, and did in no run. The
-    verdict is "vacuous" if that is no matter of chance: see `seatrial.checker.check.look_for`.
+    `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
+    verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance.
     """
 
     case: Case
@@ -78,20 +78,20 @@ class SimulationReport:
 
     @property
     def is_calm(self) -> bool:
-        """Whether a calm search found the violation."""
-        return any(one.violation is not None for one in self.calm)
+        """Whether a macro-step search found the violation."""
+        return any(search.violation is not None for search in self.calm)
 
     @property
     def seldom(self) -> Mapping[str, float]:
-        """The weights that kinds of action had in every other run, without being told."""
-        if self.simulation.stopped_by and not self.simulation.runs:  # the model may never answer
+        """The default weights applied in every second run, for action kinds without an explicit weight."""
+        if self.simulation.stopped_by and not self.simulation.runs:  # calling the model might hang
             return {}
         weights = usual_weights(self.case.system)
         return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
 
     @property
     def interrupted(self) -> bool:
-        return self.simulation.interrupted or any(one.interrupted for one in self.calm)
+        return self.simulation.interrupted or any(search.interrupted for search in self.calm)
 
     @property
     def exit_code(self) -> int:
@@ -121,8 +121,8 @@ class SimulationReport:
             "remarks": list(self.case.scenario.remarks(self.case.parameters)),
             "never_occurred": list(self.idle),
             "calm": [
-                {"late": one.late, "states": one.states, "depth": one.depth, "stopped_by": one.stopped_by}
-                for one in self.calm
+                {"late": search.late, "states": search.states, "depth": search.depth, "stopped_by": search.stopped_by}
+                for search in self.calm
             ],
             "failed_run": simulation.failed_run,
             "found_steps": shortened and shortened.found,
@@ -132,22 +132,22 @@ class SimulationReport:
         }
 
 
-def simulate(  # it is long, and no part of it is used elsewhere
+def simulate(
     scenario: Scenario | str,
     given: Mapping[str, object],
     plan: Plan,
     *,
     mutant: str | None = None,
-    property: str | None = None,  # noqa: A002  # the word of the command line
+    property: str | None = None,  # noqa: A002  # matches --property
     tell: Tell = untold,
     never: Collection[str] = (),
     folder: OpenFolder | None = None,
     memory: int | None = None,
 ) -> SimulationReport:
-    """Walk a scenario at random; shorten what fails. Raises WrongUsage as `make_case` does.
+    """Run a scenario at random according to `plan`, and shrink any failing run.
 
-    `never` names what need not occur, and `folder` opens one for the runs that are done, as for
-    `seatrial.checker.check.check`. `memory` is the memory limit in bytes; None selects the default.
+    `memory` is a limit in bytes, or None for the default. The other arguments and the exceptions are those
+    of `seatrial.checker.check.check`.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
     try:
@@ -157,12 +157,12 @@ def simulate(  # it is long, and no part of it is used elsewhere
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
     if case.liveness and property is not None:
         raise WrongUsage(
-            f"invalid --property: {property} (expected no liveness property: a run that ends violates none)"
+            f"{property} is a liveness property, which finite runs cannot violate; use seatrial check"
         )
     if case.witness is not None:
         raise WrongUsage(
-            f"invalid --property: {property} (expected no witness: each simulation counts the runs that "
-            "reach them, and seatrial check shows one)"
+            f"{property} is a witness, and simulate only counts the runs that reach it; "
+            "use seatrial check to see such a run"
         )
     check_never(case, never)
     kinds = [kind.name for kind in case.system.kinds]
@@ -170,7 +170,7 @@ def simulate(  # it is long, and no part of it is used elsewhere
         if kind not in kinds:
             raise unknown(f"kind of action of {case.name}", kind, kinds)
     shortened, trace = None, None
-    of: dict[str, Json] = {
+    identity: dict[str, Json] = {
         "scenario": case.name,
         "mutant": case.mutant,
         "property": property,
@@ -180,70 +180,70 @@ def simulate(  # it is long, and no part of it is used elsewhere
         "weights": {**plan.weights},
         **case.scenario.shown(case.parameters),
     }
-    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(of)) as mine:
-        simulation, calm = _explore(case, plan, tell, mine, budget)
-        found = calm[-1].violation if calm and calm[-1].violation else simulation.violation
+    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(identity)) as checkpoint:
+        simulation, searches = _explore(case, plan, tell, checkpoint, budget)
+        found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         missing: tuple[str, ...] = ()
         reached = {name for name, runs in simulation.witnesses.items() if runs}
-        idle = idle_in(case, never, reached=reached, asked=simulation.asked, taken=simulation.kinds)
-        idle = idle if simulation.runs else ()
-        if found is None and not simulation.interrupted and not any(one.interrupted for one in calm):
-            missing, found = look_for(case, idle, never)
+        unexercised = idle_in(case, never, reached=reached, asked=simulation.asked, taken=simulation.kinds)
+        unexercised = unexercised if simulation.runs else ()
+        if found is None and not simulation.interrupted and not any(search.interrupted for search in searches):
+            missing, found = look_for(case, unexercised, never)
         if found is not None:
             violation, shortened = _shorten(case, found, memory)
             trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
-        if mine is not None:
-            mine.end("incomplete" if trace is None else "violated")
+        if checkpoint is not None:
+            checkpoint.end("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
         assert_replays(trace)
-    return SimulationReport(case, plan, simulation, shortened, trace, calm, missing or idle, bool(missing))
+    return SimulationReport(case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing))
 
 
 def _explore(
-    case: Case, plan: Plan, tell: Tell, folder: Folder | None, budget: Budget
+    case: Case, plan: Plan, on_progress: Tell, checkpoint: Folder | None, budget: Budget
 ) -> tuple[Simulation, tuple[Calm, ...]]:
-    """Walk at random, then search calmly.
+    """Run the random walks, then the macro-step searches.
 
-    With a time limit, the calm searches start after a third of it, and the walk resumes if they finish early.
+    With a time limit, the searches start after a third of it, and the walks resume if they finish early.
     """
-    # Loading the kernels takes longer than all the rest: only where they are used.
+    # Imported late because the kernels are slow to load.
     from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
     from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415
 
     memory = budget.memory
-    calm: tuple[Calm, ...] | None = None
+    searches: tuple[Calm, ...] | None = None
 
     def after_batch(count_witnesses: Callable[[], Mapping[str, int]]) -> bool:
-        nonlocal calm
+        nonlocal searches
         if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
             return False
         if any(count_witnesses().get(prop.name) for prop in case.apart):
             return True  # leave time for the second walk below
-        if calm is None:
-            calm = _search_calmly(case, plan, budget, tell)
-        return any(search.violation or search.interrupted for search in calm)
+        if searches is None:
+            searches = _run_macro_searches(case, plan, budget, on_progress)
+        return any(search.violation or search.interrupted for search in searches)
 
     if not is_kept("walk"):
         walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
     simulation = walk(
-        case.system, case.at_first().checked, plan, tell, folder, memory=memory, after_batch=after_batch
+        case.system, case.at_first().checked, plan, on_progress, checkpoint, memory=memory, after_batch=after_batch
     )
-    # What answers a question of its own ends no run, until no run has answered the first.
-    apart = [one for one in case.apart if simulation.witnesses.get(one.name)]
-    if apart and simulation.violation is None and not simulation.interrupted:
-        simulation = walk(case.system, case.checked, plan, tell, memory=memory)
+    # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
+    secondary = [prop for prop in case.apart if simulation.witnesses.get(prop.name)]
+    if secondary and simulation.violation is None and not simulation.interrupted:
+        simulation = walk(case.system, case.checked, plan, on_progress, memory=memory)
     witnesses = {name: runs for name, runs in simulation.witnesses.items() if name not in case.scenario.apart}
-    if calm is None and simulation.violation is None and not simulation.interrupted:
-        calm = _search_calmly(case, plan, budget, tell)
-    return evolve(simulation, witnesses=witnesses), calm or ()
+    if searches is None and simulation.violation is None and not simulation.interrupted:
+        searches = _run_macro_searches(case, plan, budget, on_progress)
+    return evolve(simulation, witnesses=witnesses), searches or ()
 
 
-def _search_calmly(case: Case, plan: Plan, budget: Budget, tell: Tell) -> tuple[Calm, ...]:
-    """Search calmly with no late message, then with one, …, until a property is violated or time is up."""
+def _run_macro_searches(case: Case, plan: Plan, budget: Budget, on_progress: Tell) -> tuple[Calm, ...]:
+    """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
     from seatrial.checker.search.compiled.calm import search_calmly  # noqa: PLC0415  # as above
     from seatrial.checker.search.compiled.kernels import is_kept  # noqa: PLC0415
 
-    searched: list[Calm] = []
+    searches: list[Calm] = []
     if plan.late is None or not any(kind.about for kind in case.system.kinds):
         return ()
     if not is_kept("calm"):
@@ -253,24 +253,24 @@ def _search_calmly(case: Case, plan: Plan, budget: Budget, tell: Tell) -> tuple[
             break
         share = budget.seconds_left / (1 if late == plan.late else 2)
         limits = evolve(CALM if plan.seconds is None else Limits(seconds=share), memory=budget.memory)
-        look = case.scenario.description.look
-        searched.append(
-            search_calmly(case.system, case.at_first().checked, late, limits, tell=tell, look=look)
+        abstraction = case.scenario.description.look
+        searches.append(
+            search_calmly(case.system, case.at_first().checked, late, limits, tell=on_progress, look=abstraction)
         )
-        if searched[-1].violation is not None or searched[-1].interrupted:
+        if searches[-1].violation is not None or searches[-1].interrupted:
             break
-    return tuple(searched)
+    return tuple(searches)
 
 
 def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, Shortened]:
-    stated = next(one for one in case.checked if one.name == violation.property)
-    shrunk = shrink(case.system, stated, violation)
+    violated = next(prop for prop in case.checked if prop.name == violation.property)
+    shrunk = shrink(case.system, violated, violation)
     lengths = len(violation.actions), len(shrunk.actions)
     if not shrunk.actions:
         return shrunk, Shortened(*lengths)
-    # Up to the length of the shrunk run: the search finds it, or a shorter one, unless a limit ends it.
-    result = Engine().search(case.system, [stated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory))
+    # Unless a limit stops it, this search finds the shrunk run or a shorter one.
+    result = Engine().search(case.system, [violated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory))
     if result.violation is not None:
         return result.violation, Shortened(*lengths)
-    assert result.stopped_by is not None, "a run that fails is found by a search of its length"
+    assert result.stopped_by is not None, "a complete search to this depth must find the violation"
     return shrunk, Shortened(*lengths, result.stopped_by)

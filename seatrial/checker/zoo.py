@@ -1,12 +1,11 @@
-"""The zoo: every mutant of the catalogue, hunted where it must die, with the correct protocol as control.
+"""Mutation testing for the "zoo", the catalogue's collection of deliberately broken protocols.
 
-A mutant is *killed* if the property that its hunt names is violated. It has *survived* if the space was
-exhausted and nothing was. Where a limit ended the search, random walks have a try; what they find is
-shrunk, and whether it is the shortest is said. The control is the correct protocol under the very same
-parameters, with all that the scenario must keep: it must be exhausted, and hold.
+A mutant is *killed* if it violates the property named in its mutation test, and *survives* if an exhaustive
+search finds no violation. If a limit stops the search, random simulation is tried instead. The *control* is
+the unmutated protocol with the same parameters, which must satisfy all of the scenario's safety properties.
 
-A few mistakes need so large a group that neither can be exhausted (`Hunt.late`). A calm search finds the
-mutant, and the control is *not exhausted*: it is never said to hold.
+A few bugs need state spaces too large to exhaust. A macro-step search finds these, and their controls are
+reported as "not exhausted", never as holding.
 """
 
 from collections.abc import Iterable, Mapping
@@ -29,15 +28,15 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.scenario import Hunt, Scenario
 
 LIMITS = Limits(seconds=300.0, memory=6 * 2**30)
-"""When one search of the zoo gives up, unless told otherwise."""
+"""Default limits for each search."""
 
 GLIMPSE = 10_000
-"""So many states are searched where there are too many to be exhausted."""
+"""The state limit for spaces that are known to be too large to exhaust."""
 
 
 @frozen
 class Exhibit:
-    """A mutant of the zoo: its scenario, by the name it was found under, and its hunt."""
+    """A mutation test and the scenario that it runs in."""
 
     scenario: Scenario
     found_as: str
@@ -49,7 +48,7 @@ class Exhibit:
 
     @property
     def parameters(self) -> Mapping[str, int | None]:
-        """All parameters under which the mutant is hunted."""
+        """The test's parameters, with defaults filled in."""
         return self.scenario.complete(self.hunt.parameters)
 
     @property
@@ -58,14 +57,14 @@ class Exhibit:
         return self.hunt.late is None
 
     def limits(self, given: Limits) -> Limits:
-        """Return the limits of its searches breadth first: where they cannot end, they are soon given up."""
+        """Return the limits for breadth-first search, lowered if the space cannot be exhausted."""
         return given if self.is_exhausted else evolve(given, states=GLIMPSE)
 
     @property
     def liveness(self) -> LivenessProperty | None:
-        """The liveness property that the mutant violates, if it is one: then only a lasso shows it."""
+        """The property that should kill the mutant, if it is a liveness property."""
         return next(
-            (one for one in self.scenario.liveness if self.hunt.killed_by in {one.name, one.family}), None
+            (prop for prop in self.scenario.liveness if self.hunt.killed_by in {prop.name, prop.family}), None
         )
 
     @property
@@ -74,7 +73,7 @@ class Exhibit:
         return (self.found_as, *self.parameters.items(), self.liveness and self.liveness.name)
 
     def as_json(self) -> dict[str, Json]:
-        """Return what is known of a mutant before any hunt."""
+        """Return the mutant's metadata as a JSON object."""
         mutant = self.hunt.mutant
         return {
             "name": mutant.name,
@@ -89,7 +88,7 @@ class Exhibit:
 
 @frozen
 class Hunted:
-    """What came of the hunt for a mutant: of the search, and of the walks where that gave up."""
+    """The outcome of a mutation test: the search, any fallback simulation, and the control."""
 
     exhibit: Exhibit
     report: Report
@@ -98,7 +97,7 @@ class Hunted:
 
     @property
     def trace(self) -> Trace | None:
-        """The run that shows the mistake; one that is violated at a bound only does not."""
+        """The counterexample, if any. A run that is undetermined at a bound does not count."""
         if self.report.result.verdict is Verdict.VIOLATED:
             return self.report.trace
         return None if self.walked is None else self.walked.trace
@@ -113,8 +112,8 @@ class Hunted:
 
     @property
     def is_killed(self) -> bool:
-        killers = self.exhibit.scenario.named(self.exhibit.hunt.killed_by)
-        return self.trace is not None and self.trace.property in {prop.name for prop in killers}
+        targets = self.exhibit.scenario.named(self.exhibit.hunt.killed_by)
+        return self.trace is not None and self.trace.property in {prop.name for prop in targets}
 
     @property
     def shortest(self) -> bool | None:
@@ -123,12 +122,12 @@ class Hunted:
             return None
         if self.walked is not None:
             return self.walked.shortened is not None and self.walked.shortened.shortest
-        # The loop of a lasso is short, and not always the shortest.
+        # The cycle of a liveness counterexample is not guaranteed to be minimal.
         return self.trace.loop is None
 
     @property
     def found_by(self) -> str:
-        """``search``, ``liveness`` where a liveness property decides, ``simulation``, ``calm search``."""
+        """``search``, ``liveness``, ``simulation`` or ``calm search`` (macro-step search)."""
         if self.walked is not None:
             return "calm search" if self.walked.is_calm else "simulation"
         return "search" if self.exhibit.liveness is None else "liveness"
@@ -137,7 +136,7 @@ class Hunted:
     def unreached(self) -> tuple[str, ...]:
         """The witnesses that the mutant reaches and its control does not.
 
-        A control in which what the mutant gets wrong does not even come about shows little.
+        A control that never reaches the situation in which the mutant fails is weak evidence.
         """
         if self.control is None:
             return ()
@@ -149,7 +148,7 @@ class Hunted:
         return searched or (self.walked is not None and self.walked.simulation.interrupted)
 
     def as_json(self) -> Json:
-        """Return the hunt as one JSON object."""
+        """Return the result as a JSON object."""
         result, control, trace = self.report.result, self.control, self.trace
         return {
             **self.exhibit.as_json(),
@@ -168,14 +167,14 @@ class Hunted:
 
 
 def exhibits(scenario: str | None = None) -> tuple[Exhibit, ...]:
-    """Return every mutant of the catalogue, or of one scenario: once, where it is hunted first."""
-    places = (
-        {one.name: one for one in scenarios()} if scenario is None else {scenario: find_scenario(scenario)}
+    """Return the first mutation test of each mutant, in the whole catalogue or in one scenario."""
+    by_name = (
+        {listed.name: listed for listed in scenarios()} if scenario is None else {scenario: find_scenario(scenario)}
     )
     found: dict[str, Exhibit] = {}
-    for found_as, place in places.items():
-        for one in place.hunts:
-            found.setdefault(one.mutant.name, Exhibit(place, found_as, one))
+    for name, candidate in by_name.items():
+        for test in candidate.hunts:
+            found.setdefault(test.mutant.name, Exhibit(candidate, name, test))
     return tuple(found.values())
 
 
@@ -183,83 +182,80 @@ def find_exhibit(name: str, scenario: str | None = None) -> Exhibit:
     """Return the mutant of this name. Raises WrongUsage if there is none in the zoo."""
     if ":" in name:
         raise WrongUsage(
-            f"the zoo has the mutants of the catalogue only (expected, for one of your own, seatrial check "
-            f"{scenario or 'SCENARIO'} --mutant {name})"
+            "the zoo contains only registered mutants; to check your own, run seatrial check "
+            f"{scenario or 'SCENARIO'} --mutant {name}"
         )
-    known = {one.name: one for one in exhibits(scenario)}
+    known = {entry.name: entry for entry in exhibits(scenario)}
     if name not in known:
         raise unknown("mutant in the zoo", name, known, "seatrial zoo")
     return known[name]
 
 
-def hunt(exhibit: Exhibit, limits: Limits = LIMITS, tell: Tell = untold) -> Hunted:
-    """Hunt a mutant breadth first, with nothing but what its hunt says must kill it; else walk at random."""
-    killer = exhibit.hunt.killed_by
-    within = exhibit.limits(limits)
-    report = check(exhibit.found_as, mutant=exhibit.name, property=killer, limits=within, tell=tell)
+def hunt(entry: Exhibit, limits: Limits = LIMITS, tell: Tell = untold) -> Hunted:
+    """Search for a violation of the mutant's target property, falling back to simulation at a limit."""
+    target = entry.hunt.killed_by
+    search_limits = entry.limits(limits)
+    report = check(entry.found_as, mutant=entry.name, property=target, limits=search_limits, tell=tell)
     result = report.result
-    if result.verdict is not Verdict.INCOMPLETE or result.interrupted or exhibit.liveness is not None:
-        return Hunted(exhibit, report)
-    walked = walk(exhibit, Plan(seconds=limits.seconds), tell, limits.memory)
-    return Hunted(exhibit, report, None if walked.trace is None else walked)
+    if result.verdict is not Verdict.INCOMPLETE or result.interrupted or entry.liveness is not None:
+        return Hunted(entry, report)
+    fallback = walk(entry, Plan(seconds=limits.seconds), tell, limits.memory)
+    return Hunted(entry, report, None if fallback.trace is None else fallback)
 
 
 def walk(
-    exhibit: Exhibit,
+    entry: Exhibit,
     plan: Plan = Plan(),
     tell: Tell = untold,
     memory: int | None = None,
 ) -> SimulationReport:
-    """Look for a mutant by random walks, weighted as its hunt says; or by the calm search that it needs."""
-    plan = evolve(plan, weights=exhibit.hunt.weights)
+    """Simulate a mutant with its test's weights, or run a macro-step search if the test requires one."""
+    plan = evolve(plan, weights=entry.hunt.weights)
     return simulate(
-        exhibit.found_as,
+        entry.found_as,
         {},
-        plan if exhibit.is_exhausted else evolve(plan, runs=0, late=exhibit.hunt.late),
-        mutant=exhibit.name,
-        property=exhibit.hunt.killed_by,
+        plan if entry.is_exhausted else evolve(plan, runs=0, late=entry.hunt.late),
+        mutant=entry.name,
+        property=entry.hunt.killed_by,
         tell=tell,
         memory=memory,
     )
 
 
 class Controls:
-    """The correct protocols: each searched once for all mutants that are hunted under its parameters."""
+    """Searches of the unmutated protocols, cached so that mutants with equal parameters share one."""
 
     def __init__(self, limits: Limits = LIMITS) -> None:
         self.limits = limits
         self.known: dict[object, Result] = {}
 
-    def of(self, exhibit: Exhibit, tell: Tell = untold) -> Result:
-        """Search the protocol that the mutant is one of, with all that the scenario must keep.
-
-        Of its liveness properties only the one that the mutant violates, if it is one, is held against it.
-        """
-        liveness = () if exhibit.liveness is None else (exhibit.liveness,)
-        key = exhibit.control_key
+    def of(self, entry: Exhibit, tell: Tell = untold) -> Result:
+        """Check the unmutated protocol's safety properties, and the mutant's liveness target if any."""
+        liveness = () if entry.liveness is None else (entry.liveness,)
+        key = entry.control_key
         if key in self.known:
             return self.known[key]
-        case = evolve(make_case(exhibit.found_as, exhibit.hunt.parameters), liveness=liveness)
-        result = search_case(case, exhibit.limits(self.limits), Engine(), tell)
+        case = evolve(make_case(entry.found_as, entry.hunt.parameters), liveness=liveness)
+        result = search_case(case, entry.limits(self.limits), Engine(), tell)
         if not result.interrupted:
             self.known[key] = result
         return result
 
 
-def exit_code(hunted: Iterable[Hunted]) -> int:
-    """Return 0 if each mutant was killed as its hunt says, and each control that can be exhausted holds.
+def exit_code(results: Iterable[Hunted]) -> int:
+    """Return 0 if every mutant was killed and every exhaustible control holds.
 
-    What is wrong (a mutant that survived, a control that is violated) outweighs what is open.
+    A surviving mutant or a violated control takes precedence over an incomplete result.
     """
-    hunted = tuple(hunted)
-    if any(one.interrupted for one in hunted):
+    results = tuple(results)
+    if any(result.interrupted for result in results):
         return INTERRUPTED
-    controls = {one.control.verdict for one in hunted if one.control is not None}
+    controls = {result.control.verdict for result in results if result.control is not None}
     return code_of(
-        is_wrong=Verdict.VIOLATED in controls or any(one.verdict == "survived" for one in hunted),
+        is_wrong=Verdict.VIOLATED in controls or any(result.verdict == "survived" for result in results),
         is_open=any(
-            not one.is_killed
-            or (one.exhibit.is_exhausted and one.control and one.control.verdict is not Verdict.HOLDS)
-            for one in hunted
+            not result.is_killed
+            or (result.exhibit.is_exhausted and result.control and result.control.verdict is not Verdict.HOLDS)
+            for result in results
         ),
     )

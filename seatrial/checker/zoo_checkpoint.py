@@ -1,7 +1,7 @@
-"""The checkpoint of the zoo: the finished hunts, as JSON.
+"""Save finished mutation tests as JSON, so that ``seatrial zoo`` can resume.
 
-With unchanged source code they are restored. Otherwise each is repeated and compared with its stored counts,
-and nothing is written until all agree.
+If the source code is unchanged, stored results are reused. Otherwise each test is repeated and compared with
+its stored counts, and nothing is written until all agree.
 """
 
 from collections.abc import Sequence
@@ -23,7 +23,7 @@ from seatrial.checker.zoo_pickle import read_hunts
 from seatrial.core.encoding import Json
 
 
-class Counts(TypedDict):
+class SearchCounts(TypedDict):
     """The outcome of one search."""
 
     verdict: str
@@ -32,25 +32,25 @@ class Counts(TypedDict):
     seconds: float
 
 
-class HuntMark(TypedDict):
-    """A finished hunt. Only the source code that wrote its ``details`` reads them."""
+class StoredTest(TypedDict):
+    """A finished mutation test. ``details`` is read only if the source code is unchanged."""
 
     mutant: str
-    search: Counts
-    control: Counts | None
+    search: SearchCounts
+    control: SearchCounts | None
     details: Json
 
 
-class ZooMark(TypedDict):
-    """All finished hunts, and the digest of the source code that ran them."""
+class StoredZoo(TypedDict):
+    """The finished mutation tests (stored as ``hunts``) and a digest of the source code that ran them."""
 
     source: str
-    hunts: list[HuntMark]
+    hunts: list[StoredTest]
 
 
 @frozen
-class Details:
-    """The parts of `Hunted` that the table of all mutants needs."""
+class StoredDetails:
+    """The parts of a `MutationResult` needed for the summary table."""
 
     result: Result
     trace: Trace | None
@@ -59,59 +59,59 @@ class Details:
 
 
 class ZooCheckpoint:
-    """Stores, restores and verifies the hunts for some exhibits."""
+    """Stores, restores and verifies the results of mutation tests."""
 
-    def __init__(self, folder: Folder, exhibits: Sequence[Exhibit]) -> None:
-        self._folder, self._total = folder, len(exhibits)
-        self._source = source_digest(f"{exhibit.hunt.mutant.protocol.__module__}:" for exhibit in exhibits)
-        mark = self._read()
-        names = {exhibit.name for exhibit in exhibits}
-        self._pending = {hunt["mutant"]: hunt for hunt in mark["hunts"] if hunt["mutant"] in names}
-        self._finished: list[HuntMark] = []
-        self._is_current = mark["source"] == self._source
+    def __init__(self, checkpoint: Folder, entries: Sequence[Exhibit]) -> None:
+        self._checkpoint, self._total = checkpoint, len(entries)
+        self._source = source_digest(f"{entry.hunt.mutant.protocol.__module__}:" for entry in entries)
+        stored = self._read()
+        names = {entry.name for entry in entries}
+        self._pending = {test["mutant"]: test for test in stored["hunts"] if test["mutant"] in names}
+        self._finished: list[StoredTest] = []
+        self._is_current = stored["source"] == self._source
         if not self._is_current:
-            searches = (hunt[part] for hunt in mark["hunts"] for part in ("search", "control"))
-            folder.announce_repeat(sum({counts["seconds"] for counts in searches if counts}))
+            searches = (test[part] for test in stored["hunts"] for part in ("search", "control"))
+            checkpoint.announce_repeat(sum({counts["seconds"] for counts in searches if counts}))
 
     def _read(self) -> Json:
-        mark = self._folder.mark or {"source": self._source, "hunts": []}
-        if isinstance(mark, str):
+        stored = self._checkpoint.mark or {"source": self._source, "hunts": []}
+        if isinstance(stored, str):
             try:
-                mark = {"source": "", "hunts": read_hunts(mark)}
+                stored = {"source": "", "hunts": read_hunts(stored)}
             except ValueError as error:
-                raise self._folder.damaged(str(error)) from error
-        return self._folder.parse(mark, ZooMark)
+                raise self._checkpoint.damaged(str(error)) from error
+        return self._checkpoint.parse(stored, StoredZoo)
 
-    def restore(self, exhibit: Exhibit, controls: Controls) -> Hunted | None:
-        """Return the stored hunt, and add its control to `controls`. Return None if it must be run."""
-        if not self._is_current or exhibit.name not in self._pending:
+    def restore(self, entry: Exhibit, controls: Controls) -> Hunted | None:
+        """Return the stored result and add its control to `controls`, or None if the test must run."""
+        if not self._is_current or entry.name not in self._pending:
             return None
-        details: Details = self._folder.parse(self._pending[exhibit.name]["details"], Details)
+        details: StoredDetails = self._checkpoint.parse(self._pending[entry.name]["details"], StoredDetails)
         # Other models may read files or the environment: their source code cannot show that a control holds.
-        is_built_in = exhibit.hunt.mutant.protocol.__module__.startswith("seatrial.")
-        if details.control is not None and is_built_in and ":" not in exhibit.found_as:
-            controls.known.setdefault(exhibit.control_key, details.control)
-        case = make_case(exhibit.found_as, {}, exhibit.name, exhibit.hunt.killed_by)
-        walked = None if details.walked is None else SimulationReport(case, *details.walked)
-        return Hunted(exhibit, Report(case, details.result, details.trace), walked)
+        is_built_in = entry.hunt.mutant.protocol.__module__.startswith("seatrial.")
+        if details.control is not None and is_built_in and ":" not in entry.found_as:
+            controls.known.setdefault(entry.control_key, details.control)
+        case = make_case(entry.found_as, {}, entry.name, entry.hunt.killed_by)
+        fallback = None if details.walked is None else SimulationReport(case, *details.walked)
+        return Hunted(entry, Report(case, details.result, details.trace), fallback)
 
-    def add(self, hunted: Hunted) -> None:
-        """Store a finished hunt. Raises WrongUsage if the checkpoint has a different outcome for it."""
-        name, report, walked = hunted.exhibit.name, hunted.report, hunted.walked
-        search, control = _counts(report.result), None if hunted.control is None else _counts(hunted.control)
+    def add(self, result: Hunted) -> None:
+        """Store a result. Raises WrongUsage if the checkpoint has a different outcome for this test."""
+        name, report, fallback = result.exhibit.name, result.report, result.walked
+        search, control = _counts(report.result), None if result.control is None else _counts(result.control)
         if stored := self._pending.pop(name, None):
             self._compare(f"the search for {name}", stored["search"], search)
             self._compare(f"the control of {name}", stored["control"], control)
-        walk = None
-        if walked is not None:
-            walk = (walked.plan, walked.simulation, walked.shortened, walked.trace, walked.calm)
-        details = converter().unstructure(Details(report.result, report.trace, walk, hunted.control))
+        fallback_fields = None
+        if fallback is not None:
+            fallback_fields = (fallback.plan, fallback.simulation, fallback.shortened, fallback.trace, fallback.calm)
+        details = converter().unstructure(StoredDetails(report.result, report.trace, fallback_fields, result.control))
         self._finished.append({"mutant": name, "search": search, "control": control, "details": details})
         if not self._pending:
             progress = {"done": len(self._finished), "of": self._total}
-            self._folder.write({"source": self._source, "hunts": self._finished}, progress)
+            self._checkpoint.write({"source": self._source, "hunts": self._finished}, progress)
 
-    def _compare(self, subject: str, stored: Counts | None, found: Counts | None) -> None:
+    def _compare(self, subject: str, stored: SearchCounts | None, found: SearchCounts | None) -> None:
         if (
             stored is None
             or found is None
@@ -122,11 +122,11 @@ class ZooCheckpoint:
             "{verdict} ({states:,} states, {transitions:,} transitions)".format_map, (stored, found)
         )
         if was != now:
-            raise self._folder.refuse(f"{subject} gave {was}, and now gives {now}")
+            raise self._checkpoint.refuse(f"{subject} gave {was}, and now gives {now}")
 
 
-def _counts(result: Result) -> Counts:
-    return Counts(
+def _counts(result: Result) -> SearchCounts:
+    return SearchCounts(
         verdict=result.verdict.value,
         states=result.states,
         transitions=result.transitions,

@@ -62,20 +62,20 @@ class _Reader(Unpickler):
 
 
 def read_hunts(text: str) -> Json:
-    """Return the hunts in the current format, without details. Raises ValueError for anything else."""
+    """Convert pickled results to the current format, without details. Raises ValueError if invalid."""
     try:
         data = b85decode(text)
         if any(opcode.name in FORBIDDEN_OPCODES for opcode, _, _ in genops(data)):
             raise ValueError("it has a pickle instruction that seatrial never wrote")
-        hunted, _ = _Reader(BytesIO(data)).load()
+        results, _ = _Reader(BytesIO(data)).load()
         return [
             {
-                "mutant": hunt.fields["exhibit"],
-                "search": _counts(hunt.fields["report"].fields["result"]),
-                "control": hunt.fields["control"] and _counts(hunt.fields["control"]),
+                "mutant": result.fields["exhibit"],
+                "search": _counts(result.fields["report"].fields["result"]),
+                "control": result.fields["control"] and _counts(result.fields["control"]),
                 "details": None,
             }
-            for hunt in hunted
+            for result in results
         ]
     except (UnpicklingError, EOFError, AttributeError, LookupError, TypeError, OverflowError) as error:
         raise ValueError(str(error)) from error

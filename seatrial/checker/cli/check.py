@@ -1,4 +1,4 @@
-"""The command ``check``: search every reachable state of a scenario."""
+"""``seatrial check``: search every reachable state of a scenario."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -33,56 +33,54 @@ from seatrial.core.errors import WrongUsage
 
 @click.command(cls=LimitedCommand)
 @case_options
-@click.option("--deadlock", is_flag=True, help="also look for states in which nothing but a fault is enabled")
-@click.option("--max-states", type=COUNT, metavar="N", help="stop after N distinct states")
-@click.option("--time-limit", type=SECONDS, help="stop after this many seconds")
-@click.option("--max-depth", type=COUNT, metavar="N", help="visit only states within N actions of the start")
+@click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
+@click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
+@click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
+@click.option("--max-depth", type=COUNT, help="Explore at most N steps from the initial state.")
 @click.option(
     "--max-memory",
     type=MEMORY,
-    help="stop when the program uses this much memory [up to 75% of usable memory]; "
-    "with --checkpoint, have files for the rest",
+    help="Stop at this memory use, such as 4G. With --checkpoint, spill to disk instead. "
+    "[default: up to 75% of usable memory]",
 )
 @folder_options
 @click.option(
     "--engine",
     type=click.Choice(ENGINES, case_sensitive=False),
     default=ENGINES[0],
-    help="which engine searches",
+    help=f"Select the search engine. [default: {ENGINES[0]}]",
 )
-@click.option(
-    "--symmetry", is_flag=True, help="count states that differ only in interchangeable names as one"
-)
-@click.option("--no-fairness", is_flag=True, help="check liveness properties without assuming any fairness")
+@click.option("--symmetry", is_flag=True, help="Merge states that differ only in interchangeable names.")
+@click.option("--no-fairness", is_flag=True, help="Check liveness without fairness assumptions.")
 @never_option
-@click.option(
-    "--coverage", is_flag=True, help="say how often each rule of the protocol was called, and which never"
-)
+@click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
 @click.option(
     "--deepen/--no-deepen",
     "deepens",
     default=None,
-    help="then widen the bounds step by step, until --time-limit [60 s]; this is the default for a mutant of "
-    "your own where no parameter is given",
+    help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
+    "On by default for your own mutant if you set no parameters.",
 )
-@click.option("--workers", type=WORKERS, default="1", help="number of threads; auto: one per processor")
+@click.option(
+    "--workers", type=WORKERS, default="1", help="Use N threads, or one per CPU with auto. [default: 1]"
+)
 @click.option(
     "--cluster",
     metavar="ADDRESS",
-    help="share the search out to a cluster of Ray; auto: the one that this machine is in; local:3: three "
-    "processes here, to try it",
+    help="Distribute the search over a Ray cluster. Use auto for this machine's cluster, or local:3 "
+    "for three local processes.",
 )
 @report_options()
 def check(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
     mutant: str | None,
-    stated: str | None,
+    property_name: str | None,
     max_states: int | None,
     time_limit: float | None,
     max_depth: int | None,
     max_memory: int | None,
-    folder: OpenFolder | None,
+    open_checkpoint: OpenFolder | None,
     engine: str,
     workers: int,
     cluster: str | None,
@@ -96,14 +94,21 @@ def check(  # noqa: PLR0917  # click passes every option by name
     symmetry: bool,
     no_fairness: bool,
 ) -> int:
-    """Search every reachable state of SCENARIO, a name or my_module:scenario, within its bounds.
+    """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
-    Exit codes: 0 everything holds, and every state was visited; 12 a property is violated; 13 a liveness
-    property is violated; 11 deadlock; 14 vacuous: nothing is violated, but a witness, a property or a kind of
-    action never occurred, and --never does not name it; 20 incomplete: a limit ended the search, or a
-    liveness property is undetermined at a bound; 130 interrupted; 2 wrong usage. With a witness as the
-    --property: 0 it was reached; 12 it was not, though every state was visited.
-    """
+    SCENARIO is a name from `seatrial list`, or my_module:scenario.
+
+    \b
+    Exit codes:
+      0    All properties hold (or the selected witness is reachable).
+      11   Deadlock.
+      12   A safety property is violated (or the selected witness is unreachable).
+      13   A liveness property is violated.
+      14   Vacuous: a required witness, property or action never occurred.
+      20   Incomplete: a limit was hit, or liveness is undetermined at a bound.
+      130  Interrupted.
+      2    Invalid usage.
+    """  # noqa: D301  # \b stops Click from rewrapping
     limits = Limits(
         states=max_states,
         seconds=time_limit,
@@ -111,26 +116,26 @@ def check(  # noqa: PLR0917  # click passes every option by name
         depth=max_depth,
         deadlock=deadlock,
     )
-    how = Engine(engine, workers, symmetry, cluster=cluster)
-    if deepens and folder:
-        raise WrongUsage("invalid --deepen: it is many searches, and a folder keeps one (expected none)")
+    search_engine = Engine(engine, workers, symmetry, cluster=cluster)
+    if deepens and open_checkpoint:
+        raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
     if deepens is None:
-        deepens = folder is None and mutant is not None and ":" in mutant and not given
-    with progress_line() as tell, suspecting(scenario, mutant):
+        deepens = open_checkpoint is None and mutant is not None and ":" in mutant and not given
+    with progress_line() as on_progress, suspecting(scenario, mutant):
 
         def search(parameters: Mapping[str, object], limits: Limits) -> Report:
             return run_check(
                 scenario,
                 parameters,
                 mutant=mutant,
-                property=stated,
+                property=property_name,
                 limits=limits,
-                engine=how,
+                engine=search_engine,
                 fair=not no_fairness,
-                tell=tell,
+                tell=on_progress,
                 never=never,
                 coverage=coverage,
-                folder=folder,
+                folder=open_checkpoint,
             )
 
         if deepens:
@@ -141,10 +146,10 @@ def check(  # noqa: PLR0917  # click passes every option by name
             report = search(given, limits)
     publish(report.as_json(), partial(render_report, report), form, output, report.trace)
     if form in FORMS and output is None and report.violated_without_mutant:
-        complain(f"the mutant {mutant} always returned what the correct rule returns: it did not cause this")
-    if folder is not None and report.result.stopped_by:
+        complain(f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace")
+    if open_checkpoint is not None and report.result.stopped_by:
         complain(
-            "to go on from what is kept: the same command, with --resume and this folder; "
+            "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
             "a --time-limit must also cover re-verifying the checkpoint"
         )
     return report.exit_code

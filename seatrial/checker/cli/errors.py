@@ -1,7 +1,7 @@
-"""Errors in a sentence: a word that was typed wrong, and what a model, a property or a scenario raises.
+"""Turn usage errors and exceptions from a user's model into one-line messages.
 
-An engine calls others' code in many places. What that raises is caught in one, the command line, and known by
-its traceback: the last function that was called out of the checker is no library of it.
+The engines call user code in many places, so its exceptions are caught once, in the command line. The
+traceback shows whether the last call out of the checker went to user code or to a library.
 """
 
 import sys
@@ -20,45 +20,45 @@ LIBRARIES = frozenset({"attr", "attrs", "cattr", "cattrs", "click", "hypothesis"
     *("numpy", "rich", "scipy", "typeguard", "z3"),
     *sys.stdlib_module_names,
 }
-"""What the checker is made with: an error there that nobody else had a part in is the checker's own."""
+"""The checker's dependencies. An exception from a direct call to one of these is a bug in seatrial."""
 
 
 def refusal(error: click.ClickException) -> str:
-    """Return what click objects to in the form of the other objections."""
+    """Format a Click error in the style of seatrial's other usage errors."""
     context = error.ctx if isinstance(error, click.UsageError) else None
     scenario = context.obj if context else None
     path = " ".join([context.command_path if context else "seatrial", *([scenario.name] if scenario else [])])
     if isinstance(error, click.NoSuchOption):
-        option, near = error.option_name, error.possibilities
-        have = [one.name for one in scenarios() if any(f"--{each.name}" == option for each in one.parameters)]
-        if have and not scenario:
-            named = have[0] if len(have) == 1 else "SCENARIO"
-            return f"{path} has no option {option} (expected it in seatrial check {named} {option})"
-        if near:
-            return f"no such option '{option}'; did you mean {near[0]}?"
-    said = error.format_message().rstrip(".")
-    return f"{said[0].lower()}{said[1:]}; see {path} --help"
+        option, suggestions = error.option_name, error.possibilities
+        accepting = [candidate.name for candidate in scenarios() if any(f"--{parameter.name}" == option for parameter in candidate.parameters)]
+        if accepting and not scenario:
+            named = accepting[0] if len(accepting) == 1 else "SCENARIO"
+            return f"{path} has no option {option}; use seatrial check {named} {option}"
+        if suggestions:
+            return f"no such option '{option}'; did you mean {suggestions[0]}?"
+    message = error.format_message().rstrip(".")
+    return f"{message[0].lower()}{message[1:]}; see {path} --help"
 
 
 def blamed(error: BaseException) -> str | None:
-    """Say in a sentence who raised an error: a rule, a property, …; None if it is the checker's own."""
-    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _watches(frame)]
+    """Describe an exception from user code and its location. Return None for a bug in seatrial."""
+    frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _is_rule_wrapper(frame)]
     last = max(
-        (number for number, (frame, _) in enumerate(frames) if _room(frame) == "seatrial.checker"), default=-1
+        (index for index, (frame, _) in enumerate(frames) if _package(frame) == "seatrial.checker"), default=-1
     )
-    beyond = frames[last + 1 :]
-    if not beyond or _room(beyond[0][0]) in LIBRARIES:
+    outside = frames[last + 1 :]
+    if not outside or _package(outside[0][0]) in LIBRARIES:
         return None
-    frame, line = next(one for one in reversed(beyond) if _room(one[0]) not in LIBRARIES)
-    said = " ".join(f"{type(error).__name__}: {error}".split())
+    frame, line = next(entry for entry in reversed(outside) if _package(entry[0]) not in LIBRARIES)
+    message = " ".join(f"{type(error).__name__}: {error}".split())
     code = frame.f_code
-    raised = f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}) raised {said.rstrip(': ')}"
+    raised = f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}) raised {message.rstrip(': ')}"
     return "; ".join([raised, *getattr(error, "__notes__", ())])
 
 
 @contextmanager
 def suspecting(scenario: str, mutant: str | None) -> Iterator[None]:
-    """Note with an error which mutant was at work: what a wrong rule returns may fail far from it."""
+    """Add the active mutant to any exception, since a bad return value can cause a failure elsewhere."""
     try:
         yield
     except WrongUsage:
@@ -66,16 +66,16 @@ def suspecting(scenario: str, mutant: str | None) -> Iterator[None]:
     except Exception as error:
         if mutant is not None:
             rule = find_mutant(find_scenario(scenario), mutant)[0].rule
-            error.add_note(f"this is with the mutant {mutant}, which overrides {rule}")
+            error.add_note(f"the active mutant is {mutant}, which overrides {rule}")
         raise
 
 
-def _watches(frame: FrameType) -> bool:
-    """Return whether a frame watches a rule: it calls a protocol, of which it is no part."""
+def _is_rule_wrapper(frame: FrameType) -> bool:
+    """Return whether a frame belongs to the wrapper that records calls of a mutated rule."""
     return frame.f_globals.get("__name__") == "seatrial.checker.trace.mutant"
 
 
-def _room(frame: FrameType) -> str:
-    """Return the outermost package that a frame's module is in; of our own, the room in it."""
+def _package(frame: FrameType) -> str:
+    """Return a frame's top-level package or, within seatrial, its subpackage."""
     package, *inner = str(frame.f_globals.get("__name__", "")).split(".")
     return ".".join([package, *inner[:1]]) if package == "seatrial" else package

@@ -1,4 +1,4 @@
-"""The folder of a long run: the options for it, and the command ``status``."""
+"""The ``--checkpoint`` and ``--resume`` options, and ``seatrial status``."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial, wraps
@@ -17,90 +17,85 @@ from seatrial.checker.search.records import Status
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
-MOST_LEVELS = 40
-"""So many levels are shown, the last ones."""
+MAX_LEVELS = 40
+"""The number of most recent search levels to print."""
 
-MOST_FORECAST = 1_000_000
-"""Levels that shrink so slowly that more than these would follow give no estimate."""
+MAX_FORECAST = 1_000_000
+"""Give no estimate if the extrapolation needs more levels than this."""
 
 
 def folder_options(command: Command) -> Command:
-    """Give a command the options for a folder that keeps how far it is; it gets what opens the `folder`."""
+    """Add ``--checkpoint`` and ``--resume``. The command receives them as an `open_checkpoint` function."""
 
     @wraps(command)
-    def run(*given: Any, checkpoint: Path | None, resume: Path | None, **named: Any) -> Any:
+    def run(*args: Any, checkpoint: Path | None, resume: Path | None, **kwargs: Any) -> Any:
         if checkpoint and resume:
-            raise WrongUsage("--resume goes on writing to its folder (expected no --checkpoint with it)")
+            raise WrongUsage("--resume keeps saving to its own directory; remove --checkpoint")
         path = resume or checkpoint
-        folder = None if path is None else partial(Folder, path, resumes=resume is not None)
-        return command(*given, folder=folder, **named)
+        opener = None if path is None else partial(Folder, path, resumes=resume is not None)
+        return command(*args, open_checkpoint=opener, **kwargs)
 
-    run = click.option(
-        "--resume", type=Path, metavar="DIR", help="go on from what a run has kept in this folder"
-    )(run)
+    run = click.option("--resume", type=Path, metavar="DIR", help="Resume from the checkpoint in DIR.")(run)
     return click.option(
-        "--checkpoint",
-        type=Output(is_folder=True),
-        metavar="DIR",
-        help="keep in this folder how far it is, for --resume and seatrial status",
+        "--checkpoint", type=Output(is_folder=True), metavar="DIR", help="Save checkpoints to DIR."
     )(run)
 
 
 @click.command()
-@click.argument("folder", type=Path, metavar="DIR")
-@click.option("--format", "form", type=FORMATS, default="text", help="how to print it [text]")
-def status(folder: Path, form: str) -> None:
-    """Say how far the run is that keeps itself in DIR, as of its last checkpoint.
+@click.argument("directory", type=Path, metavar="DIR")
+@click.option("--format", "form", type=FORMATS, default="text", help="Output format. [default: text]")
+def status(directory: Path, form: str) -> None:
+    """Show the progress of a run, as of its last checkpoint in DIR.
 
-    How much is left is reckoned from the last levels, once they get smaller: it may be half as much, or three
-    times.
+    Once the search levels start to shrink, the remaining states are estimated from them. The true number can
+    be half the estimate, or three times as much.
     """
-    kept = read_mark(folder)
-    told = {
-        "state": "running" if is_running(folder) else "not running",
-        "seconds_ago": round(time() - (folder / MARK).stat().st_mtime),
-        "run": kept["of"],
-        **{name: value for name, value in kept["told"].items() if name in Status.__annotations__},
+    stored = read_mark(directory)
+    progress = {
+        "state": "running" if is_running(directory) else "not running",
+        "seconds_ago": round(time() - (directory / MARK).stat().st_mtime),
+        "run": stored["of"],
+        **{name: value for name, value in stored["told"].items() if name in Status.__annotations__},
     }
-    levels = told.get("levels", [])
-    if levels and "verdict" not in told:
-        told["states_left"] = left_after([size for size in levels if size][:-1])
-    say(dump(told) if form == "json" else "\n".join(map(printable, _lines(**told))))
+    levels = progress.get("levels", [])
+    if levels and "verdict" not in progress:
+        progress["states_left"] = left_after([size for size in levels if size][:-1])
+    say(dump(progress) if form == "json" else "\n".join(map(printable, _lines(**progress))))
 
 
 def _lines(
-    state: str, seconds_ago: int, run: Mapping[str, Json], verdict: str | None = None, **told: Any
+    state: str, seconds_ago: int, run: Mapping[str, Json], verdict: str | None = None, **progress: Any
 ) -> Iterator[str]:
     yield f"{verdict or state}; the last checkpoint is {seconds_ago:,} s old"
-    shown = [f"{name} {value}" for name, value in run.items() if value and name != "source code"]
-    yield from paragraph(", ".join(shown), "  ")
-    if not any(told.get("levels", ())) or not {"seconds", "transitions"} <= told.keys():
-        yield from paragraph(", ".join(f"{name} {value}" for name, value in told.items()), "  ")
+    settings = [f"{name} {value}" for name, value in run.items() if value and name != "source code"]
+    yield from paragraph(", ".join(settings), "  ")
+    if not any(progress.get("levels", ())) or not {"seconds", "transitions"} <= progress.keys():
+        yield from paragraph(", ".join(f"{name} {value}" for name, value in progress.items()), "  ")
         return
-    sizes, seconds = [size for size in told["levels"] if size], told["seconds"]
+    sizes, seconds = [size for size in progress["levels"] if size], progress["seconds"]
     rate = sum(sizes) / max(seconds, 0.001)
-    steps = told["transitions"]
+    steps = progress["transitions"]
     yield f"  {sum(sizes):,} states, {steps:,} transitions, {seconds:,.0f} s, {rate:,.0f} states/s"
-    last = ["…"] * (len(sizes) > MOST_LEVELS) + [f"{size:,}" for size in sizes[-MOST_LEVELS:]]
+    last = ["…"] * (len(sizes) > MAX_LEVELS) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
     yield from paragraph(f"states by level: {', '.join(last)}", "  ", "    ")
-    if verdict is None and told["states_left"] is None:
-        yield "  how many are left cannot be said yet: the levels do not get smaller"
+    if verdict is None and progress["states_left"] is None:
+        yield "  no estimate of the remaining states yet: the levels are not shrinking"
     elif verdict is None:
-        more = told["states_left"]
-        yield f"  about {more:,} states left ({more / rate:,.0f} s), if levels get smaller as the last did"
+        remaining = progress["states_left"]
+        yield f"  about {remaining:,} states left ({remaining / rate:,.0f} s) if the current trend continues"
 
 
 def left_after(levels: Sequence[int]) -> int | None:
-    """Reckon how many states come after these levels, if they get smaller as the last did; else None."""
+    """Extrapolate the number of remaining states from the level sizes. None if they are not shrinking."""
     if len(levels) < 7 or levels[-1] >= levels[-4]:
         return None
     first, middle, last = map(log, levels[-7::3])
     rate, change = (last - middle) / 3, min(0.0, (last - 2 * middle + first) / 9)
-    size, more = float(levels[-1]), 0.0
-    for _ in range(MOST_FORECAST):
+    size, remaining = float(levels[-1]), 0.0
+    for _ in range(MAX_FORECAST):
         if size < 1:
-            return int(more)
+            return int(remaining)
         rate += change
         size *= exp(rate)
-        more += size
+        remaining += size
     return None

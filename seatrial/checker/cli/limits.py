@@ -4,6 +4,7 @@ from functools import partial
 
 import click
 
+from seatrial.checker.cli.help import GroupedCommand
 from seatrial.checker.cli.options import ScenarioCommand
 from seatrial.checker.cli.output import publish
 from seatrial.checker.construction import while_building
@@ -11,7 +12,7 @@ from seatrial.checker.search.budget import MIB, Budget, LimitReached, time_limit
 from seatrial.checker.search.verdict import Limits, Verdict
 
 
-class LimitedCommand(ScenarioCommand):
+class LimitedCommand(ScenarioCommand, GroupedCommand):
     """A command whose limits also cover parsing, which imports the scenario and may build its system."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
@@ -20,11 +21,11 @@ class LimitedCommand(ScenarioCommand):
             return super().parse_args(ctx, args)
         parser = self.make_parser(ctx)
         parser.ignore_unknown_options = True
-        typed, _, _ = parser.parse_args([*args])
+        raw, _, _ = parser.parse_args([*args])
         early = {
-            option.name: option.type_cast_value(ctx, typed[option.name])
+            option.name: option.type_cast_value(ctx, raw[option.name])
             for option in self.params
-            if option.name in {"time_limit", "max_memory", "form", "output"} & typed.keys()
+            if option.name in {"time_limit", "max_memory", "form", "output"} & raw.keys()
         }
         deadline = time_limit(early.get("time_limit"))
         memory = early["max_memory"] * MIB if "max_memory" in early else None

@@ -1,4 +1,4 @@
-"""The command ``list``: the catalogue."""
+"""``seatrial list``: print the catalogue."""
 
 from pathlib import Path
 
@@ -11,11 +11,13 @@ from seatrial.checker.render.text.catalogue import listing_json, render_listing
 
 @click.command("list")
 @click.argument("name", required=False)
+@click.option(
+    "-v", "--verbose", is_flag=True, help="Add full descriptions, default parameters, sources and fairness."
+)
 @report_options(FORMATS)
-def list_command(name: str | None, form: str | None, output: Path | None) -> int:
-    """List scenarios, properties, mutants, lemmas and tables, each with a sentence.
+def list_command(name: str | None, form: str | None, output: Path | None, *, verbose: bool) -> int:
+    """List scenarios, properties, mutants, lemmas and tables, one per line.
 
-    With the NAME of a scenario, or my_module:scenario, only what belongs to it; with my_module, what belongs
-    to the scenarios in that module.
+    NAME restricts the list to one scenario (a name or my_module:scenario) or to the scenarios in a module.
     """
-    return publish(listing_json(name), lambda _: render_listing(name), form, output)
+    return publish(listing_json(name), lambda _: render_listing(name, verbose=verbose), form, output)

@@ -1,7 +1,7 @@
-"""The command line: ``seatrial``. Exit codes: see `seatrial.checker.search.verdict`; 2 for wrong usage.
+"""The ``seatrial`` command group, and the mapping from exceptions to exit codes.
 
-Each command is in a file of its own, and loaded when it is used. The entry points ``seatrial.commands`` name
-modules with more of them, in a mapping `COMMANDS` as the one here.
+Commands are imported on first use. A plugin adds commands by registering a module with its own `COMMANDS`
+mapping under the ``seatrial.commands`` entry point.
 """
 
 import sys
@@ -11,41 +11,44 @@ from importlib import import_module
 
 import click
 
+from seatrial.checker.cli.help import ExamplesContext, write_sections
 from seatrial.checker.cli.streams import brief_warnings, complain, configure_streams
 from seatrial.core.errors import WrongUsage, unknown
 
 WRONG_USAGE, INCOMPLETE, INTERRUPTED = 2, 20, 130
 
 COMMANDS: Mapping[str, tuple[str, str]] = {
-    "new": (".new:new", "Write a small system and its test, to start from."),
-    "check": (".check:check", "Search a scenario for violations of its properties."),
-    "simulate": (".simulate:simulate", "Run a scenario at random, deep and fast."),
-    "play": (".play:play", "Choose every step of a scenario yourself, on a page."),
-    "status": (".folder:status", "Say how far a long run is, from another terminal."),
-    "zoo": (".zoo:zoo", "Find and explain every known mutant."),
-    "replay": (".replay:replay_command", "Run a trace again: is the violation still there?"),
-    "show": (".replay:show", "Show a trace, step by step."),
-    "cite": (".replay:cite", "Cite a trace: its id, the command that finds it, text and BibTeX."),
-    "gallery": (".gallery:gallery", "Make a small web site of traces."),
-    "prove": (".prove:prove", "Prove what holds for every number of members."),
-    "table": (".prove:table_command", "Print a table, with each row proved."),
-    "topology": (".prove:topology_command", "Print what each topology of a cluster costs and tolerates."),
-    "driver": ("seatrial.real.command:driver", "Build or check a driver, which runs real code."),
+    "new": (".new:new", "Create a starter model and its tests."),
+    "check": (".check:check", "Search every reachable state for a property violation."),
+    "simulate": (".simulate:simulate", "Look for violations with long random runs."),
+    "play": (".play:play", "Step through a scenario interactively in a browser."),
+    "status": (".folder:status", "Show the progress of a checkpointed run."),
+    "zoo": (".zoo:zoo", "Run the mutation tests, or explain one mutant."),
+    "replay": (".replay:replay_command", "Check whether a trace still reproduces its violation."),
+    "show": (".replay:show", "Print a trace, or convert it to another format."),
+    "cite": (".replay:cite", "Print a citation for a trace, as text and BibTeX."),
+    "gallery": (".gallery:gallery", "Build a static website from traces."),
+    "prove": (".prove:prove", "Prove a lemma or protocol for any cluster size, with Z3."),
+    "table": (".prove:table_command", "Print a fault-tolerance table and prove each row."),
+    "topology": (".prove:topology_command", "Compare the cost and availability of cluster topologies."),
+    "driver": ("seatrial.real.command:driver", "Build or test an adapter for a real implementation."),
     "list": (".list:list_command", "List scenarios, properties, mutants, lemmas and tables."),
 }
-"""Where each command is, and what it does: `seatrial --help` loads none of them."""
+"""The import path and summary of each command, so that ``seatrial --help`` need not import any."""
 
 
 @cache
 def _commands() -> dict[str, tuple[str, str]]:
-    from importlib.metadata import entry_points  # noqa: PLC0415  # slow to load: only for what is not found here
+    from importlib.metadata import entry_points  # noqa: PLC0415  # slow to import
 
     modules = [import_module(point.value) for point in entry_points(group="seatrial.commands")]
-    return dict(COMMANDS) | {name: told for module in modules for name, told in module.COMMANDS.items()}
+    return dict(COMMANDS) | {name: entry for module in modules for name, entry in module.COMMANDS.items()}
 
 
 class Commands(click.Group):
     """A group whose commands are loaded when they are used."""
+
+    context_class = ExamplesContext
 
     def list_commands(self, ctx: click.Context) -> list[str]:  # noqa: ARG002  # click's own signature
         return list(_commands())
@@ -56,16 +59,17 @@ class Commands(click.Group):
             raise unknown("command", cmd_name, known, "seatrial --help")
         module, _, name = known[cmd_name][0].partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
+        command.context_class = ExamplesContext
         return command
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # as above
-        with formatter.section("Commands"):
-            formatter.write_dl([(name, short) for name, (_, short) in _commands().items()])
+        rows = {name: (name, summary) for name, (_, summary) in _commands().items()}
+        write_sections(formatter, "commands", rows)
 
 
-def _print_version(ctx: click.Context, _: click.Parameter, is_asked: bool) -> None:  # noqa: FBT001  # click's signature
-    if is_asked and not ctx.resilient_parsing:
-        from seatrial.checker.search.folder import version  # noqa: PLC0415  # as above
+def _print_version(ctx: click.Context, _: click.Parameter, requested: bool) -> None:  # noqa: FBT001  # click's signature
+    if requested and not ctx.resilient_parsing:
+        from seatrial.checker.search.folder import version  # noqa: PLC0415  # slow to import
 
         click.echo(f"seatrial, version {version()}")
         ctx.exit()
@@ -81,11 +85,14 @@ def _print_version(ctx: click.Context, _: click.Parameter, is_asked: bool) -> No
     help="Show the version and exit.",
 )
 def seatrial() -> None:
-    """Check replicated systems: search small ones, fuzz large ones, prove what holds for all."""
+    """A model checker, fuzzer and prover for distributed protocols.
+
+    Run `seatrial COMMAND --help` for a command's options and examples.
+    """
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """Run the command line and exit with its code; what is wrong with its usage is one sentence."""
+    """Run the command line and exit. Usage errors are printed as one line, without a traceback."""
     configure_streams()
     code = WRONG_USAGE
     try:
@@ -102,10 +109,10 @@ def main(arguments: Sequence[str] | None = None) -> None:
         complain("INCOMPLETE: out of memory; use smaller bounds")
         code = INCOMPLETE
     except BaseException as error:  # a model must not choose the exit code with SystemExit
-        from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # only where something is wrong
+        from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # slow to import
 
-        said = refusal(error) if isinstance(error, click.ClickException) else blamed(error)
-        if said is None:  # the checker's own: whoever mends it wants all of it
+        message = refusal(error) if isinstance(error, click.ClickException) else blamed(error)
+        if message is None:  # a bug in seatrial: keep the traceback
             raise
-        complain(said)
+        complain(message)
     sys.exit(code)

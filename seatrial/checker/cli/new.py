@@ -1,4 +1,4 @@
-"""The command ``new``: a small system and its test, as a start for one's own."""
+"""``seatrial new``: copy an example model and generate tests for it."""
 
 import re
 from importlib import import_module
@@ -16,7 +16,7 @@ from seatrial.checker.cli.screen import say
 from seatrial.core.catalogue import examples
 from seatrial.core.errors import WrongUsage, unknown
 
-TEST = '''"""Tests of {name}: all must hold, and each mutant violate what it is there for."""
+TEST = '''"""Check that {name} is correct, and that each mutant violates its target property."""
 
 import pytest
 from {name} import MUTANTS, {name}
@@ -24,16 +24,16 @@ from {name} import MUTANTS, {name}
 from seatrial import Fuzz, check
 
 
-def test_it_holds():
+def test_properties_hold():
     check({name})
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)
-def test_a_mutant_is_found(mutant):
+def test_mutant_is_detected(mutant):
     check({name}, mutant=mutant, violates=MUTANTS[mutant])
 
 
-class TestAtRandom(Fuzz):
+class TestFuzz(Fuzz):
     scenario = {name}
 '''
 
@@ -48,9 +48,9 @@ class _Command(click.Command):
 
 @click.command(cls=_Command)
 @click.argument("name")
-@click.option("--like", required=True, metavar="SYSTEM", help="the system to start from, as listed below")
+@click.option("--like", required=True, metavar="SYSTEM", help="The example to copy, from the list below.")
 def new(name: str, like: str) -> int:
-    """Write a small system into NAME.py in this folder, and its test into test_NAME.py."""
+    """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
     if like not in examples():
         raise unknown("system to start from", like, examples(), "seatrial new --help")
     name, old = name.replace("-", "_"), like.replace("-", "_")
@@ -64,11 +64,11 @@ def new(name: str, like: str) -> int:
     }
     for file in files:
         if file.exists():
-            raise WrongUsage(f"{file} is there already, and nothing was written (expected another name)")
+            raise WrongUsage(f"{file} already exists, so nothing was written; choose another name")
     for file, text in files.items():
         write_text(file, text)
     say(
-        f"{' and '.join(map(str, files))} are written. Go on with\n"
+        f"Created {' and '.join(map(str, files))}. Next, run:\n"
         f"  seatrial check {name}:{name}\n  pytest test_{name}.py"
     )
     return 0
@@ -79,14 +79,14 @@ def _module(example: str) -> ModuleType:
 
 
 def _check_name(name: str, taken: set[str]) -> None:
-    """Raise WrongUsage for what can be no name of a module and of its scenario."""
+    """Raise WrongUsage unless `name` can be used for both a new module and its scenario."""
     if not name.isidentifier() or iskeyword(name):
         raise WrongUsage(
-            f"invalid NAME: {name!r} (expected letters, digits and underscores, such as my_lock)"
+            f"invalid NAME: {name!r}; use a Python identifier, such as my_lock"
         )
     if name in taken:
-        raise WrongUsage(f"the system has a {name} of its own (expected another name)")
+        raise WrongUsage(f"the example already uses the name {name}; choose another name")
     if not Path(f"{name}.py").exists() and find_spec(name) is not None:
         raise WrongUsage(
-            f"there is a module {name} already, which Python may load instead (expected another name)"
+            f"a module named {name} already exists and could shadow yours; choose another name"
         )

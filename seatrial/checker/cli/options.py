@@ -1,4 +1,4 @@
-"""The options that commands share: what their values may be, and those of the scenarios' parameters."""
+"""Shared command-line options and value types, and options generated from a scenario's parameters."""
 
 import os
 from collections.abc import Callable
@@ -31,35 +31,35 @@ Command = Callable[..., Any]
 
 
 class Value(click.ParamType[T]):
-    """What `read` makes of the text that was typed. It returns None or raises for what is not `expected`."""
+    """An option type parsed by `read`, which returns None or raises if the text is invalid."""
 
     def __init__(self, name: str, read: Callable[[str], T | None], expected: str) -> None:
         self.name, self.read, self.expected = name, read, expected
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> T:  # noqa: ARG002  # click's signature
         try:
-            found = self.read(value)
+            parsed = self.read(value)
         except (ValueError, ArithmeticError):
-            found = None
-        if found is None:
+            parsed = None
+        if parsed is None:
             option = param.opts[-1] if param else self.name
-            raise WrongUsage(f"invalid {option}: {value} (expected {self.expected})")
-        return found
+            raise WrongUsage(f"invalid {option}: {value}; use {self.expected}")
+        return parsed
 
 
-def _number(parse: Callable[[str], float], most: float = inf) -> Callable[[str], float | None]:
-    """Return what reads a number above zero, and up to `most`."""
+def _number(parse: Callable[[str], float], maximum: float = inf) -> Callable[[str], float | None]:
+    """Return a parser for finite numbers with ``0 < number <= maximum``."""
 
     def read(text: str) -> float | None:
         number = parse(str(text))
-        return number if 0 < number <= most and number < inf else None
+        return number if 0 < number <= maximum and number < inf else None
 
     return read
 
 
 def _weight(text: str) -> tuple[str, float] | None:
     kind, _, number = text.partition("=")
-    return (kind, float(number)) if 0 <= float(number) <= MOST_WEIGHT else None
+    return (kind, float(number)) if 0 <= float(number) <= MAX_WEIGHT else None
 
 
 def _workers(text: str) -> float | None:
@@ -73,8 +73,8 @@ def _probability(text: str) -> Fraction | None:
     return value if 0 <= value <= 1 else None
 
 
-MOST_WEIGHT = 1_000_000
-"""So large that a kind with it is taken nearly always, and so small that the sum of all is a number."""
+MAX_WEIGHT = 1_000_000
+"""Large enough to dominate the other weights, and small enough that their sum cannot overflow."""
 
 COUNT = Value("N", _number(parse_integer), "an integer ≥ 1")
 RUNS = Value("N", _number(parse_integer, 100_000_000), "an integer from 1 to 100,000,000")
@@ -83,17 +83,17 @@ STEPS = Value("N", _number(parse_integer, 10_000_000), "an integer from 1 to 10,
 SECONDS = Value("SECONDS", _number(parse_seconds), "a number of seconds > 0, or a duration such as 10m")
 MEMORY = Value("SIZE", _number(parse_mebibytes), "a number of MiB > 0, or a size such as 4G")
 WORKERS = Value("N|auto", _workers, "an integer from 1 to 64, or auto")
-WEIGHT = Value("KIND=X", _weight, f"KIND=X, with X from 0 to {MOST_WEIGHT:,}")
-PROBABILITY = Value("P", _probability, "a number from 0 to 1, as 0.99 or 99/100")
+WEIGHT = Value("KIND=X", _weight, f"KIND=X, with X from 0 to {MAX_WEIGHT:,}")
+PROBABILITY = Value("P", _probability, "a number from 0 to 1, such as 0.99 or 99/100")
 LATE = click.IntRange(min=0, max=8)
 SEED = click.IntRange(min=0, max=2**63 - 1)
 FORMATS = click.Choice(["text", "json"], case_sensitive=False)
 TRACE_FORMATS = click.Choice(["text", "json", *FORMS], case_sensitive=False)
-"""How a trace can be shown, and so whatever ends in one."""
+"""The formats of commands that can produce a trace."""
 
 
 class Output(click.ParamType[Path]):
-    """A file to write to, or a folder: one that cannot be written is refused before any search."""
+    """An output file or directory, checked for write access before any search starts."""
 
     name = "FILE"
 
@@ -107,24 +107,24 @@ class Output(click.ParamType[Path]):
         """Return the path given for an option. Raises WrongUsage if it cannot be written."""
         parent = path.absolute().parent
         is_device = path.exists() and not path.is_file() and not path.is_dir()
-        wrong = None
+        problem = None
         if path.exists() and path.is_dir() is not self.is_folder:
-            wrong = f"expected a {'folder' if self.is_folder else 'file'}"
+            problem = "it is not a directory" if self.is_folder else "it is a directory; give a file name"
         elif path.suffix.lower() != self.suffix and self.suffix and not is_device:
-            wrong = f"expected a file that ends in {self.suffix}"
+            problem = f"the file name must end in {self.suffix}"
         elif not parent.is_dir():
-            wrong = f"there is no folder {path.parent}"
+            problem = f"the directory {path.parent} does not exist"
         elif not os.access(path if path.exists() else parent, os.W_OK):
-            wrong = "permission denied"
-        if wrong is not None:
-            raise WrongUsage(f"invalid {option}: {path} ({wrong})")
+            problem = "permission denied"
+        if problem is not None:
+            raise WrongUsage(f"invalid {option}: {path} ({problem})")
         return path
 
 
-def _have_imported(context: click.Context, option: click.Parameter, modules: tuple[str, ...]) -> None:  # noqa: ARG001  # click's signature
+def _import_modules(context: click.Context, option: click.Parameter, modules: tuple[str, ...]) -> None:  # noqa: ARG001  # click's signature
     loaded: dict[str, object] = {}
-    for typed in modules:
-        module = load_module(typed, typed)
+    for reference in modules:
+        module = load_module(reference, reference)
         if loaded.setdefault(module.__name__, module) is not module:
             raise WrongUsage(
                 f"--import names two modules called {module.__name__}, and a trace cannot tell them apart; "
@@ -136,41 +136,36 @@ trace_modules = click.option(
     "--import",
     multiple=True,
     metavar="MODULE",
-    callback=_have_imported,
+    callback=_import_modules,
     expose_value=False,
-    help="import this module or .py file, which the trace needs; this runs its code; may be repeated",
+    help="Import a module or .py file that the trace needs. This runs its code. Repeatable.",
 )
-"""The option of whatever reads a trace: a trace alone has nothing imported."""
+"""For commands that read traces. A trace file never triggers an import by itself."""
 
 trace_drivers = click.option(
     "--driver",
     "drivers",
     multiple=True,
     metavar="COMMAND",
-    help="allow the trace to run exactly this driver command; may be repeated",
+    help="Allow the trace to run exactly this driver command. Repeatable.",
 )
 
 
 def report_options(forms: click.Choice[str] = TRACE_FORMATS) -> Callable[[Command], Command]:
-    """Return what gives a command the options that say what becomes of its report, and of a trace in it."""
-    only = "; all but text and json show only its trace" if forms is TRACE_FORMATS else ""
-
-    def give(command: Command) -> Command:
-        command = click.option(
-            "-o",
-            "--output",
-            type=Output(),
-            help="write the report to this file, in --format or else as JSON, and print the text",
-        )(command)
-        return click.option("--format", "form", type=forms, help=f"how to print the report [text]{only}")(
-            command
-        )
-
-    return give
+    """Return a decorator that adds ``--format`` and ``--output``."""
+    note = " Formats other than text and json contain only the trace." if forms is TRACE_FORMATS else ""
+    format_option = click.option("--format", "form", type=forms, help=f"Output format.{note} [default: text]")
+    output_option = click.option(
+        "-o",
+        "--output",
+        type=Output(),
+        help="Save the report to FILE (as JSON unless --format is given), and print it as text.",
+    )
+    return lambda command: format_option(output_option(command))
 
 
 class _Language(click.Choice[str]):
-    """A language by its tag; Traditional Chinese also as ``zh``, ``zh-tw`` or ``zh_TW``."""
+    """A language tag. Accepts ``zh``, ``zh-tw`` and ``zh_TW`` for Traditional Chinese."""
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:
         is_chinese = value.lower().replace("_", "-") in {"zh", "zh-tw"}
@@ -178,25 +173,26 @@ class _Language(click.Choice[str]):
 
 
 language_option = click.option(
-    "--lang", "language", type=_Language(LANGUAGES), help="the language to tell it in [en]"
+    "--lang", "language", type=_Language(LANGUAGES), help="Output language. [default: en]"
 )
 
 mutant_option = click.option(
     "--mutant",
     metavar="NAME",
     callback=lambda _context, _option, name: name and reference_name(name),
-    help="with this mistake: a name, or my_module:MyMutant; the default parameters are then those that "
-    "suffice to show it",
+    help="Inject a bug: a built-in mutant, or my_module:MyMutant. A built-in mutant also sets "
+    "default parameters that expose it.",
 )
 
 
 def case_options(command: Command) -> Command:
-    """Give a command the options that say which mutant and which property it is about."""
+    """Add ``--mutant`` and ``--property``."""
     command = click.option(
         "--property",
-        "stated",
+        "property_name",
         metavar="NAME",
-        help="check only this property; for a witness, show the shortest run that reaches it",
+        help="Check only this property. For a witness (a reachability property), `check` shows the shortest "
+        "run that reaches it.",
     )(command)
     return mutant_option(command)
 
@@ -205,11 +201,11 @@ never_option = click.option(
     "--never",
     multiple=True,
     metavar="NAME",
-    help="a witness, property or kind of action that is expected not to occur; may be repeated",
+    help="Allow this witness, property or action kind never to occur. Repeatable.",
 )
 
 
-# The parameters of scenarios
+# Scenario parameters
 
 
 def _setting(text: str) -> tuple[str, str] | None:
@@ -222,7 +218,7 @@ SET = click.Option(
     ["--set", "settings"],
     type=Value("NAME=N", _setting, "NAME=N"),
     multiple=True,
-    help="give any parameter of SCENARIO, also one that has the name of another option",
+    help="Set a scenario parameter, even one whose name clashes with an option.",
 )
 
 
@@ -230,61 +226,62 @@ REAL = (
     click.Option(
         ["--real"],
         metavar="NAME",
-        help="put real code in the place of the model: SCENARIO@NAME; or 'a command' that starts a driver",
+        help="Run a real implementation instead of the model. NAME is a built-in driver, or a quoted command "
+        "that starts one. Same as SCENARIO@NAME.",
     ),
     click.Option(
-        ["--real-version"], metavar="VERSION", help="with --real, which version: SCENARIO@NAME-VERSION"
+        ["--real-version"], metavar="VERSION", help="Version for --real. Same as SCENARIO@NAME-VERSION."
     ),
 )
 
 
 def _on_real_code(scenario: str, real: str | None, version: str | None) -> str:
-    """Return the name of a scenario on real code, if some is asked for."""
+    """Combine a scenario name with ``--real`` and ``--real-version`` into ``scenario@real-version``."""
     if real is None:
         if version is not None:
-            raise WrongUsage(f"invalid --real-version: {version} (expected --real before it)")
+            raise WrongUsage(f"--real-version {version} requires --real")
         return scenario
     if "@" in scenario:
-        raise WrongUsage(f"invalid --real: {real} (expected none with {scenario}, which names the code)")
+        raise WrongUsage(f"{scenario} already names an implementation; remove --real {real}")
     if version and is_command(real):
-        raise WrongUsage(f"invalid --real-version: {version} (expected none with a command)")
+        raise WrongUsage(f"a driver command has no versions; remove --real-version {version}")
     return f"{scenario}@{real}" + (f"-{version}" if version else "")
 
 
 class ScenarioCommand(click.Command):
-    """A command on a scenario, whose parameters are options, too.
+    """A command that takes a scenario and accepts the scenario's parameters as options.
 
-    It is called with the name of the `scenario`, and with `given`: the parameters that were given, by name.
+    The callback receives the name as `scenario`, and the explicitly set parameters as the dict `given`.
     """
 
     def get_params(self, ctx: click.Context) -> list[click.Parameter]:
         """Return the options of the command, and those of its scenario as soon as that is known."""
-        # Hidden, as the help has them apart; a shell completes them.
-        own = [
-            click.Option([one.option, _key(one)], hidden=not ctx.resilient_parsing)
-            for one in _parameters(ctx)
-            if not one.option.startswith("--set ")
+        # Hidden because format_epilog lists them, but visible to shell completion.
+        scenario_options = [
+            click.Option([parameter.option, _key(parameter)], hidden=not ctx.resilient_parsing)
+            for parameter in _parameters(ctx)
+            if not parameter.option.startswith("--set ")
         ]
         *options, usage = super().get_params(ctx)
-        return [SCENARIO, *options, *REAL, SET, usage, *own]
+        return [SCENARIO, *options, *REAL, SET, usage, *scenario_options]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        """Read the words twice: for the name of the scenario, and with the options that it brings."""
+        """Parse twice: first to find the scenario, then with its parameters added as options."""
         parser = self.make_parser(ctx)
         parser.ignore_unknown_options = True
-        found, more, _ = parser.parse_args([*args])
-        words = [word for word in (found.get("scenario"), *more) if isinstance(word, str)]
-        typed = _scenario_word(words)
-        if typed is not None:
-            name = _on_real_code(scenario_name(typed), found.get("real"), found.get("real_version"))
+        parsed, extra, _ = parser.parse_args([*args])
+        words = [word for word in (parsed.get("scenario"), *extra) if isinstance(word, str)]
+        reference = _scenario_word(words)
+        if reference is not None:
+            name = _on_real_code(scenario_name(reference), parsed.get("real"), parsed.get("real_version"))
             ctx.obj = evolve(find_scenario(name), name=name)
-        rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), typed))
+        rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
         if ctx.params.get("scenario"):
             ctx.params["scenario"] = _on_real_code(scenario_name(ctx.params["scenario"]), *real)
-        given = {one.name: ctx.params.pop(_key(one), None) for one in _parameters(ctx)}
+        given = {parameter.name: ctx.params.pop(_key(parameter), None) for parameter in _parameters(ctx)}
         given |= dict(ctx.params.pop("settings", ()))
-        texts = {one.name for one in _parameters(ctx) if one.metavar != "N"}
+        texts = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
         for parameter in _parameters(ctx):
             if parameter.is_switch and (text := given[parameter.name]):
                 given[parameter.name] = _BOOLEANS.get(text.lower(), text)
@@ -297,11 +294,11 @@ class ScenarioCommand(click.Command):
         """Write the parameters of the scenario with their defaults, or how to see them."""
         if ctx.obj is None:
             formatter.write_paragraph()
-            formatter.write_text(f"{ctx.command_path} SCENARIO --help shows the parameters of SCENARIO, too.")
+            formatter.write_text(f"Run `{ctx.command_path} SCENARIO --help` for the scenario's parameters.")
         elif ctx.obj.parameters:
             defaults = ctx.obj.shown(ctx.obj.complete({}))
             with formatter.section(f"Parameters of {ctx.obj.name}"):
-                formatter.write_dl([_explained(one, defaults[one.name]) for one in ctx.obj.parameters])
+                formatter.write_dl([_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters])
 
 
 _BOOLEANS = dict.fromkeys(("true", "yes", "on"), "1") | dict.fromkeys(("false", "no", "off"), "0")
@@ -342,13 +339,13 @@ def _key(parameter: Parameter) -> str:
     return f"given_{parameter.name.replace('-', '_')}"
 
 
-def _explained(parameter: Parameter, default: int | str | None) -> tuple[str, str]:
-    """Return how a parameter is given, and what it means."""
-    between = "=" if parameter.option.startswith("--set ") else " "
-    told = f"{parameter.sentence}; {parameter.range} [{'none' if default is None else default}]"
-    if parameter.is_switch and between == " ":
-        return f"{parameter.option} [N] / --no-{parameter.name}", told
-    return f"{parameter.option}{between}{parameter.metavar}", told
+def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str]:
+    """Return the usage and the description of a parameter, for ``--help``."""
+    separator = "=" if parameter.option.startswith("--set ") else " "
+    description = f"{parameter.sentence}; {parameter.range} [{'none' if default is None else default}]"
+    if parameter.is_switch and separator == " ":
+        return f"{parameter.option} [N] / --no-{parameter.name}", description
+    return f"{parameter.option}{separator}{parameter.metavar}", description
 
 
 def _value(text: str) -> int | str | None:

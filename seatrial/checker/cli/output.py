@@ -1,4 +1,4 @@
-"""What becomes of a report: it is printed in a form, or its trace is, and written to a file."""
+"""Print a report in the requested format, and save it to a file."""
 
 import json
 import os
@@ -33,69 +33,74 @@ def publish(
     claim: "Caption | None" = None,
     is_document: bool = False,
 ) -> int:
-    """Print a report in a form, or else its `text`, which may tell its trace; with a file, print the text.
+    """Print a report or, with `output`, save it and print its text version.
 
-    The file has the report in the form, or else as JSON. In a form of a trace, which is one of
-    `seatrial.checker.render.FORMS`, there is only that; a page opens in the `language`, and begins
-    with the `claim` that the trace decides. With `is_document`, the `text` is a file format, too: it is
-    printed as UTF-8 when redirected.
+    Args:
+        report: The report as JSON.
+        text: Renders the report as text, given the annotations of its trace.
+        form: The ``--format`` value. Defaults to text on the screen and JSON in a file.
+        output: The ``--output`` path.
+        trace: The report's trace. The formats in `FORMS` contain nothing else.
+        language: The initial language of an HTML page.
+        claim: The claim that the trace supports or refutes, shown at the top of an HTML page.
+        is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
 
-    Returns the exit code of a command that has no verdict: 2 if something could not be written. A verdict
-    stays what it is.
+    Returns:
+        0, or 2 if writing failed. Commands that have a verdict exit with the verdict's code instead.
     """
 
-    def made(form: str, *, is_file: bool) -> str | None:
+    def render(form: str, *, is_file: bool) -> str | None:
         if form == "json":
             return json.dumps(report, indent=2, ensure_ascii=False) if is_file else dump(report)
         if form not in FORMS:
             return text(None if trace is None else _narrative(trace))
         if trace is None:
             return None
-        # The formats are loaded only where there is something to show.
+        # Imported late to keep start-up fast.
         from seatrial.checker.render.formats import shown  # noqa: PLC0415
         from seatrial.checker.trace.replay import replay  # noqa: PLC0415
 
         return shown(replay(trace), form, language, claim)
 
-    on_screen = made("text" if output else form or "text", is_file=False)
+    on_screen = render("text" if output else form or "text", is_file=False)
     is_written = on_screen is None or say(
         on_screen, is_document=output is None and (is_document or form in FORMS)
     )
-    in_file = made(form or "json", is_file=True) if output else on_screen
+    in_file = render(form or "json", is_file=True) if output else on_screen
     if in_file is None:
         complain(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
     elif output:
         is_written &= save(output, f"{in_file}\n")
         if is_written:
-            say(f"\nThe report is in {output}{_again(output, trace) if form in {None, 'json'} else ''}")
+            say(f"\nThe report is in {output}{_replay_hint(output, trace) if form in {None, 'json'} else ''}")
     return 0 if is_written else WRONG_USAGE
 
 
-def _again(output: Path, trace: Trace | None) -> str:
-    """Return how to run a trace again that is in a file."""
+def _replay_hint(output: Path, trace: Trace | None) -> str:
+    """Return a hint with the command that replays a saved trace."""
     if trace is None:
         return ""
     options = trust_options(trace.scenario, trace.mutant)
-    return f"; to run its trace again: seatrial replay {quote(output.as_posix())}{options}"
+    return f"; to replay its trace: seatrial replay {quote(output.as_posix())}{options}"
 
 
 def _narrative(trace: Trace) -> "Narrative | None":
-    """Return the narrative of a trace; None if it fails, as a description may: the rest is still reported."""
+    """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
     from seatrial.checker.trace.narrator import narrate  # noqa: PLC0415  # as above
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
 
     try:
         return narrate(replay(trace))
     except Exception as error:
-        said = str(error) if isinstance(error, WrongUsage) else blamed(error)
-        if said is None:  # the checker's own
+        message = str(error) if isinstance(error, WrongUsage) else blamed(error)
+        if message is None:  # a bug in seatrial
             raise
-        complain(f"no more is told of the trace than its steps: {said}")
+        complain(f"the trace is shown without explanations: {message}")
         return None
 
 
 def save(path: Path, text: str) -> bool:
-    """Write a text to a file. If that fails, say so and return False: what was found is not lost with it."""
+    """Write a file. On failure, print the error and return False, so that the verdict is not lost."""
     try:
         write_text(path, text)
     except WrongUsage as error:
@@ -105,11 +110,11 @@ def save(path: Path, text: str) -> bool:
 
 
 def write_text(path: Path, text: str) -> None:
-    """Write a text to a file: all of it, or what was there before stays."""
-    # A device, a pipe or a link (/dev/stdout is one) stays what it is.
-    stays = path.is_symlink() or (path.exists() and not path.is_file())
+    """Write a file, atomically where possible. Raises WrongUsage on failure."""
+    # Renaming over a device, pipe or symlink (such as /dev/stdout) would replace it.
+    in_place = path.is_symlink() or (path.exists() and not path.is_file())
     try:
-        if stays or not os.access(path.parent, os.W_OK):
+        if in_place or not os.access(path.parent, os.W_OK):
             path.write_text(text, encoding="utf-8")
         else:
             _replace(path, text)
@@ -118,13 +123,13 @@ def write_text(path: Path, text: str) -> None:
 
 
 def _replace(path: Path, text: str) -> None:
-    """Put a file with this text in the place of another, if any, whose permissions it takes over."""
-    beside = path.with_name(f".{path.name}.{os.getpid()}")
+    """Replace a file atomically, preserving its permissions."""
+    temporary = path.with_name(f".{path.name}.{os.getpid()}")
     try:
-        beside.write_text(text, encoding="utf-8", newline="\n")
+        temporary.write_text(text, encoding="utf-8", newline="\n")
         if path.exists():
-            shutil.copymode(path, beside)
-        beside.replace(path)
+            shutil.copymode(path, temporary)
+        temporary.replace(path)
     except BaseException:
-        beside.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
         raise

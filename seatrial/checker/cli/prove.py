@@ -1,4 +1,4 @@
-"""The commands ``prove``, ``table`` and ``topology``: what holds for every number of members."""
+"""``seatrial prove``, ``seatrial table`` and ``seatrial topology``."""
 
 from fractions import Fraction
 from pathlib import Path
@@ -40,12 +40,12 @@ from seatrial.core.lemma import Induction, Lemma
 @click.option(
     "--mutant",
     metavar="MUTANT",
-    help="hold this mutant of the protocol, or my_module:Class, against the proof",
+    help="Compare a mutant (a name or my_module:Class) with the proof.",
 )
 @click.option(
     "--trace",
     type=click.Path(path_type=Path),
-    help="say from which step on this run of a mutant leaves the proof",
+    help="Find the first step of a mutant's trace that the proof does not allow.",
 )
 @trace_modules
 @trace_drivers
@@ -59,50 +59,50 @@ def prove(
     *,
     drivers: tuple[str, ...],
 ) -> int:
-    """Prove NAME, a lemma or a protocol, or all that there are; or show the counterexample.
+    """Prove the lemma or protocol NAME, or show a counterexample. Without NAME, run all proofs.
 
-    A lemma holds for every number of members; that a protocol is safe, for runs of every length, too. A
-    mutant is never proved: it is compared with the proof within bounds.
+    Proofs cover every cluster size, and protocol proofs also cover runs of any length. A mutant is never
+    proved: it is only compared with the proof, within bounds.
 
-    Exit codes: 0 proved, and each lemma as expected; 12 not; 20 incomplete: the prover found no answer, or a
-    mutant does not differ from the proof within the bounds; 2 wrong usage.
+    Exit codes: 0 every result is as expected; 12 a proof failed; 20 Z3 gave no answer, or the mutant matches
+    the proof within the bounds; 2 invalid usage.
     """
     if name is not None and ":" in name:
-        known = ", ".join(one.name for one in inductions())
+        known = ", ".join(goal.name for goal in inductions())
         raise WrongUsage(
-            f"{name}: a system of your own cannot be proved, only checked: seatrial check {name} (expected "
-            f"{known}, or a lemma of seatrial list)"
+            f"only {known} and the lemmas in seatrial list can be proved; "
+            f"for your own system, run seatrial check {name}"
         )
     if mutant is not None and trace is not None:
-        raise WrongUsage("--mutant and --trace: a trace names its mutant (expected one of them)")
+        raise WrongUsage("--mutant cannot be combined with --trace, which names its own mutant; remove one")
     if mutant or trace:
         induction = _induction(name)
-        judged = (
+        comparison = (
             judge_run(induction, replay(trace, driver=drivers))
             if trace
             else judge_mutant(induction, str(mutant))
         )
-        publish(judged_json(judged), lambda _: render_judged(judged), form, output)
-        return exit_code(is_wrong=judged.departure is not None, is_open=True)
-    asked = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)
-    proofs = [run_proof(one) for one in asked if isinstance(one, Lemma)]
-    proved = [prove_induction(one) for one in asked if isinstance(one, Induction)]
-    shown = [*map(render_proof, proofs), *([render_summary(proofs)] if proofs else [])]
-    text = "\n\n".join([*shown, *map(render_induction, proved)])
-    report = {**proofs_json(proofs), "inductions": list(map(induction_json, proved))}
+        publish(judged_json(comparison), lambda _: render_judged(comparison), form, output)
+        return exit_code(is_wrong=comparison.departure is not None, is_open=True)
+    goals = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)
+    proofs = [run_proof(goal) for goal in goals if isinstance(goal, Lemma)]
+    results = [prove_induction(goal) for goal in goals if isinstance(goal, Induction)]
+    sections = [*map(render_proof, proofs), *([render_summary(proofs)] if proofs else [])]
+    text = "\n\n".join([*sections, *map(render_induction, results)])
+    report = {**proofs_json(proofs), "inductions": list(map(induction_json, results))}
     publish(report, lambda _: text, form, output)
     return exit_code(
         is_wrong=any(not proof.as_expected and proof.outcome is not Outcome.UNKNOWN for proof in proofs)
-        or any(Answer.REFUTED in one.left for one in proved),
+        or any(Answer.REFUTED in result.left for result in results),
         is_open=any(proof.outcome is Outcome.UNKNOWN for proof in proofs)
-        or any(Answer.UNKNOWN in one.left for one in proved),
+        or any(Answer.UNKNOWN in result.left for result in results),
     )
 
 
 def _induction(name: str | None) -> Induction:
     if name is None:
-        known = ", ".join(one.name for one in inductions())
-        raise WrongUsage(f"--mutant and --trace are about one proof (expected its name: {known})")
+        known = ", ".join(induction.name for induction in inductions())
+        raise WrongUsage(f"--mutant and --trace require the name of a proof; add one of: {known}")
     return find_induction(name)
 
 
@@ -110,13 +110,13 @@ def _induction(name: str | None) -> Induction:
 @click.argument("name")
 @report_options(FORMATS)
 def table_command(name: str, form: str | None, output: Path | None) -> int:
-    """Print the table NAME. Each row is proved, and where the table says so, confirmed by a search.
+    """Print the fault-tolerance table NAME, proving each row with Z3.
 
-    The searches of a large table take a minute or more.
+    Some rows are also confirmed by a search, which can take a minute or more.
     """
     table = find_table(name)
-    with progress_of(len(table.rows), words_of_search) as about:
-        rows = list(confirm(table, about=about))
+    with progress_of(len(table.rows), words_of_search) as on_row:
+        rows = list(confirm(table, about=on_row))
     publish(table_json(table, rows), lambda _: render_table(table, rows), form, output)
     return exit_code(
         is_wrong=any(len(row.mismatches) > row.unsettled for row in rows),
@@ -130,10 +130,10 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     "up",
     type=PROBABILITY,
     default="0.99",
-    help="the probability that a host is up: 0.99, or 99/100 [0.99]",
+    help="Probability that a host is up, such as 0.99 or 99/100. [default: 0.99]",
 )
 @report_options(FORMATS)
 def topology_command(up: Fraction, form: str | None, output: Path | None) -> int:
-    """Print what each topology of a cluster costs, tolerates, and how available it is."""
+    """Compare the cost, fault tolerance and availability of cluster topologies."""
     survey = find_survey("topology")
     return publish(survey_json(survey, up), lambda _: render_survey(survey, up), form, output)

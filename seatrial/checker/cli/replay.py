@@ -1,4 +1,4 @@
-"""The commands ``replay``, ``show`` and ``cite``: a trace, run again."""
+"""``seatrial replay``, ``seatrial show`` and ``seatrial cite``: the commands that read a trace."""
 
 from pathlib import Path
 
@@ -15,6 +15,7 @@ from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, holds, replay, try_on
 from seatrial.core.encoding import Json
+from seatrial.core.plural import plural
 
 
 @click.command("replay")
@@ -22,9 +23,9 @@ from seatrial.core.encoding import Json
 @click.option(
     "--real",
     metavar="NAME",
-    help="take its steps on real code: a name or 'a command', as for seatrial check",
+    help="Replay the steps on a real implementation: a built-in driver or a quoted command.",
 )
-@click.option("--play", "plays", is_flag=True, help="open a page on which you go on from any of its steps")
+@click.option("--play", "plays", is_flag=True, help="Open the trace in a browser, to continue from any step.")
 @trace_modules
 @trace_drivers
 @report_options(FORMATS)
@@ -37,72 +38,75 @@ def replay_command(
     *,
     plays: bool,
 ) -> int:
-    """Run TRACE, a file or a cited id, again: is the violation still there?"""
-    again = replay(trace, driver=(*drivers, real) if real else drivers)
+    """Check whether TRACE, a file or a trace id, still reproduces its violation.
+
+    Exits with the code that `seatrial check` gave if it does, and with 0 if the violation is gone.
+    """
+    replayed = replay(trace, driver=(*drivers, real) if real else drivers)
     if plays:
-        return _play(again)
+        return _play(replayed)
     if real is not None:
-        return _on_real_code(again, f"{again.trace.scenario.partition('@')[0]}@{real}", form, output)
-    publish(_report(again), lambda _: f"{again.trace.id}: {_told(again)}.", form, output)
-    return _exit_code(again)
+        return _on_real_code(replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output)
+    publish(_report(replayed), lambda _: f"{replayed.trace.id}: {_describe(replayed)}.", form, output)
+    return _exit_code(replayed)
 
 
-def _exit_code(again: Replay) -> int:
-    there = again.finding is not None
-    if again.is_witness:
-        return exit_code(is_wrong=not there, is_open=False)
-    if not there:
+def _exit_code(replayed: Replay) -> int:
+    reproduced = replayed.finding is not None
+    if replayed.is_witness:
+        return exit_code(is_wrong=not reproduced, is_open=False)
+    if not reproduced:
         return 0
-    if again.undetermined:
+    if replayed.undetermined:
         return Verdict.UNDETERMINED.exit_code
-    if again.trace.loop is not None:
+    if replayed.trace.loop is not None:
         return LIVENESS_VIOLATED
-    return (Verdict.DEADLOCK if again.trace.property == DEADLOCK else Verdict.VIOLATED).exit_code
+    return (Verdict.DEADLOCK if replayed.trace.property == DEADLOCK else Verdict.VIOLATED).exit_code
 
 
-def _play(again: Replay) -> int:
-    """Open the page to play with, at the end of the run, until Ctrl-C."""
+def _play(replayed: Replay) -> int:
+    """Serve the interactive page, positioned at the end of the trace, until Ctrl-C."""
     from seatrial.checker.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
     from seatrial.checker.render.html.play import LivePage, run_in_address  # noqa: PLC0415
 
-    case = make_case(again.trace.scenario, again.trace.parameters, again.trace.mutant)
-    serve(LivePage(case), f"#0/{run_in_address(again)}")
+    case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
+    serve(LivePage(case), f"#0/{run_in_address(replayed)}")
     return 0
 
 
-def _on_real_code(again: Replay, name: str, form: str | None, output: Path | None) -> int:
-    """Say how far real code goes the way of a model's run, and whether it violates the same property."""
-    refused, finding = try_on(name, again.trace)
-    if refused is not None:
-        told = f"differs: step {refused} is not possible there ({again.run[refused - 1]})"
+def _on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
+    """Replay a model's trace on a real implementation, and report whether it behaves the same."""
+    rejected_step, message = try_on(name, replayed.trace)
+    if rejected_step is not None:
+        outcome = f"differs: step {rejected_step} is not possible there ({replayed.run[rejected_step - 1]})"
     else:
-        told = f"does the same, and {finding or holds(again.trace.property, again.kind)}"
-    report: Json = {"id": again.trace.id, "scenario": name, "refused": refused, "finding": finding}
-    publish(report, lambda _: f"{again.trace.id}: {name} {told}.", form, output)
-    return 0 if finding is None else Verdict.VIOLATED.exit_code
+        outcome = f"does the same, and {message or holds(replayed.trace.property, replayed.kind)}"
+    report: Json = {"id": replayed.trace.id, "scenario": name, "refused": rejected_step, "finding": message}
+    publish(report, lambda _: f"{replayed.trace.id}: {name} {outcome}.", form, output)
+    return 0 if message is None else Verdict.VIOLATED.exit_code
 
 
-def _report(again: Replay) -> Json:
-    there = again.finding is not None
-    standing = {"reached" if again.is_witness else "violated": there and not again.undetermined}
-    if again.trace.loop is not None or again.undetermined:
-        standing["undetermined"] = again.undetermined
-    gone = {} if there else {"why_gone": _holds(again)}
-    return {"id": again.trace.id, **standing, "finding": again.finding, **gone}
+def _report(replayed: Replay) -> Json:
+    reproduced = replayed.finding is not None
+    status = {"reached" if replayed.is_witness else "violated": reproduced and not replayed.undetermined}
+    if replayed.trace.loop is not None or replayed.undetermined:
+        status["undetermined"] = replayed.undetermined
+    gone = {} if reproduced else {"why_gone": _why_gone(replayed)}
+    return {"id": replayed.trace.id, **status, "finding": replayed.finding, **gone}
 
 
-def _told(again: Replay) -> str:
-    if again.finding is not None:
-        after = f"{again.seen_after} step{'' if again.seen_after == 1 else 's'}"
-        still = "still undetermined" if again.undetermined else "still there"
-        return f"{still} after {after}: {again.finding}"
-    return f"gone: every step is possible, {'and' if again.why_gone is None else 'but'} {_holds(again)}"
+def _describe(replayed: Replay) -> str:
+    if replayed.finding is not None:
+        after = plural(replayed.seen_after, "step")
+        still = "still undetermined" if replayed.undetermined else "still there"
+        return f"{still} after {after}: {replayed.finding}"
+    return f"gone: every step is possible, {'and' if replayed.why_gone is None else 'but'} {_why_gone(replayed)}"
 
 
-def _holds(again: Replay) -> str:
-    if again.why_gone is not None:
-        return again.why_gone
-    return holds(again.trace.property, again.kind)
+def _why_gone(replayed: Replay) -> str:
+    if replayed.why_gone is not None:
+        return replayed.why_gone
+    return holds(replayed.trace.property, replayed.kind)
 
 
 @click.command()
@@ -111,28 +115,22 @@ def _holds(again: Replay) -> str:
 @trace_drivers
 @report_options()
 def show(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
-    """Show TRACE, a file or a cited id, step by step, with the current model.
+    """Print TRACE, a file or a trace id, step by step, using the current model.
 
-    Formats: text; json, the file itself; html, a page to step through; markdown; mermaid, a sequence diagram;
-    dot, a graph for Graphviz; itf, the Informal Trace Format of other checkers; shiviz, a log with vector
-    clocks; pytest, a regression test.
+    Formats: text, json (the trace file), html (an interactive page), markdown, mermaid (a sequence diagram),
+    dot (Graphviz), itf (Informal Trace Format), shiviz (a log with vector clocks), pytest (a regression
+    test).
     """
-    again = replay(trace, driver=drivers)
+    replayed = replay(trace, driver=drivers)
 
     def text(narrative: Narrative | None) -> str:
-        if narrative is not None and again.trace.mutant is not None:
+        if narrative is not None and replayed.trace.mutant is not None:
             from seatrial.checker.proof.mutant import with_departure  # noqa: PLC0415  # loads Z3
 
-            narrative = with_departure(narrative, again)
-        return render_trace(again.trace, again.scenario, narrative)
+            narrative = with_departure(narrative, replayed)
+        return render_trace(replayed.trace, replayed.scenario, narrative)
 
-    return publish(
-        again.trace.as_json(),
-        text,
-        form,
-        output,
-        again.trace,
-    )
+    return publish(replayed.trace.as_json(), text, form, output, replayed.trace)
 
 
 @click.command()
@@ -141,10 +139,10 @@ def show(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path |
 @trace_drivers
 @report_options(FORMATS)
 def cite(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path | None) -> int:
-    """Print how to cite TRACE, a file or a cited id: its id, the command that finds it, text and BibTeX.
+    """Print a citation for TRACE, a file or a trace id, with the command that reproduces it.
 
-    The trace is replayed first. A file that was edited is refused, with the first difference.
+    The trace is replayed first. An edited file is rejected, and the first difference is shown.
     """
-    made = citation_of(load(trace, drivers), trace)
-    text = f"{made.id}\n\n  {made.command}\n\n{made.text}\n\n{made.bibtex}"
-    return publish(asdict(made), lambda _: text, form, output)
+    citation = citation_of(load(trace, drivers), trace)
+    text = f"{citation.id}\n\n  {citation.command}\n\n{citation.text}\n\n{citation.bibtex}"
+    return publish(asdict(citation), lambda _: text, form, output)

@@ -1,4 +1,4 @@
-"""The two screens: what was found goes to the one, how far it is to the other."""
+"""Print results to standard output and progress to standard error."""
 
 import json
 import logging
@@ -16,7 +16,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
 NARROW_EVERY = 10.0
-"""Seconds between two lines of progress where standard error is no terminal."""
+"""Seconds between progress lines when standard error is not a terminal."""
 
 
 def say(text: str, *, is_document: bool = False) -> bool:
@@ -32,24 +32,21 @@ def say(text: str, *, is_document: bool = False) -> bool:
         sys.stdout.write(f"{text}\n")
         sys.stdout.flush()
     except OSError as error:
-        # The exit code shall still say what was found, and Python, which flushes once more as it ends, shall
-        # not complain.
+        # Python flushes again at exit. A second failure would print an error and change the exit code.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        if not isinstance(
-            error, BrokenPipeError
-        ):  # which is no failure: whoever read it (``| head``) has gone
+        if not isinstance(error, BrokenPipeError):  # a closed pipe, as with ``| head``, is not a failure
             complain(f"standard output cannot be written: {error.strerror}")
             return False
     return True
 
 
 def dump(value: Json) -> str:
-    """Return JSON that is the same in every encoding of the screen."""
+    """Serialize to ASCII-only JSON, which is safe in any terminal encoding."""
     return json.dumps(value, indent=2)
 
 
 class _Notices(logging.Handler):
-    """Prints what an engine has to say besides its result."""
+    """Prints the engines' log messages to standard error."""
 
     def emit(self, record: logging.LogRecord) -> None:
         complain(record.getMessage())
@@ -59,7 +56,7 @@ logging.getLogger("seatrial").addHandler(_Notices())
 
 
 def words_of_search(progress: Progress) -> str:
-    """Say how far a search is."""
+    """Format the progress line of a search."""
     rate = progress.states / progress.seconds if progress.seconds else 0
     return (
         f"depth {progress.depth}: {progress.states:,} states ({rate:,.0f}/s), "
@@ -69,9 +66,9 @@ def words_of_search(progress: Progress) -> str:
 
 
 def words_of_walks(progress: Progress) -> str:
-    """Say how far a simulation is: its states are runs, its transitions steps; then it searches calmly."""
+    """Format the progress line of a simulation, where `states` counts runs and `transitions` steps."""
     if not progress.frontier:
-        return f"calm search: {progress.states:,} states, depth {progress.depth}"
+        return f"macro-step search: {progress.states:,} states, depth {progress.depth}"
     rate = progress.transitions / progress.seconds if progress.seconds else 0
     return (
         f"{progress.states:,} of {progress.frontier:,} runs, {progress.transitions:,} steps ({rate:,.0f}/s)"
@@ -79,37 +76,37 @@ def words_of_walks(progress: Progress) -> str:
 
 
 @contextmanager
-def progress_line(words: Callable[[Progress], str] = words_of_search) -> Iterator[Callable[[Progress], None]]:
-    """Show how far something is: a line that renews itself, or now and then a line of its own."""
-    if sys.stderr.isatty():  # and not what rich takes for a terminal where FORCE_COLOR is set
-        from rich.console import Console  # noqa: PLC0415  # it takes a while to load
+def progress_line(formatter: Callable[[Progress], str] = words_of_search) -> Iterator[Callable[[Progress], None]]:
+    """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
+    if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
+        from rich.console import Console  # noqa: PLC0415  # slow to import
 
         with Console(stderr=True).status("starting") as status:
-            yield lambda progress: status.update(words(progress))
+            yield lambda progress: status.update(formatter(progress))
         return
     last = monotonic()
 
-    def tell(progress: Progress) -> None:
+    def on_progress(progress: Progress) -> None:
         nonlocal last
         if monotonic() - last >= NARROW_EVERY:
             last = monotonic()
-            sys.stderr.write(f"{words(progress)}\n")
+            sys.stderr.write(f"{formatter(progress)}\n")
 
-    yield tell
+    yield on_progress
 
 
 About = Callable[[int, str], Callable[[Progress], None]]
 
 
 @contextmanager
-def progress_of(of: int, words: Callable[[Progress], str]) -> Iterator[About]:
-    """Show how far many searches are: which of how many is under way, and how far it is."""
-    now = ""
-    with progress_line(lambda progress: f"{now}: {words(progress)}") as tell:
+def progress_of(total: int, formatter: Callable[[Progress], str]) -> Iterator[About]:
+    """Show progress over several tasks. Yields a function from a task's number and name to its callback."""
+    label = ""
+    with progress_line(lambda progress: f"{label}: {formatter(progress)}") as on_progress:
 
-        def about(number: int, name: str) -> Callable[[Progress], None]:
-            nonlocal now
-            now = f"{name} ({number} of {of})"
-            return tell
+        def start_task(number: int, name: str) -> Callable[[Progress], None]:
+            nonlocal label
+            label = f"{name} ({number} of {total})"
+            return on_progress
 
-        yield about
+        yield start_task

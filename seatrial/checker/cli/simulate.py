@@ -1,4 +1,4 @@
-"""The command ``simulate``: walk through a scenario at random."""
+"""``seatrial simulate``: look for violations with random runs."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -29,33 +29,32 @@ STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
 
 
 @click.command(cls=LimitedCommand)
-@click.option("--runs", type=RUNS, default=10_000, metavar="N", help="number of runs [10000]")
-@click.option(
-    "--steps", type=STEPS, default=200, metavar="N", help="maximum number of actions in a run [200]"
-)
-@click.option("--seed", type=SEED, default=0, metavar="N", help="seed of the random numbers [0]")
+@click.option("--runs", type=RUNS, default=10_000, help="Number of runs. [default: 10000]")
+@click.option("--steps", type=STEPS, default=200, help="Maximum number of steps per run. [default: 200]")
+@click.option("--seed", type=SEED, default=0, metavar="N", help="Random seed. [default: 0]")
 @click.option(
     "--strategy",
     type=click.Choice(STRATEGIES, case_sensitive=False),
     default=STRATEGIES[0],
-    help="kinds [default]: every kind of action is equally likely; uniform: every enabled action is; "
-    "swarm: as uniform, but each run leaves out some kinds; calm: no run, only the search that follows",
+    help="How to choose actions. kinds: each action kind is equally likely. uniform: each enabled action is "
+    "equally likely. swarm: like uniform, but each run omits some kinds. calm: run only the macro-step "
+    "search. [default: kinds]",
 )
 @click.option(
     "--late",
     type=LATE,
     default=1,
     metavar="N",
-    help="then search calmly: whole exchanges, in which messages arrive at once, but for 0 to N of them [1]",
+    help="Let the macro-step search delay up to N messages. [default: 1]",
 )
 @click.option(
-    "--weight", "weights", type=WEIGHT, multiple=True, help="make a kind of action X times as likely"
+    "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."
 )
-@click.option("--time-limit", type=SECONDS, help="stop after this many seconds")
+@click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
 @click.option(
     "--max-memory",
     type=MEMORY,
-    help="stop when the program uses this much memory [up to 75% of usable memory]",
+    help="Stop at this memory use, such as 4G. [default: up to 75% of usable memory]",
 )
 @folder_options
 @never_option
@@ -74,35 +73,37 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     max_memory: int | None,
     never: tuple[str, ...],
     mutant: str | None,
-    stated: str | None,
+    property_name: str | None,
     form: str | None,
     output: Path | None,
-    folder: OpenFolder | None,
+    open_checkpoint: OpenFolder | None,
 ) -> int:
-    """Walk through SCENARIO at random, then search it calmly; shrink a run that fails.
+    """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
-    Exit codes: 12 a property is violated; 14 vacuous: none is, but a witness, a property or a kind of action
-    never occurred, and more runs would not change that; 20 incomplete: no run violated a property, which does
-    not show that none can; 130 interrupted; 2 wrong usage.
+    The runs are followed by a macro-step search, which treats an action and all the message deliveries that
+    it causes as one step. Neither is exhaustive, so the verdict is never HOLDS.
+
+    Exit codes: 12 a property is violated; 14 a required witness, property or action cannot occur; 20 no
+    violation was found; 130 interrupted; 2 invalid usage.
     """
-    # The walks load the machine code: only where they are used.
+    # Imported late to keep --help fast.
     from seatrial.checker.render.text.simulation import render_simulation  # noqa: PLC0415
     from seatrial.checker.search.simulation import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.simulate import simulate as run_simulation  # noqa: PLC0415
 
-    is_calm = strategy == "calm"
-    drawn = Strategy.KINDS if is_calm else Strategy(strategy)
-    plan = Plan(0 if is_calm else runs, steps, seed, drawn, dict(weights), time_limit, late)
-    with progress_line(words_of_walks) as tell, suspecting(scenario, mutant):
+    search_only = strategy == "calm"
+    sampling = Strategy.KINDS if search_only else Strategy(strategy)
+    plan = Plan(0 if search_only else runs, steps, seed, sampling, dict(weights), time_limit, late)
+    with progress_line(words_of_walks) as on_progress, suspecting(scenario, mutant):
         report = run_simulation(
             scenario,
             given,
             plan,
             mutant=mutant,
-            property=stated,
-            tell=tell,
+            property=property_name,
+            tell=on_progress,
             never=never,
-            folder=folder,
+            folder=open_checkpoint,
             memory=max_memory and max_memory * 2**20,
         )
     publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)

@@ -54,7 +54,7 @@ def brief_warnings() -> Iterator[None]:
         yield
 
 
-def complain(sentence: str) -> None:
+def complain(message: str) -> None:
     """Print an error or a warning, as one line on standard error."""
-    line = printable(sentence).replace("\n", "\\n")
+    line = printable(message).replace("\n", "\\n")
     sys.stderr.write(f"seatrial: {line}\n")

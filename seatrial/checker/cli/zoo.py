@@ -1,4 +1,4 @@
-"""The command ``zoo``: every known mutant, found by a search, explained, and compared with a control."""
+"""``seatrial zoo``: run the mutation tests, or explain one mutant."""
 
 from collections.abc import Sequence
 from contextlib import closing, nullcontext
@@ -9,6 +9,7 @@ import click
 from attrs import evolve
 
 from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.help import GroupedCommand
 from seatrial.checker.cli.options import MEMORY, RUNS, SECONDS, SEED, report_options
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import progress_of, words_of_search, words_of_walks
@@ -37,35 +38,26 @@ from seatrial.core.errors import WrongUsage
 MIB = 2**20
 
 
-@click.command()
+@click.command(cls=GroupedCommand)
 @click.argument("mutant", required=False)
-@click.option(
-    "--all", "controlled", is_flag=True, help="also search the control of each: the correct protocol"
-)
-@click.option(
-    "--scenario",
-    metavar="NAME",
-    help="only mutants of this scenario, a name or my_module:scenario",
-)
+@click.option("--all", "with_controls", is_flag=True, help="Also check the control of each mutant.")
+@click.option("--scenario", metavar="NAME", help="Test only the mutants of this scenario.")
 @click.option(
     "--by",
     type=click.Choice(["search", "simulation"], case_sensitive=False),
     default="search",
-    help="search: breadth first, for the shortest run [default]; simulation: random runs",
+    help="Use breadth-first search or random runs. [default: search]",
 )
-@click.option("--seed", type=SEED, metavar="N", help="seed of --by simulation [0]")
+@click.option("--seed", type=SEED, metavar="N", help="Random seed for --by simulation. [default: 0]")
+@click.option("--runs", type=RUNS, help=f"Maximum runs for --by simulation. [default: {Plan().runs}]")
 @click.option(
-    "--runs", type=RUNS, metavar="N", help=f"maximum number of runs of --by simulation [{Plan().runs}]"
-)
-@click.option(
-    "--time-limit", type=SECONDS, default=LIMITS.seconds, help="stop a search after this many seconds [300]"
+    "--time-limit", type=SECONDS, default=LIMITS.seconds, help="Time limit for each search. [default: 300]"
 )
 @click.option(
     "--max-memory",
     type=MEMORY,
     default=(LIMITS.memory or 0) // MIB,
-    metavar="MIB",
-    help="stop a search when the program uses this much memory [6144]",
+    help="Stop a search at this memory use. [default: 6G]",
 )
 @folder_options
 @report_options()
@@ -79,82 +71,80 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     max_memory: int,
     form: str | None,
     output: Path | None,
-    folder: OpenFolder | None,
+    open_checkpoint: OpenFolder | None,
     *,
-    controlled: bool,
+    with_controls: bool,
 ) -> int:
-    """Find every mutant by a search, and list them; or explain MUTANT: its mistake, its rule, its trace.
+    """Run the mutation tests, or show the bug, source code and counterexample of one MUTANT.
 
-    With --all the control of each is searched, too: the correct protocol with the same parameters.
+    A mutant is a protocol with one deliberately broken rule, and is expected to violate a property. Its
+    control is the correct protocol with the same parameters.
 
-    Here a mutant is expected to violate its property, so that is no failure as with `seatrial check`. Exit
-    codes: 0 each mutant violated its property, and each control holds; 12 a mutant survived, or a control is
-    violated; 20 incomplete: a limit ended a search, or random runs found nothing; 130 interrupted; 2 wrong
-    usage.
+    Exit codes: 0 every mutant was detected and every exhaustible control holds; 12 a mutant survived or a
+    control is violated; 20 a limit was hit or random runs found nothing; 130 interrupted; 2 invalid usage.
     """
-    if mutant is not None and controlled:
-        raise WrongUsage(f"--all is for all mutants, and {mutant} is one (expected one of the two)")
+    if mutant is not None and with_controls:
+        raise WrongUsage(f"--all tests every mutant; remove either --all or {mutant}")
     if mutant is None and form in FORMS:
         raise WrongUsage(
-            f"--format {form} shows one trace, and each mutant has one (expected the name of a mutant)"
+            f"--format {form} shows a single trace; add the name of a mutant"
         )
     if by == "search" and (seed is not None or runs is not None):
-        raise WrongUsage("--seed and --runs are for random runs (expected --by simulation with them)")
-    if by == "simulation" and controlled:
+        raise WrongUsage("--seed and --runs require --by simulation")
+    if by == "simulation" and with_controls:
         raise WrongUsage(
-            "--all searches the controls, and random runs cannot exhaust one (expected either --all or "
-            "--by simulation)"
+            "--all needs exhaustive searches; remove either --all or --by simulation"
         )
-    if folder is not None and (mutant is not None or by == "simulation"):
-        raise WrongUsage("a folder keeps what was found of all mutants (expected no --checkpoint with one)")
+    if open_checkpoint is not None and (mutant is not None or by == "simulation"):
+        raise WrongUsage("checkpoints require a search of all mutants; remove --checkpoint or --resume")
     scenario = scenario and scenario_name(scenario)
-    chosen = exhibits(scenario) if mutant is None else (find_exhibit(mutant, scenario),)
-    if not chosen:
+    entries = exhibits(scenario) if mutant is None else (find_exhibit(mutant, scenario),)
+    if not entries:
         raise WrongUsage(f"the zoo has no mutant of {scenario} (see seatrial zoo)")
     if by == "simulation":
         plan = Plan(runs or Plan().runs, seed=seed or 0, seconds=time_limit, late=None)
-        return _walk(chosen, plan, form, output, mutant, memory=max_memory * MIB)
+        return _simulate(entries, plan, form, output, mutant, memory=max_memory * MIB)
     limits = Limits(seconds=time_limit, memory=max_memory * MIB)
-    of = {"command": "zoo", "mutants of": scenario, "controls": controlled}
-    with nullcontext() if folder is None else closing(folder(of)) as mine:
-        return _hunt(chosen, limits, form, output, mutant, folder=mine, controlled=controlled)
+    identity = {"command": "zoo", "mutants of": scenario, "controls": with_controls}
+    with nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as directory:
+        return _search(entries, limits, form, output, mutant, directory=directory, with_controls=with_controls)
 
 
-def _hunt(
-    chosen: Sequence[Exhibit],
+def _search(
+    entries: Sequence[Exhibit],
     limits: Limits,
     form: str | None,
     output: Path | None,
     mutant: str | None,
     *,
-    folder: Folder | None,
-    controlled: bool,
+    directory: Folder | None,
+    with_controls: bool,
 ) -> int:
-    controls, hunted = Controls(limits), list[Hunted]()
-    checkpoint = None if folder is None else ZooCheckpoint(folder, chosen)
-    with progress_of(len(chosen), words_of_search) as progress:
-        for number, exhibit in enumerate(chosen, start=1):
-            name = exhibit.name if exhibit.is_exhausted else f"{exhibit.name}, which may take minutes"
-            stored = None if checkpoint is None else checkpoint.restore(exhibit, controls)
-            found = stored or hunt(exhibit, limits, progress(number, name))
-            if controlled and not found.interrupted:
-                tell = progress(number, f"{exhibit.name}, control")
-                found = evolve(found, control=controls.of(exhibit, tell))
-            hunted.append(found)
-            if found.interrupted:
+    controls, results = Controls(limits), list[Hunted]()
+    checkpoint = None if directory is None else ZooCheckpoint(directory, entries)
+    with progress_of(len(entries), words_of_search) as progress:
+        for number, entry in enumerate(entries, start=1):
+            name = entry.name if entry.is_exhausted else f"{entry.name}, which may take minutes"
+            stored = None if checkpoint is None else checkpoint.restore(entry, controls)
+            result = stored or hunt(entry, limits, progress(number, name))
+            if with_controls and not result.interrupted:
+                on_progress = progress(number, f"{entry.name}, control")
+                result = evolve(result, control=controls.of(entry, on_progress))
+            results.append(result)
+            if result.interrupted:
                 break
             if checkpoint is not None:
-                checkpoint.add(found)
+                checkpoint.add(result)
     if mutant is None:
-        publish(zoo_json(hunted), lambda _: render_zoo(hunted), form, output)
+        publish(zoo_json(results), lambda _: render_zoo(results), form, output)
     else:
-        first = hunted[0]
+        first = results[0]
         publish(explained_json(first), partial(render_exhibit, first), form, output, first.trace)
-    return exit_code(hunted)
+    return exit_code(results)
 
 
-def _walk(
-    chosen: Sequence[Exhibit],
+def _simulate(
+    entries: Sequence[Exhibit],
     plan: Plan,
     form: str | None,
     output: Path | None,
@@ -162,24 +152,24 @@ def _walk(
     *,
     memory: int,
 ) -> int:
-    """Look for mutants by random runs; those that violate a liveness property only are none to find so."""
-    walked, left = list[Walked](), [one for one in chosen if one.liveness is not None]
-    if mutant is not None and left:
+    """Test mutants by simulation, skipping those that violate only a liveness property."""
+    results, skipped = list[Walked](), [entry for entry in entries if entry.liveness is not None]
+    if mutant is not None and skipped:
         raise WrongUsage(
-            f"{mutant} violates the liveness property {left[0].hunt.killed_by}, which finite runs cannot "
-            "show (expected no --by simulation)"
+            f"{mutant} violates the liveness property {skipped[0].hunt.killed_by}, which finite runs cannot "
+            "show; remove --by simulation"
         )
-    with progress_of(len(chosen), words_of_walks) as progress:
-        for number, exhibit in enumerate(chosen, start=1):
-            if exhibit not in left:
-                walked.append((exhibit, walk(exhibit, plan, progress(number, exhibit.name), memory)))
-                if walked[-1][1].simulation.interrupted:
+    with progress_of(len(entries), words_of_walks) as progress:
+        for number, entry in enumerate(entries, start=1):
+            if entry not in skipped:
+                results.append((entry, walk(entry, plan, progress(number, entry.name), memory)))
+                if results[-1][1].simulation.interrupted:
                     break
     if mutant is None:
-        publish(walks_json(walked, left), lambda _: render_walks(walked, left), form, output)
+        publish(walks_json(results, skipped), lambda _: render_walks(results, skipped), form, output)
     else:
-        (first,) = walked
+        (first,) = results
         publish(walked_json(*first), partial(render_walk, *first), form, output, first[1].trace)
-    if any(report.simulation.interrupted for _, report in walked):
+    if any(report.simulation.interrupted for _, report in results):
         return INTERRUPTED
-    return code_of(is_wrong=False, is_open=any(report.trace is None for _, report in walked))
+    return code_of(is_wrong=False, is_open=any(report.trace is None for _, report in results))

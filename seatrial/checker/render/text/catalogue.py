@@ -1,53 +1,57 @@
-"""The catalogue as JSON and as text: what can be checked, hunted and proved, each with its sentence."""
+"""Render the catalogue of scenarios, properties, mutants and proofs for ``seatrial list``."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from textwrap import shorten
 from typing import Any, TypeVar
 
-from seatrial.checker.render.text.lines import bounds_of, paragraph
+from seatrial.checker.render.text.lines import bounds_of, columns, paragraph
 from seatrial.core import catalogue
 from seatrial.core.encoding import Json
 from seatrial.core.scenario import Scenario
 
 T = TypeVar("T")
 
+NAME_WIDTH = 30
+EXAMPLES_TITLE = "Small systems to start from (seatrial new --help)"
+
 
 def listing_json(name: str | None = None) -> Json:
-    """Return the catalogue, or of a scenario or a user's module what is in it, as one JSON object."""
+    """Return the catalogue as JSON, optionally restricted to one scenario or module."""
     scenarios = _scenarios(name)
     listing: dict[str, Json] = {
         "scenarios": [
             {
-                "name": called,
+                "name": reference,
                 "sentence": scenario.sentence,
                 "expected": scenario.expected,
                 "parameters": scenario.complete({}),
-                "properties": [stated.name for stated in scenario.properties],
-                "liveness": [stated.name for stated in scenario.liveness],
-                "mutants": [hunt.mutant.name for hunt in scenario.hunts],
+                "properties": [prop.name for prop in scenario.properties],
+                "liveness": [prop.name for prop in scenario.liveness],
+                "mutants": [test.mutant.name for test in scenario.hunts],
             }
-            for called, scenario in scenarios.items()
+            for reference, scenario in scenarios.items()
         ],
         "properties": [
-            {**_named(stated), "kind": stated.kind.value, "scenarios": names}
-            for stated, names in _with_scenarios(scenarios, lambda scenario: scenario.properties)
+            {**_named(prop), "kind": prop.kind.value, "scenarios": names}
+            for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.properties)
         ],
         "liveness": [
             {
-                **_named(stated),
-                "when": stated.when.value,
-                "fairness": stated.fairness.words,
+                **_named(prop),
+                "when": prop.when.value,
+                "fairness": prop.fairness.words,
                 "scenarios": names,
             }
-            for stated, names in _with_scenarios(scenarios, lambda scenario: scenario.liveness)
+            for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.liveness)
         ],
         "mutants": [
             {
-                **_named(hunt.mutant),
-                "rule": hunt.mutant.rule,
-                "killed_by": hunt.killed_by,
+                **_named(test.mutant),
+                "rule": test.mutant.rule,
+                "killed_by": test.killed_by,
                 "scenarios": names,
             }
-            for hunt, names in _with_scenarios(scenarios, lambda scenario: scenario.hunts)
+            for test, names in _with_scenarios(scenarios, lambda scenario: scenario.hunts)
         ],
         "lemmas": [
             {**_named(lemma), "expected": lemma.expected}
@@ -74,65 +78,92 @@ def _scenarios(name: str | None) -> Mapping[str, Scenario]:
     return {scenario.name: scenario for scenario in catalogue.scenarios()}
 
 
-def _named(thing: Any) -> dict[str, str]:
-    return {"name": thing.name, "sentence": thing.sentence, "cites": thing.cites}
+def _named(item: Any) -> dict[str, str]:
+    return {"name": item.name, "sentence": item.sentence, "cites": item.cites}
 
 
 def _with_scenarios(
-    scenarios: Mapping[str, Scenario], things_of: Callable[[Scenario], Iterable[T]]
+    scenarios: Mapping[str, Scenario], get_items: Callable[[Scenario], Iterable[T]]
 ) -> list[tuple[T, list[str]]]:
-    """Return each thing once, with the scenarios that have it: two things may share a name."""
+    """Pair each item with the scenarios that use it. Items are compared by identity, as names can repeat."""
     found: dict[int, tuple[T, list[str]]] = {}
     for name, scenario in scenarios.items():
-        for thing in things_of(scenario):
-            found.setdefault(id(thing), (thing, []))[1].append(name)
+        for item in get_items(scenario):
+            found.setdefault(id(item), (item, []))[1].append(name)
     return list(found.values())
 
 
-def render_listing(name: str | None = None) -> str:
-    """Return the same as text."""
-    return "\n".join(_lines(_scenarios(name), listing_json(name)))
+def render_listing(name: str | None = None, *, verbose: bool = False) -> str:
+    """Return the catalogue as text: one line per item, or every detail if `verbose`."""
+    listing = listing_json(name)
+    return "\n".join(_verbose_lines(_scenarios(name), listing) if verbose else _brief_lines(listing))
 
 
-def _lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator[str]:
+def _brief_lines(listing: Json) -> Iterator[str]:
+    """Yield each item's name and description, truncated to fit if the output is a terminal."""
+    properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
+    sections = {
+        "Scenarios (seatrial check NAME)": listing["scenarios"],
+        f"Properties ({usage})": [prop for prop in properties if prop["kind"] != "sometimes"],
+        f"Liveness properties ({usage})": listing["liveness"],
+        f"Witnesses ({usage})": [prop for prop in properties if prop["kind"] == "sometimes"],
+        "Mutants (seatrial check SCENARIO --mutant NAME)": listing["mutants"],
+        "Lemmas (seatrial prove NAME)": listing["lemmas"],
+        "Tables (seatrial table NAME)": listing["tables"],
+        EXAMPLES_TITLE: [{"name": name, "sentence": ""} for name in listing["examples"]],
+    }
+    width = columns()
+    for title, items in sections.items():
+        if not items:
+            continue
+        yield title
+        for name, description in dict.fromkeys((item["name"], item["sentence"]) for item in items):
+            label = f"  {name:{NAME_WIDTH}}  "
+            available = width - len(label) if width else len(description)
+            yield (label + shorten(description, max(available, 1), placeholder="…")).rstrip()
+        yield ""
+    yield "Use `seatrial list SCENARIO` for one scenario, and --verbose for details."
+
+
+def _verbose_lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator[str]:
     yield "Scenarios (seatrial check NAME)"
-    for (name, scenario), told in zip(scenarios.items(), listing["scenarios"], strict=True):
+    for (name, scenario), entry in zip(scenarios.items(), listing["scenarios"], strict=True):
         yield from _item(name, f"{scenario.sentence} Expected: {scenario.expected}.")
         if scenario.parameters:
-            yield from paragraph(f"by default: {bounds_of(scenario, told['parameters'])}", "      ")
-    stated, use = listing["properties"], "seatrial check SCENARIO --property NAME"
-    checked = [one for one in stated if one["kind"] != "sometimes"]
-    yield from _grouped("Properties", use, checked, "{sentence}{cites}")
+            yield from paragraph(f"by default: {bounds_of(scenario, entry['parameters'])}", "      ")
+    properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
+    checked = [item for item in properties if item["kind"] != "sometimes"]
+    yield from _grouped("Properties", usage, checked, "{sentence}{cites}")
     yield from _grouped(
-        "Liveness properties", use, listing["liveness"], "{sentence}{cites} Fairness: {fairness}."
+        "Liveness properties", usage, listing["liveness"], "{sentence}{cites} Fairness: {fairness}."
     )
-    witnesses = [one for one in stated if one["kind"] == "sometimes"]
-    yield from _grouped("Witnesses", f"{use} shows how one is reached", witnesses, "{sentence}")
+    witnesses = [item for item in properties if item["kind"] == "sometimes"]
+    yield from _grouped("Witnesses", f"{usage} shows how one is reached", witnesses, "{sentence}")
     overrides = "{sentence} Overrides {rule}; violates {killed_by}{cites}"
     yield from _grouped("Mutants", "seatrial check SCENARIO --mutant NAME", listing["mutants"], overrides)
     for title, command in (("Lemmas", "prove"), ("Tables", "table")):
         if listing[title.lower()]:
             yield f"\n{title} (seatrial {command} NAME)"
-        for one in listing[title.lower()]:
-            yield from _item(one["name"], one["sentence"])
+        for item in listing[title.lower()]:
+            yield from _item(item["name"], item["sentence"])
     if listing["examples"]:
-        yield "\nSmall systems to start from (seatrial new --help)"
+        yield f"\n{EXAMPLES_TITLE}"
         yield from paragraph(", ".join(listing["examples"]), "  ", "  ")
 
 
-def _grouped(what: str, use: str, things: Iterable[Json], told: str) -> Iterator[str]:
-    """Yield things in groups: one for the scenarios that have them in common."""
+def _grouped(title: str, usage: str, items: Iterable[Json], template: str) -> Iterator[str]:
+    """Yield the items, grouped by the set of scenarios that use them."""
     groups: dict[tuple[str, ...], list[Json]] = {}
-    for one in things:
-        groups.setdefault(tuple(one["scenarios"]), []).append(one)
+    for item in items:
+        groups.setdefault(tuple(item["scenarios"]), []).append(item)
     for scenarios, common in groups.items():
         *first, last = scenarios
         yield ""
-        yield from paragraph(f"{what} of {', '.join(first)}{' and ' * bool(first)}{last} ({use})", "", "  ")
-        for one in common:
-            cites = f" ({one['cites']})" if one["cites"] else ""
-            yield from _item(one["name"], told.format(**{**one, "cites": cites}))
+        yield from paragraph(f"{title} of {', '.join(first)}{' and ' * bool(first)}{last} ({usage})", "", "  ")
+        for item in common:
+            cites = f" ({item['cites']})" if item["cites"] else ""
+            yield from _item(item["name"], template.format(**{**item, "cites": cites}))
 
 
-def _item(name: str, told: str) -> list[str]:
-    return [f"  {name}", *paragraph(told, "      ", "      ")]
+def _item(name: str, description: str) -> list[str]:
+    return [f"  {name}", *paragraph(description, "      ", "      ")]

@@ -1,4 +1,4 @@
-"""Lines of text: as wide as the page, or as the terminal where that is narrower."""
+"""Text layout helpers: line wrapping for English and Chinese, and parameter lists."""
 
 import re
 import sys
@@ -14,25 +14,25 @@ if TYPE_CHECKING:
     from rich.console import RenderableType
 
 WIDTH = 100
-"""No line is longer, unless a word is; where the terminal is narrower, that is the limit."""
+"""The maximum line width. A narrower terminal lowers it, and long words are never split."""
 
 HAN = "[\u3400-\u9fff]"
 UNITS = "[「『（]*(?:[\u3400-\u9fff]|[^\\s\u3000-\u9fff\uff00-\uffef]+)?[，。、；：！？）」』]*\\s*"  # noqa: RUF001  # Chinese marks
-"""A Chinese letter or a Latin word, with the marks that must stay beside it."""
+"""An unbreakable unit: a Chinese character or a Latin word, with its adjacent punctuation."""
 
 
 def columns() -> int | None:
-    """Return how wide the terminal is on which results are printed; None if there is none."""
+    """Return the terminal's width, or None if standard output is not a terminal."""
     return get_terminal_size().columns if sys.stdout.isatty() else None
 
 
 def pairs(parameters: Mapping[str, int | str | None]) -> str:
-    """Return parameters with their values."""
+    """Format parameters as ``name value, name value``."""
     return ", ".join(f"{name} {'none' if value is None else value}" for name, value in parameters.items())
 
 
 def bounds_of(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
-    """Return the parameters of a scenario with their values, as a user gives them."""
+    """Format a scenario's parameters, with values spelled as on the command line."""
     return pairs(scenario.shown(parameters))
 
 
@@ -41,7 +41,7 @@ def counted(number: int, noun: str) -> str:
 
 
 def paragraph(text: str, first: str, rest: str | None = None) -> list[str]:
-    """Return a text as lines, the first and the others behind their indents."""
+    """Wrap text, indenting the first line with `first` and the others with `rest`."""
     width, rest = min(WIDTH, columns() or WIDTH), f"{first}  " if rest is None else rest
     if re.search(HAN, text):
         return folded(text, width, first, rest)
@@ -56,8 +56,8 @@ def paragraph(text: str, first: str, rest: str | None = None) -> list[str]:
 
 
 def folded(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
-    """Return a Chinese text as lines: it breaks after any of its letters, but before no stop or comma."""
-    from rich.cells import cell_len  # noqa: PLC0415  # as below
+    """Wrap Chinese text. A line can break after any character, but not before closing punctuation."""
+    from rich.cells import cell_len  # noqa: PLC0415  # slow to import
 
     lines = [first]
     for part in re.findall(UNITS, text):
@@ -68,11 +68,11 @@ def folded(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     return lines
 
 
-def drawn(shown: "RenderableType", width: int = WIDTH) -> list[str]:
-    """Return the lines of a table, or of a page."""
-    from rich.console import Console  # noqa: PLC0415  # it takes a while to load
+def drawn(renderable: "RenderableType", width: int = WIDTH) -> list[str]:
+    """Render a Rich object, such as a table, to lines of text."""
+    from rich.console import Console  # noqa: PLC0415  # slow to import
 
-    page = Console(file=StringIO(), width=width)
-    with page.capture() as capture:
-        page.print(shown)
+    console = Console(file=StringIO(), width=width)
+    with console.capture() as capture:
+        console.print(renderable)
     return [line.rstrip() for line in capture.get().strip("\n").splitlines()]

@@ -1,4 +1,4 @@
-"""Random walks as text: one simulation, and those for the mutants of the zoo."""
+"""Render the results of ``seatrial simulate`` and ``seatrial zoo --by simulation``."""
 
 from collections.abc import Iterator, Sequence
 
@@ -16,49 +16,49 @@ from seatrial.core.text import listed
 
 
 def render_simulation(report: SimulationReport, narrative: Narrative | None = None) -> str:
-    """Return what came of a simulation: the verdict, what was covered, and the trace, with its narrative."""
+    """Return a simulation report as text: the verdict, then the counterexample, then statistics."""
     return "\n".join(_lines(report, narrative))
 
 
 def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[str]:
     simulation = report.simulation
     with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
-    yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict_sentence(report)}", "", "  ")
+    yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
     for remark in report.case.scenario.remarks(report.case.parameters):
         yield from paragraph(remark, "  ")
+    if report.trace is not None:
+        yield f"\n{render_trace(report.trace, report.case.scenario, narrative)}\n\nStatistics:"
     yield from paragraph(f"parameters: {bounds_of(report.case.scenario, report.case.parameters)}", "  ")
     if simulation.runs:
         yield from _runs(report)
-    for calm in report.calm:
-        end = f" (stopped at {calm.stopped_by})" if calm.stopped_by else ""
+    for search in report.calm:
+        end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
         yield from paragraph(
-            f"calm search, messages late: {calm.late}; {calm.states:,} states, depth {calm.depth}, "
-            f"{calm.seconds:.2f} s{end}",
+            f"macro-step search, delayed messages: {search.late}; {search.states:,} states, "
+            f"depth {search.depth}, "
+            f"{search.seconds:.2f} s{end}",
             "  ",
         )
     if report.verdict is Verdict.VACUOUS:
         yield from paragraph(
-            "seatrial check names the bounds that may be too small; what is expected not to occur can be "
-            f"named: --never {report.idle[0]}",
+            "run seatrial check to see which bounds may be too small; if it is not meant to occur, "
+            f"pass --never {report.idle[0]}",
             "  ",
         )
     if report.case.liveness and report.trace is None:
-        names = ", ".join(stated.name for stated in report.case.liveness)
+        names = ", ".join(prop.name for prop in report.case.liveness)
         yield from paragraph(f"not checked (liveness properties are about infinite runs): {names}", "  ")
     if report.shortened is not None:
-        yield from paragraph(shortened_sentence(report), "  ")
-    if report.trace is not None:
-        yield ""
-        yield render_trace(report.trace, report.case.scenario, narrative)
+        yield from paragraph(_describe_shrinking(report), "  ")
 
 
 def _runs(report: SimulationReport) -> Iterator[str]:
-    """Yield what the runs covered."""
+    """Describe the number and coverage of the random runs."""
     simulation = report.simulation
     rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if simulation.seconds else ""
     yield from paragraph(
         f"{simulation.runs:,} runs of up to {report.plan.steps:,} steps, {simulation.steps:,} steps in all, "
-        f"{simulation.seconds:.2f} s{rate} ({_drawn_from(report)})",
+        f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})",
         "  ",
     )
     taken = ", ".join(f"{name} {count:,}" for name, count in simulation.kinds.items())
@@ -73,88 +73,88 @@ def _runs(report: SimulationReport) -> Iterator[str]:
         yield from paragraph(f"witnesses not reached: {', '.join(missed)}", "  ")
 
 
-def _drawn_from(report: SimulationReport) -> str:
-    """Say how the actions of runs were drawn."""
-    said = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
+def _describe_sampling(report: SimulationReport) -> str:
+    """Describe the strategy, seed and weights used to choose actions."""
+    text = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
     for when, weights in (("weights", report.plan.weights), ("in every other run", report.seldom)):
         if weights:
-            said += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
-    return said
+            text += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
+    return text
 
 
-def _verdict_sentence(report: SimulationReport) -> str:
+def _verdict(report: SimulationReport) -> str:
     if report.trace is not None:
         run = report.simulation.failed_run
         where = "a short search after the runs" if run is None else f"run {run}"
         if report.is_calm:
-            where = "the calm search"
+            where = "the macro-step search"
         return f"VIOLATED: {report.trace.property}, in {where}."
     if report.verdict is Verdict.VACUOUS:
         return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.idle)}."
-    why = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""
-    idle = f" This occurred in none of them: {listed(report.idle)}." if report.idle else ""
-    return f"INCOMPLETE{why}. No run violated a property; random runs cannot show that none can.{idle}"
+    reason = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""
+    missing = f" Never occurred: {listed(report.idle)}." if report.idle else ""
+    return f"INCOMPLETE{reason}. No run violated a property, but random runs are not exhaustive.{missing}"
 
 
-def shortened_sentence(report: SimulationReport) -> str:
-    """Say how short the trace is, of the run that failed."""
+def _describe_shrinking(report: SimulationReport) -> str:
+    """Describe how far the failing run was shrunk, and whether the result is minimal."""
     shortened = report.shortened
     assert shortened is not None
     assert report.trace is not None
-    said = f"the run failed after {shortened.found} steps; shrunk to {shortened.shrunk}"
+    text = f"the run failed after {shortened.found} steps; shrunk to {shortened.shrunk}"
     if not shortened.shortest:
-        why = f"the search for a shorter run stopped at {shortened.stopped_by}"
-        return f"{said}, which may not be the shortest: {why}"
+        reason = f"the search for a shorter run stopped at {shortened.stopped_by}"
+        return f"{text}, which may not be the shortest: {reason}"
     if len(report.trace.actions) < shortened.shrunk:
-        return f"{said}; a search found {len(report.trace.actions)}, the shortest within the bounds"
-    return f"{said}, which a search proved the shortest within the bounds"
+        return f"{text}; a search found {len(report.trace.actions)}, the shortest within the bounds"
+    return f"{text}, which a search proved the shortest within the bounds"
 
 
 WIDE = 250
-"""How wide a table of mutants may be, a line each; most terminals are narrower, files are not."""
+"""The width of the mutant table when the output is not a terminal."""
 
 Walked = tuple[Exhibit, SimulationReport]
-"""A mutant, with the random runs that looked for it."""
+"""A mutant and the report of its simulation."""
 
 
-def render_walks(walks: Sequence[Walked], left: Sequence[Exhibit]) -> str:
-    """Return for every mutant how many random runs and steps it took; and which were `left` out."""
+def render_walks(results: Sequence[Walked], skipped: Sequence[Exhibit]) -> str:
+    """Return a table of the runs and steps needed to detect each mutant, and list the skipped ones."""
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
     grid.add_column("mutant")
     grid.add_column("violates")
-    for name in ("runs", "steps in all", "failed after", "shrunk to", "told in", "seconds"):
+    for name in ("runs", "steps in all", "failed after", "shrunk to", "trace steps", "seconds"):
         grid.add_column(name, justify="right")
-    for exhibit, report in walks:
+    for entry, report in results:
         simulation, shortened = report.simulation, report.shortened
         lengths = ["-", "-", "not found"]
         if shortened is not None and report.trace is not None:
             star = "" if shortened.shortest else "*"
             lengths = [str(shortened.found), str(shortened.shrunk), f"{len(report.trace.actions)}{star}"]
         figures = [f"{simulation.runs:,}", f"{simulation.steps:,}", *lengths, f"{simulation.seconds:.2f}"]
-        grid.add_row(exhibit.name, exhibit.hunt.killed_by, *figures)
-    said = f"{_found(walks)} of {len(walks)} mutants found by random runs."
-    names = ", ".join(f"{exhibit.name} ({exhibit.hunt.killed_by})" for exhibit in left)
-    none = paragraph(f"Not looked for, as finite runs cannot violate a liveness property: {names}", "")
-    return "\n".join([*drawn(grid, columns() or WIDE), "", said, *(none if left else ())])
+        grid.add_row(entry.name, entry.hunt.killed_by, *figures)
+    text = f"{_count_killed(results)} of {len(results)} mutants found by random runs."
+    names = ", ".join(f"{entry.name} ({entry.hunt.killed_by})" for entry in skipped)
+    note = paragraph(f"Skipped, because finite runs cannot violate a liveness property: {names}", "")
+    return "\n".join([*drawn(grid, columns() or WIDE), "", text, *(note if skipped else ())])
 
 
-def walked_json(exhibit: Exhibit, report: SimulationReport) -> Json:
-    """Return the walks for one mutant as one JSON object."""
+def walked_json(entry: Exhibit, report: SimulationReport) -> Json:
+    """Return the simulation of one mutant as a JSON object."""
     return {
         **report.as_json(),
-        **exhibit.as_json(),
+        **entry.as_json(),
         "found_by": "simulation",
         "steps": None if report.trace is None else len(report.trace.actions),
         "walked_steps": report.simulation.steps,
     }
 
 
-def walks_json(walks: Sequence[Walked], left: Sequence[Exhibit]) -> Json:
-    """Return walks as one JSON object; of the mutants that were `left` out, only what they are."""
-    mutants = [walked_json(*one) for one in walks]
-    mutants += ({**one.as_json(), "found_by": "liveness"} for one in left)
-    return {"mutants": mutants, "score": {"killed": _found(walks), "of": len(walks)}}
+def walks_json(results: Sequence[Walked], skipped: Sequence[Exhibit]) -> Json:
+    """Return all simulations as a JSON object. Skipped mutants have only their metadata."""
+    mutants = [walked_json(*result) for result in results]
+    mutants += ({**entry.as_json(), "found_by": "liveness"} for entry in skipped)
+    return {"mutants": mutants, "score": {"killed": _count_killed(results), "of": len(results)}}
 
 
-def _found(walks: Sequence[Walked]) -> int:
-    return sum(report.trace is not None for _, report in walks)
+def _count_killed(results: Sequence[Walked]) -> int:
+    return sum(report.trace is not None for _, report in results)

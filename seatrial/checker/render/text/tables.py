@@ -1,4 +1,4 @@
-"""Proofs, tables and surveys, as text and as JSON."""
+"""Render lemma proofs, verified tables and the topology comparison as text and JSON."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
@@ -8,23 +8,24 @@ from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
 from seatrial.checker.proof.lemmas import Outcome, Proof
-from seatrial.checker.render.text.lines import counted, drawn, paragraph
+from seatrial.checker.render.text.lines import drawn, paragraph
+from seatrial.core.plural import plural
 from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 
 DIGITS = 9
-"""Digits that a probability is shown with."""
+"""Decimal places shown for a probability."""
 
 
 def render_proof(proof: Proof) -> str:
-    """Return what became of a lemma: the outcome, the sentence, and the counterexample in words."""
+    """Return a lemma's outcome, its statement and any counterexample."""
     return "\n".join(_proof_lines(proof))
 
 
 def _proof_lines(proof: Proof) -> Iterator[str]:
-    surprise = "" if proof.as_expected else f", but expected: {proof.lemma.expected}"
-    yield f"{proof.lemma.name}: {proof.outcome.value.upper()}{surprise}"
+    note = "" if proof.as_expected else f", but expected: {proof.lemma.expected}"
+    yield f"{proof.lemma.name}: {proof.outcome.value.upper()}{note}"
     yield from paragraph(f"{proof.lemma.sentence} ({proof.lemma.cites})", "  ", "  ")
     if proof.told is not None:
         yield from paragraph(f"Counterexample: {proof.told}", "  ", "    ")
@@ -33,13 +34,13 @@ def _proof_lines(proof: Proof) -> Iterator[str]:
 
 
 def render_summary(proofs: Sequence[Proof]) -> str:
-    """Return in one line how many lemmas came out as expected."""
+    """Return a one-line summary of the proof outcomes."""
     proved, refuted = (
-        sum(one.outcome is outcome for one in proofs) for outcome in (Outcome.PROVED, Outcome.REFUTED)
+        sum(proof.outcome is outcome for proof in proofs) for outcome in (Outcome.PROVED, Outcome.REFUTED)
     )
-    surprises = ", ".join(proof.lemma.name for proof in proofs if not proof.as_expected)
-    said = f"{counted(len(proofs), 'lemma')}: {proved} proved, {refuted} refuted by a counterexample"
-    return f"{said}; NOT as expected: {surprises}" if surprises else f"{said}, all as expected"
+    unexpected = ", ".join(proof.lemma.name for proof in proofs if not proof.as_expected)
+    summary = f"{plural(len(proofs), 'lemma')}: {proved} proved, {refuted} refuted by a counterexample"
+    return f"{summary}; NOT as expected: {unexpected}" if unexpected else f"{summary}, all as expected"
 
 
 def proofs_json(proofs: Iterable[Proof]) -> Json:
@@ -66,15 +67,15 @@ def proofs_json(proofs: Iterable[Proof]) -> Json:
 
 
 def render_table(table: Table, rows: Sequence[Confirmation]) -> str:
-    """Return a table with how each row was confirmed, and below it what does not match."""
+    """Return a table with each row's verification method, followed by any mismatches."""
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
     for column in table.columns:
         grid.add_column(column, justify="right")
     grid.add_column("confirmed by")
     for row in rows:
         grid.add_row(*row.row.cells, row.how)
-    wrong = (f"MISMATCH: {sentence}" for row in rows for sentence in row.mismatches)
-    return "\n".join([*paragraph(table.sentence, ""), "", *drawn(grid), *wrong])
+    mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
+    return "\n".join([*paragraph(table.sentence, ""), "", *drawn(grid), *mismatches])
 
 
 def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
@@ -90,28 +91,28 @@ def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
 
 
 def survey_json(survey: Survey, up: Fraction) -> Json:
-    """Return a survey as one JSON object; a fraction is a number there, and beside it exact as text."""
+    """Return a comparison table as JSON. Each fraction appears as a float and as an exact string."""
     return {"host_availability": str(up), survey.plural: [with_fractions(row) for row in survey.rows(up)]}
 
 
 def render_survey(survey: Survey, up: Fraction) -> str:
-    """Return a survey as a table."""
+    """Return a comparison table as text, for hosts that are up with probability `up`."""
     rows = survey.rows(up)
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False, collapse_padding=True)
     for column in rows[0]:
         grid.add_column(column.replace("_", "\n"), justify="right", vertical="bottom", no_wrap=True)
     for row in rows:
         grid.add_row(*(_cell(value) for value in row.values()))
-    given = (
-        f"Availability: if each host is up with probability {up}, whatever the others do; rounded down to "
+    note = (
+        f"Availability assumes that each host is up independently with probability {up}; rounded down to "
         f"{DIGITS} digits, and exact in the JSON."
     )
-    return "\n".join([*paragraph(survey.sentence, ""), *paragraph(given, ""), "", *drawn(grid)])
+    return "\n".join([*paragraph(survey.sentence, ""), *paragraph(note, ""), "", *drawn(grid)])
 
 
 def _cell(value: str | int | Fraction) -> str:
     if not isinstance(value, Fraction):
         return str(value)
-    # Rounded to the nearest, what is nearly certain would look as if it were.
+    # Round down, so that a probability just below 1 is not shown as 1.
     whole, digits = divmod(floor(value * 10**DIGITS), 10**DIGITS)
     return f"{whole}.{digits:0{DIGITS}}"

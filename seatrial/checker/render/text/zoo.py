@@ -1,4 +1,4 @@
-"""The zoo as text: a table of all mutants, and one of them explained."""
+"""Render mutation test results for ``seatrial zoo``: a summary table, or one mutant in detail."""
 
 from collections.abc import Iterator, Sequence
 
@@ -6,7 +6,8 @@ from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
 from seatrial.checker.render.phrases import cited
-from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, counted, drawn, paragraph
+from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, drawn, paragraph
+from seatrial.core.plural import plural
 from seatrial.checker.render.text.report import render_report
 from seatrial.checker.render.text.simulation import WIDE, render_simulation
 from seatrial.checker.search.verdict import Result, Verdict
@@ -17,174 +18,171 @@ from seatrial.checker.zoo import Exhibit, Hunted
 from seatrial.core.encoding import Json
 
 
-def zoo_json(hunted: Sequence[Hunted]) -> Json:
-    """Return hunts and their score as one JSON object."""
+def zoo_json(outcomes: Sequence[Hunted]) -> Json:
+    """Return the results and the mutation score as a JSON object."""
     return {
-        "mutants": [one.as_json() for one in hunted],
-        "score": {"killed": sum(one.is_killed for one in hunted), "of": len(hunted)},
+        "mutants": [outcome.as_json() for outcome in outcomes],
+        "score": {"killed": sum(outcome.is_killed for outcome in outcomes), "of": len(outcomes)},
     }
 
 
-def explained_json(hunted: Hunted) -> Json:
-    """Return one hunt as one JSON object, with the rule right and wrong."""
-    right, wrong = right_and_wrong(hunted.exhibit.hunt.mutant)
-    return {**hunted.as_json(), "right": "\n".join(right.lines), "wrong": "\n".join(wrong.lines)}
+def explained_json(outcome: Hunted) -> Json:
+    """Return one result as a JSON object, with the source of the correct and the mutated rule."""
+    correct, mutated = right_and_wrong(outcome.exhibit.hunt.mutant)
+    return {**outcome.as_json(), "right": "\n".join(correct.lines), "wrong": "\n".join(mutated.lines)}
 
 
 # All mutants
 
 
-def render_zoo(hunted: Sequence[Hunted]) -> str:
-    """Return all mutants, with their controls where these were searched, and the score.
-
-    A line each, or where the terminal is too narrow for that, some lines.
-    """
-    room = columns()
-    lines = _items(hunted) if room is not None and room < WIDE else drawn(_grid(hunted), room or WIDE)
-    return "\n".join([*lines, "", *_notes(hunted), *_score_lines(hunted)])
+def render_zoo(outcomes: Sequence[Hunted]) -> str:
+    """Return all results and the mutation score, as a table or, on a narrow terminal, as a list."""
+    width = columns()
+    lines = _items(outcomes) if width is not None and width < WIDE else drawn(_grid(outcomes), width or WIDE)
+    return "\n".join([*lines, "", *_notes(outcomes), *_score_lines(outcomes)])
 
 
-def _grid(hunted: Sequence[Hunted]) -> Grid:
+def _grid(outcomes: Sequence[Hunted]) -> Grid:
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
-    controlled = any(one.control is not None for one in hunted)
+    has_controls = any(outcome.control is not None for outcome in outcomes)
     for name in ("mutant", "scenario", "rule", "violates", "source"):
         grid.add_column(name, no_wrap=True)
     for name in ("steps", "states", "seconds"):
         grid.add_column(name, justify="right", no_wrap=True)
-    if controlled:
+    if has_controls:
         grid.add_column("control")
-    for one in hunted:
-        mutant, result = one.exhibit.hunt.mutant, one.report.result
-        cells = [mutant.name, one.exhibit.found_as, mutant.rule, _violated(one), mutant.cites]
-        cells += [_steps(one), f"{result.states:,}", f"{result.seconds:.2f}"]
-        grid.add_row(*cells, *([_controlled(one)] if controlled else []))
+    for outcome in outcomes:
+        mutant, result = outcome.exhibit.hunt.mutant, outcome.report.result
+        cells = [mutant.name, outcome.exhibit.found_as, mutant.rule, _violated(outcome), mutant.cites]
+        cells += [_steps(outcome), f"{result.states:,}", f"{result.seconds:.2f}"]
+        grid.add_row(*cells, *([_control_status(outcome)] if has_controls else []))
     return grid
 
 
-def _items(hunted: Sequence[Hunted]) -> Iterator[str]:
-    for one in hunted:
-        mutant, result = one.exhibit.hunt.mutant, one.report.result
-        control = "" if one.control is None else f"; control: {_controlled(one)}"
+def _items(outcomes: Sequence[Hunted]) -> Iterator[str]:
+    for outcome in outcomes:
+        mutant, result = outcome.exhibit.hunt.mutant, outcome.report.result
+        control = "" if outcome.control is None else f"; control: {_control_status(outcome)}"
         yield f"  {mutant.name}"
-        about = (
-            f"the rule {mutant.rule}, in {one.exhibit.found_as}; violates {_violated(one)}; "
-            f"{_steps(one)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; {mutant.cites}"
+        details = (
+            f"the rule {mutant.rule}, in {outcome.exhibit.found_as}; violates {_violated(outcome)}; "
+            f"{_steps(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; {mutant.cites}"
         )
-        yield from paragraph(about, "      ", "      ")
+        yield from paragraph(details, "      ", "      ")
 
 
-def _steps(one: Hunted) -> str:
-    return "-" if one.trace is None else f"{len(one.trace.actions)}{'' if one.shortest else '*'}"
+def _steps(outcome: Hunted) -> str:
+    return "-" if outcome.trace is None else f"{len(outcome.trace.actions)}{'' if outcome.shortest else '*'}"
 
 
-def _controlled(one: Hunted) -> str:
-    if one.control is None:
+def _control_status(outcome: Hunted) -> str:
+    if outcome.control is None:
         return "-"
-    return "not exhausted" if one.control.verdict is Verdict.INCOMPLETE else one.control.verdict.value
+    return "not exhausted" if outcome.control.verdict is Verdict.INCOMPLETE else outcome.control.verdict.value
 
 
-def _violated(one: Hunted) -> str:
-    killer = one.exhibit.hunt.killed_by
-    return killer if one.is_killed else f"{one.verdict.upper()} ({killer})"
+def _violated(outcome: Hunted) -> str:
+    target = outcome.exhibit.hunt.killed_by
+    return target if outcome.is_killed else f"{outcome.verdict.upper()} ({target})"
 
 
-def _notes(hunted: Sequence[Hunted]) -> Iterator[str]:
-    """Say what a mark in the table means, and with which bounds a mutant was not found."""
-    if any(one.trace is not None and not one.shortest for one in hunted):
+def _notes(outcomes: Sequence[Hunted]) -> Iterator[str]:
+    """Yield footnotes on non-minimal traces, undetected mutants, and weak or failing controls."""
+    if any(outcome.trace is not None and not outcome.shortest for outcome in outcomes):
         yield "* not proved to be the shortest"
         yield ""
-    for one in hunted:
-        said = []
-        bounds = bounds_of(one.exhibit.scenario, one.exhibit.parameters)
-        if one.unreached:
-            said.append(f"its control does not reach {', '.join(one.unreached)}, which the mutant does")
-        if one.trace is None:
-            said.append(f"{one.verdict.upper()}{_why(one.report.result)} within {bounds}")
-        if one.control is not None and one.control.verdict is not Verdict.HOLDS:
-            violated = f": {', '.join(one.control.violated)}" if one.control.violated else ""
-            verdict = f"{one.control.verdict.value.upper()}{violated}{_why(one.control)}"
-            said.append(f"the control is {verdict} within {bounds}")
-        for note in said:
-            yield from paragraph(f"{one.exhibit.name}: {note}", "")
+    for outcome in outcomes:
+        notes = []
+        bounds = bounds_of(outcome.exhibit.scenario, outcome.exhibit.parameters)
+        if outcome.unreached:
+            notes.append(f"its control does not reach {', '.join(outcome.unreached)}, which the mutant does")
+        if outcome.trace is None:
+            notes.append(f"{outcome.verdict.upper()}{_stop_reason(outcome.report.result)} within {bounds}")
+        if outcome.control is not None and outcome.control.verdict is not Verdict.HOLDS:
+            violated = f": {', '.join(outcome.control.violated)}" if outcome.control.violated else ""
+            verdict = f"{outcome.control.verdict.value.upper()}{violated}{_stop_reason(outcome.control)}"
+            notes.append(f"the control is {verdict} within {bounds}")
+        for note in notes:
+            yield from paragraph(f"{outcome.exhibit.name}: {note}", "")
 
 
-def _why(result: Result) -> str:
+def _stop_reason(result: Result) -> str:
     return f" ({result.stopped_by})" if result.stopped_by else ""
 
 
-def _score_lines(hunted: Sequence[Hunted]) -> Iterator[str]:
-    killed = sum(one.is_killed for one in hunted)
-    seconds = sum(one.report.result.seconds for one in hunted)
-    yield f"{killed} of {len(hunted)} mutants violate the property named; {seconds:.1f} s of search."
-    controls = {id(one.control): one.control for one in hunted if one.control is not None}
+def _score_lines(outcomes: Sequence[Hunted]) -> Iterator[str]:
+    killed = sum(outcome.is_killed for outcome in outcomes)
+    seconds = sum(outcome.report.result.seconds for outcome in outcomes)
+    yield f"{killed} of {len(outcomes)} mutants violate the property named; {seconds:.1f} s of search."
+    controls = {id(outcome.control): outcome.control for outcome in outcomes if outcome.control is not None}
     if controls:
-        held = sum(one.control is not None and one.control.verdict is Verdict.HOLDS for one in hunted)
+        held = sum(outcome.control is not None and outcome.control.verdict is Verdict.HOLDS for outcome in outcomes)
         yield (
-            f"{held} of {len(hunted)} controls hold (those with the same bounds are searched once); "
-            f"{sum(one.seconds for one in controls.values()):.1f} s of search."
+            f"{held} of {len(outcomes)} controls hold (those with the same bounds are searched once); "
+            f"{sum(control.seconds for control in controls.values()):.1f} s of search."
         )
 
 
 # One mutant
 
 
-def render_exhibit(hunted: Hunted, narrative: Narrative | None = None) -> str:
-    """Return one mutant explained: the mistake, the rule right and wrong, and the report of its search."""
-    lines = [*_about(hunted.exhibit), *paragraph(_how_short(hunted), "  "), ""]
-    if hunted.walked is None:
-        lines.append(render_report(hunted.report, narrative))
+def render_exhibit(outcome: Hunted, narrative: Narrative | None = None) -> str:
+    """Return a mutant's description, its source beside the correct rule, and the search report."""
+    lines = [*_describe_mutant(outcome.exhibit), *paragraph(_describe_method(outcome), "  "), ""]
+    if outcome.walked is None:
+        lines.append(render_report(outcome.report, narrative))
     else:
-        lines.append(render_simulation(hunted.walked, narrative))
+        lines.append(render_simulation(outcome.walked, narrative))
     return "\n".join(lines)
 
 
-def render_walk(exhibit: Exhibit, report: SimulationReport, narrative: Narrative | None = None) -> str:
-    """Return one mutant explained, as random runs found it."""
-    return "\n".join([*_about(exhibit), "", render_simulation(report, narrative)])
+def render_walk(entry: Exhibit, report: SimulationReport, narrative: Narrative | None = None) -> str:
+    """Like `render_mutant`, for a simulation."""
+    return "\n".join([*_describe_mutant(entry), "", render_simulation(report, narrative)])
 
 
-def _about(exhibit: Exhibit) -> Iterator[str]:
-    """Explain a mutant: its mistake, the rule, right and wrong, and where it is looked for."""
-    mutant = exhibit.hunt.mutant
-    right, wrong = right_and_wrong(mutant)
+def _describe_mutant(entry: Exhibit) -> Iterator[str]:
+    """Describe a mutant's bug, the rule that it overrides, and its scenario."""
+    mutant = entry.hunt.mutant
+    correct, mutated = right_and_wrong(mutant)
     yield from paragraph(f"{mutant.name}: {mutant.sentence}{cited(mutant.cites)}", "", "  ")
     yield ""
-    yield from paragraph(f"The rule {mutant.rule}: “{right.sentence}”{cited(right.cites)}", "")
+    yield from paragraph(f"The rule {mutant.rule}: “{correct.sentence}”{cited(correct.cites)}", "")
     yield ""
-    yield from _sources(right, wrong)
+    yield from _sources(correct, mutated)
     yield ""
-    yield from paragraph(f"The scenario {exhibit.found_as}: “{exhibit.scenario.sentence}”", "")
+    yield from paragraph(f"The scenario {entry.found_as}: “{entry.scenario.sentence}”", "")
 
 
-def _sources(right: Source, wrong: Source) -> Iterator[str]:
-    """Show the rule right and wrong: side by side where there is room, else one below the other."""
+def _sources(correct: Source, mutated: Source) -> Iterator[str]:
+    """Show the correct and mutated source side by side if they fit, otherwise one after the other."""
     (first, second) = texts = [
-        (f"{said}, in {one.owner}:", "", *(one.lines or ("(the source is not available)",)))
-        for said, one in (("correct", right), ("mutated", wrong))
+        (f"{label}, in {source.owner}:", "", *(source.lines or ("(the source is not available)",)))
+        for label, source in (("correct", correct), ("mutated", mutated))
     ]
     together = beside(first, second, (columns() or WIDTH) - 2)
     if together is not None:
         yield from (f"  {line}".rstrip() for line in together)
         return
-    for place, (head, _, *lines) in enumerate(texts):
-        yield from ([""] if place else [])
+    for index, (head, _, *lines) in enumerate(texts):
+        yield from ([""] if index else [])
         yield f"  {head}"
         yield from (f"    {line}".rstrip() for line in lines)
 
 
-def _how_short(hunted: Hunted) -> str:
-    """Say how the mutant was found, and whether a shorter run could show it."""
-    if hunted.trace is None:
-        killer = hunted.exhibit.hunt.killed_by
-        return f"SURVIVED: {killer} holds" if hunted.verdict == "survived" else "not found"
-    steps = counted(len(hunted.trace.actions), "step")
-    if hunted.walked is not None:
-        why = hunted.report.result.stopped_by
-        how = "a calm search" if hunted.walked.is_calm else "random runs"
-        return f"the search stopped at {why}; found by {how}"
-    if hunted.trace.loop is not None:
+def _describe_method(outcome: Hunted) -> str:
+    """Describe how the counterexample was found, and whether it is minimal."""
+    if outcome.trace is None:
+        target = outcome.exhibit.hunt.killed_by
+        return f"SURVIVED: {target} holds" if outcome.verdict == "survived" else "not found"
+    steps = plural(len(outcome.trace.actions), "step")
+    if outcome.walked is not None:
+        reason = outcome.report.result.stopped_by
+        method = "a macro-step search" if outcome.walked.is_calm else "random runs"
+        return f"the search stopped at {reason}; found by {method}"
+    if outcome.trace.loop is not None:
         return (
-            f"found by the liveness search: a lasso of {steps}; the way to its loop is the shortest within "
+            f"found by the liveness search: a lasso of {steps}; the path to its loop is the shortest within "
             "the bounds, the loop itself may not be"
         )
     return f"found breadth first: {steps}, the shortest within the bounds"
