@@ -1,8 +1,8 @@
-"""Update the generated parts of the pages: ``make docs``, or ``python docs/generate.py``.
+"""Update the generated parts of the documentation: ``make docs``, or ``python docs/generate.py``.
 
-A page is written by hand but for what commands print, in console blocks, and for tables, between
-``<!-- name -->`` and ``<!-- end of name -->``. What takes minutes is made anew with ``--all`` only: long
-commands, walks at random, and the pages on the article, which are made as a whole.
+These are the command output in console blocks, and the text between ``<!-- name -->`` and
+``<!-- end of name -->``. ``--all`` also updates the slow parts: long commands, simulations, and the claims
+and questions pages.
 """
 
 import re
@@ -13,7 +13,7 @@ from pathlib import Path
 DOCS = Path(__file__).resolve().parent
 ROOT = DOCS.parent
 
-# The pages are of the checkout that the script is in, whatever is installed.
+# Document this checkout, even if another version is installed.
 sys.path[:0] = [str(ROOT), str(DOCS)]
 
 from generator.picture import picture
@@ -38,17 +38,19 @@ PAGES = [
 ]
 
 
-def renewed(page: Path, *, slow: bool = False) -> dict[Path, str]:
-    """Return a page as it is now, and the plots that its commands draw; of the slow things, or the others."""
+def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:
+    """Return the updated text of a page and its plots. `slow` selects the slow parts instead of the fast
+    ones.
+    """
     tables = SLOW_TABLES if slow else TABLES
 
-    def renew(found: re.Match[str]) -> str:
-        name = found.group(1)
-        lines = tables[name]() if name in tables else [found.group(2).removesuffix("\n")]
+    def replace(match: re.Match[str]) -> str:
+        name = match.group(1)
+        lines = tables[name]() if name in tables else [match.group(2).removesuffix("\n")]
         return "\n".join([f"<!-- {name} -->", *lines, f"<!-- end of {name} -->"])
 
     text, plots = with_transcripts(page.read_text(encoding="utf-8"), slow=slow)
-    text = re.sub(r"<!-- ([\w ]+) -->\n(.*?)<!-- end of \1 -->", renew, text, flags=re.DOTALL)
+    text = re.sub(r"<!-- ([\w ]+) -->\n(.*?)<!-- end of \1 -->", replace, text, flags=re.DOTALL)
     return {page: text} | {page.parent / name: plot for name, plot in plots.items()}
 
 
@@ -57,23 +59,23 @@ def counterexample() -> dict[Path, str]:
     return {DOCS / "counterexample.svg": picture(ROOT / "traces" / "zoo" / "vote-twice.json")}
 
 
-def article_pages(settled: Iterable[Settled] | None = None) -> dict[Path, str]:
-    """Return the article, settled, in each language: the same run told twice."""
-    court = Court()
-    told = [court.settle(claim) for claim in CLAIMS] if settled is None else list(settled)
-    return {page: claims_page(told, Speaker(language)) for language, page in CLAIMS_PAGES.items()}
+def article_pages(evaluated: Iterable[Settled] | None = None) -> dict[Path, str]:
+    """Evaluate the article's claims once, and return the page in each language."""
+    evaluator = Court()
+    results = [evaluator.settle(claim) for claim in CLAIMS] if evaluated is None else list(evaluated)
+    return {page: claims_page(results, Speaker(language)) for language, page in CLAIMS_PAGES.items()}
 
 
 def question_pages(answered: Iterable[Answered] | None = None) -> dict[Path, str]:
-    """Return the questions with their answers in each language: the same run told twice."""
-    court = Court()
-    told = [answer(one, court) for one in QUESTIONS] if answered is None else list(answered)
-    return {page: questions_page(told, Speaker(language)) for language, page in QUESTION_PAGES.items()}
+    """Answer the questions once, and return the page in each language."""
+    evaluator = Court()
+    results = [answer(question, evaluator) for question in QUESTIONS] if answered is None else list(answered)
+    return {page: questions_page(results, Speaker(language)) for language, page in QUESTION_PAGES.items()}
 
 
-def write(made: dict[Path, str]) -> None:
-    """Write the files that have changed, and name them."""
-    for file, text in made.items():
+def write(files: dict[Path, str]) -> None:
+    """Write the files that changed, and print their paths."""
+    for file, text in files.items():
         if not file.exists() or file.read_text(encoding="utf-8") != text:
             file.write_text(text, encoding="utf-8")
             print(file.relative_to(ROOT))
@@ -81,10 +83,10 @@ def write(made: dict[Path, str]) -> None:
 
 if __name__ == "__main__":
     write(counterexample())
-    for one in PAGES:
-        write(renewed(one))
+    for path in PAGES:
+        write(regenerate(path))
         if "--all" in sys.argv:
-            write(renewed(one, slow=True))
+            write(regenerate(path, slow=True))
     if "--all" in sys.argv:
         write(article_pages())
         write(question_pages())

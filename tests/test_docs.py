@@ -32,7 +32,7 @@ each_page = pytest.mark.parametrize(
 @each_page
 def test_a_page_is_current(page: Path) -> None:
     """What commands print and tables say is what the page shows; else: ``make docs``."""
-    for file, text in generate.renewed(page).items():
+    for file, text in generate.regenerate(page).items():
         assert text == file.read_text(encoding="utf-8"), file
 
 
@@ -40,7 +40,7 @@ def test_a_page_is_current(page: Path) -> None:
 @each_page
 def test_what_takes_long_is_current(page: Path) -> None:
     """The same of long commands and of walks at random; else: ``python docs/generate.py --all``."""
-    for file, text in generate.renewed(page, slow=True).items():
+    for file, text in generate.regenerate(page, slow=True).items():
         assert text == file.read_text(encoding="utf-8"), file
 
 
@@ -54,7 +54,7 @@ def test_the_picture_is_current() -> None:
 def test_links_lead_somewhere(page: Path) -> None:
     """Every relative link, and every path of the repository that is named, is there: by its real name."""
     text = page.read_text(encoding="utf-8")
-    text = re.sub(r"https?://[^\s)]+", "https:", site.ONLY_HERE.sub("", text))
+    text = re.sub(r"https?://[^\s)]+", "https:", site.SITE_ONLY.sub("", text))
     links = re.findall(r"\]\((?!https?:|#)([^)#\s]+)[^)]*\)", text)
     linked = {page.parent / link for link in links}
     named = {
@@ -71,7 +71,7 @@ def test_links_lead_somewhere(page: Path) -> None:
 def test_a_page_of_the_site_leads_within_the_site(sources: str | None) -> None:
     """The README is its first page. Links lead to other pages; to the sources, if they have an address."""
     first = site.page(ROOT / "README.md", sources)
-    links = [link for link in re.findall(r"\]\(([^)#\s]+)", first) if link not in site.MADE]
+    links = [link for link in re.findall(r"\]\(([^)#\s]+)", first) if link not in site.GENERATED]
     assert "your-own-system.md" in links
     assert "[Play it here](vote-twice.html)" in first
     assert sources is None or f"{sources}/blob/HEAD/CONTRIBUTING.md" in links

@@ -1,7 +1,7 @@
-"""A counterexample as a moving picture, for the README: who sent what to whom, and where it went wrong.
+"""Draw a committed trace as an animated SVG sequence diagram, for the README.
 
-It is drawn from a committed trace, on a ground of its own, so that it can be read on a light and a dark page.
-Where nothing moves, on paper or because a reader wants it so, the whole run is there.
+The image has its own background, so it is legible on light and dark pages. Without animation it shows the
+complete run.
 """
 
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ from seatrial.checker.trace.narrator import narrate
 WIDTH, TOP, ROW, LANE, LEFT = 840, 96, 42, 110, 70
 
 STEP, PAUSE = 1.6, 5
-"""Seconds for each step, and at the end, before it begins again."""
+"""Seconds per step, and the pause before the animation repeats."""
 
 STYLE = """
   text { font: 14px system-ui, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif; fill: #1d2125 }
@@ -35,13 +35,13 @@ DARK = {
     "#a3271c": "#f29387",
     "#bdb8ac": "#4c545d",
 }
-"""The colours on a dark page, for those on a light one."""
+"""Maps each light-theme colour to its dark-theme replacement."""
 
 
 def picture(trace: Path) -> str:
     """Return the picture of a trace as SVG."""
-    told = narrate(replay(trace))
-    height = TOP + ROW * len(told.moments[1:]) + 20
+    narrative = narrate(replay(trace))
+    height = TOP + ROW * len(narrative.moments[1:]) + 20
     dark = STYLE
     for light, colour in DARK.items():
         dark = dark.replace(light, colour)
@@ -49,21 +49,21 @@ def picture(trace: Path) -> str:
     return "\n".join(
         (
             f'<svg xmlns="http://www.w3.org/2000/svg" {size} role="img">',
-            f"<title>{escape(str(told.finding))}</title>",
+            f"<title>{escape(str(narrative.finding))}</title>",
             f"<style>{STYLE}@media (prefers-color-scheme: dark) {{{dark}}}",
-            f"@media (prefers-reduced-motion: no-preference) {{\n{_motion(told)}\n}}</style>",
+            f"@media (prefers-reduced-motion: no-preference) {{\n{_motion(narrative)}\n}}</style>",
             f'<rect class="ground" x=".5" y=".5" width="{WIDTH - 1}" height="{height - 1}" rx="10"/>',
-            *_drawn(told),
+            *_elements(narrative),
             "</svg>\n",
         )
     )
 
 
-def _motion(told: Narrative) -> str:
-    """Return the style that lets each step appear in its turn, and each message travel until it arrives."""
-    length = STEP * (len(told.moments) - 1) + PAUSE
+def _motion(narrative: Narrative) -> str:
+    """Return the CSS that fades in each step and animates each message."""
+    length = STEP * (len(narrative.moments) - 1) + PAUSE
 
-    def moves(name: str, style: str, begin: float, end: float) -> str:
+    def keyframes(name: str, style: str, begin: float, end: float) -> str:
         at, upto = (f"{100 * STEP * steps / length:.1f}%" for steps in (begin, end))
         before, after = style.split(" to ")
         return (
@@ -75,82 +75,86 @@ def _motion(told: Narrative) -> str:
         [
             ".arrow { stroke-dasharray: 1 }",
             *(
-                moves(f"s{one.number}", "opacity: 0 to opacity: 1", one.number - 1, one.number - 0.8)
-                for one in told.moments[1:]
+                keyframes(
+                    f"s{moment.number}", "opacity: 0 to opacity: 1", moment.number - 1, moment.number - 0.8
+                )
+                for moment in narrative.moments[1:]
             ),
             *(
-                moves(
-                    f"m{one.ended_at}",
+                keyframes(
+                    f"m{flight.ended_at}",
                     "stroke-dashoffset: 1 to stroke-dashoffset: 0",
-                    one.sent_after - 0.8,
-                    one.ended_at - 1,
+                    flight.sent_after - 0.8,
+                    flight.ended_at - 1,
                 )
-                for one in told.flights
-                if one.ended_at is not None
+                for flight in narrative.flights
+                if flight.ended_at is not None
             ),
         ]
     )
 
 
-def _drawn(told: Narrative) -> Iterator[str]:
-    lanes = [one for one in told.processes if not one.background]
-    x = {one.id: LEFT + LANE * place for place, one in enumerate(lanes)}
-    text, last = LEFT + LANE * (len(lanes) - 1) + 60, told.moments[-1].number
-    yield _text(24, 36, f"{told.finding}.", "title")
+def _elements(narrative: Narrative) -> Iterator[str]:
+    lanes = [process for process in narrative.processes if not process.background]
+    x = {process.id: LEFT + LANE * index for index, process in enumerate(lanes)}
+    text, last = LEFT + LANE * (len(lanes) - 1) + 60, narrative.moments[-1].number
+    yield _text(24, 36, f"{narrative.finding}.", "title")
     yield f'<rect class="band s{last}" x="1" y="{_y(last) - ROW / 2}" width="{WIDTH - 2}" height="{ROW}"/>'
-    for one in lanes:
-        yield f'<path class="lane" d="M{x[one.id]} {TOP - 14}V{_y(last) + ROW / 2}"/>'
-        yield _text(x[one.id], TOP - 22, one.name, "name", "middle")
-    for flight in told.flights:
+    for process in lanes:
+        yield f'<path class="lane" d="M{x[process.id]} {TOP - 14}V{_y(last) + ROW / 2}"/>'
+        yield _text(x[process.id], TOP - 22, process.name, "name", "middle")
+    for flight in narrative.flights:
         if flight.ended_at is not None:
-            sent, ended = (x[flight.source], flight.sent_after), (x[flight.destination], flight.ended_at)
-            yield _arrow(sent, ended)
-    for before, moment in zip(told.moments, told.moments[1:], strict=False):
+            sent, received = (x[flight.source], flight.sent_after), (x[flight.destination], flight.ended_at)
+            yield _arrow(sent, received)
+    for before, moment in zip(narrative.moments, narrative.moments[1:], strict=False):
         y, wrong = _y(moment.number), moment.wrong_answers
         yield f'<g class="s{moment.number}">'
         yield _text(24, y + 5, str(moment.number), "quiet", "middle")
         yield from (
-            f'<circle class="dot" cx="{x[one]}" cy="{y}" r="5"/>' for one in moment.actors if one in x
+            f'<circle class="dot" cx="{x[process]}" cy="{y}" r="5"/>'
+            for process in moment.actors
+            if process in x
         )
         yield from (
-            f'<path class="diamond" d="M{x[one.process]} {y - 12}l12 12l-12 12l-12 -12z"/>' for one in wrong
+            f'<path class="diamond" d="M{x[call.process]} {y - 12}l12 12l-12 12l-12 -12z"/>' for call in wrong
         )
-        beside = [
-            f"mutated rule {one.rule} returned {one.mutated}; the correct rule returns {one.correct}"
-            for one in wrong
+        notes = [
+            f"mutated rule {call.rule} returned {call.mutated}; the correct rule returns {call.correct}"
+            for call in wrong
         ]
         if moment.number == last:
-            beside.append(f"{told.property} is violated")
-        yield _text(text, y + (-2 if beside else 5), _sentence(told, before, moment))
-        yield from (_text(text, y + 15, said, "small bad") for said in beside[:1])
+            notes.append(f"{narrative.property} is violated")
+        yield _text(text, y + (-2 if notes else 5), _caption(narrative, before, moment))
+        yield from (_text(text, y + 15, label, "small bad") for label in notes[:1])
         yield "</g>"
 
 
-def _sentence(told: Narrative, before: Moment, moment: Moment) -> str:
-    """Return what a step is, in short, and what its process has become."""
-    flight = next((one for one in told.flights if one.id == moment.received), None)
-    done = f"{flight.destination} receives: {flight.label}" if flight else str(moment.sentence)
-    (who, *_) = moment.actors
-    was, now = (str(one.state(who).summary).split(",")[0] for one in (before, moment))
-    return done if was == now else f"{done} → {now}"
+def _caption(narrative: Narrative, before: Moment, moment: Moment) -> str:
+    """Return a short caption for a step, including any change of role."""
+    flight = next((flight for flight in narrative.flights if flight.id == moment.received), None)
+    caption = f"{flight.destination} receives: {flight.label}" if flight else str(moment.sentence)
+    (actor, *_) = moment.actors
+    was, now = (str(snapshot.state(actor).summary).split(",")[0] for snapshot in (before, moment))
+    return caption if was == now else f"{caption} → {now}"
 
 
 def _y(number: int) -> float:
     return TOP + ROW * (number - 0.5)
 
 
-def _text(x: float, y: float, said: str, kind: str = "", anchor: str = "start") -> str:
-    return f'<text class="{kind}" x="{x}" y="{y}" text-anchor="{anchor}">{escape(said)}</text>'
+def _text(x: float, y: float, label: str, kind: str = "", anchor: str = "start") -> str:
+    return f'<text class="{kind}" x="{x}" y="{y}" text-anchor="{anchor}">{escape(label)}</text>'
 
 
-def _arrow(sent: tuple[float, int], ended: tuple[float, int]) -> str:
+def _arrow(sent: tuple[float, int], received: tuple[float, int]) -> str:
     """Draw a message from its sender to its receiver; the head ends at the edge of the receiver's dot."""
-    (x1, y1), (x2, y2) = ((x, _y(number)) for x, number in (sent, ended))
+    (x1, y1), (x2, y2) = ((x, _y(number)) for x, number in (sent, received))
     length = ((x2 - x1) ** 2 + (y2 - y1) ** 2) ** 0.5
     dx, dy = (x2 - x1) / length, (y2 - y1) / length
     x2, y2 = x2 - 7 * dx, y2 - 7 * dy
     left, right = ((x2 - 10 * dx + side * dy, y2 - 10 * dy - side * dx) for side in (4.5, -4.5))
     corners = " ".join(f"{x:.1f},{y:.1f}" for x, y in ((x2, y2), left, right))
     to = f"M{x1} {y1}L{x2 - 6 * dx:.1f} {y2 - 6 * dy:.1f}"
-    line = f'<path class="arrow m{ended[1]}" pathLength="1" d="{to}"/>'
-    return f'{line}<polygon class="head s{ended[1]}" points="{corners}"/>'
+    line = f'<path class="arrow m{received[1]}" pathLength="1" d="{to}"/>'
+    return f'{line}<polygon class="head s{received[1]}" points="{corners}"/>'

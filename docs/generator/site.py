@@ -1,7 +1,7 @@
-"""Write the pages of the site to build/pages: the README first, then those in docs/. `make site` builds it.
+"""Copy the README and docs/ to build/pages, rewriting links, as input for `make site`.
 
-A link that leaves the folder docs/ leads to the sources, if their address is given: site.py https://…
-What stands in ``<!-- site: … -->`` is for the site only.
+Links that leave docs/ point to the repository if its URL is given: ``site.py https://…``.
+Text inside ``<!-- site: … -->`` appears only on the site.
 """
 
 import re
@@ -13,32 +13,32 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 DOCS, PAGES = ROOT / "docs", ROOT / "build" / "pages"
 
-MADE = ("vote-twice.html", "gallery/index.html")
-"""What `make site` puts beside the pages."""
+GENERATED = ("vote-twice.html", "gallery/index.html")
+"""Files that `make site` generates next to the pages."""
 
-ONLY_HERE = re.compile(r"<!-- site: (.*?) -->", re.DOTALL)
+SITE_ONLY = re.compile(r"<!-- site: (.*?) -->", re.DOTALL)
 
 LINK = re.compile(r"(?<!!)\[([^\]]+)\]\((?!\w+:|#)([^)#\s]+)(#[^)\s]*)?\)")
 
 
 def page(file: Path, sources: str | None) -> str:
-    """Return a page as the site has it; `sources` is the address of the repository, None if it has none."""
-    folder = DOCS if file == ROOT / "README.md" else file.parent
+    """Return a page with its links rewritten. `sources` is the repository URL, if there is one."""
+    directory = DOCS if file == ROOT / "README.md" else file.parent
 
-    def lead(found: re.Match[str]) -> str:
-        text, to, section = found.groups(default="")
-        if to in MADE:
-            return found.group()
-        target = (file.parent / to).resolve()
+    def rewrite(match: re.Match[str]) -> str:
+        text, link, section = match.groups(default="")
+        if link in GENERATED:
+            return match.group()
+        target = (file.parent / link).resolve()
         if target in {ROOT / "README.md", DOCS / "README.md", DOCS}:
             target = DOCS / "index.md"
         if target.is_relative_to(DOCS):
-            return f"[{text}]({relpath(target, folder)}{section})"
+            return f"[{text}]({relpath(target, directory)}{section})"
         return f"[{text}]({sources}/blob/HEAD/{target.relative_to(ROOT)})" if sources else text
 
-    # Pictures have paths, too, and the README is not in the folder of the others here.
-    text = LINK.sub(lead, file.read_text(encoding="utf-8")).replace("](docs/", "](")
-    return ONLY_HERE.sub(r"\1", text)
+    # The README moves into docs/, so its image paths lose that prefix.
+    text = LINK.sub(rewrite, file.read_text(encoding="utf-8")).replace("](docs/", "](")
+    return SITE_ONLY.sub(r"\1", text)
 
 
 def write(sources: str | None) -> None:

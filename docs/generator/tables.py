@@ -1,4 +1,4 @@
-"""Tables that repeat the code: a page has each between ``<!-- name -->`` and ``<!-- end of name -->``."""
+"""Tables generated from the code, inserted between ``<!-- name -->`` and ``<!-- end of name -->``."""
 
 import ast
 import json
@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from generator.api import api
+from generator.cli import commands, json_fields
 from generator.proof import story
 
 from seatrial.checker import zoo
@@ -16,20 +17,21 @@ from seatrial.checker.search.simulation import Plan
 from seatrial.core.catalogue import find_scenario, lemmas
 from seatrial.core.property import Kind, Property
 from seatrial.core.rule import Rule, rules_of, sentence_of
-from seatrial.core.scenario import Hunt, Scenario
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.new_leader import NoOp, Prompt
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
-from seatrial.properties.raft.liveness_scenarios import LIVENESS_SCENARIOS
 from seatrial.properties.raft.operations import OPERATIONS
 from seatrial.properties.raft.scenarios import RAFT_SCENARIOS
 
 ROOT = Path(__file__).parents[2]
 
 Lines = Iterator[str]
+
+BUG_REPORT = re.compile(r"#\d|outage|NSDI|Students' Guide")
+"""Matches a citation of an issue, a pull request, an incident or a published account of real bugs."""
 
 VARIANTS: tuple[type[Raft], ...] = (
     NoOp,
@@ -45,12 +47,12 @@ VARIANTS: tuple[type[Raft], ...] = (
 
 
 def rules() -> Lines:
-    """Return every decision of Raft."""
+    """Tabulate the rules of Raft."""
     yield from _rules(rules_of(Raft).values())
 
 
 def variants() -> Lines:
-    """Return what each variant of Raft decides otherwise."""
+    """Tabulate the rules that each Raft variant overrides."""
     for protocol in VARIANTS:
         yield f"### {protocol.__name__}\n"
         yield f"{sentence_of(protocol)} (`{protocol.__module__.replace('.', '/')}.py`)\n"
@@ -59,116 +61,124 @@ def variants() -> Lines:
 
 
 def invariants() -> Lines:
-    """Return what must hold of Raft, always or at each step."""
+    """Tabulate Raft's state and step invariants."""
     yield from _properties(Kind.ALWAYS, Kind.STEP)
 
 
 def witnesses() -> Lines:
-    """Return what must be reachable."""
+    """Tabulate Raft's reachability properties."""
     yield from _properties(Kind.SOMETIMES)
 
 
 def scenarios() -> Lines:
-    """Return the scenarios on Raft."""
+    """Tabulate the Raft scenarios."""
     rows = (
-        (f"`{one.name}`", one.sentence, f"`{one.protocol.__name__}`")
-        for one in (*RAFT_SCENARIOS, *OPERATIONS)
-        if one.protocol
+        (f"`{scenario.name}`", scenario.sentence, f"`{scenario.protocol.__name__}`")
+        for scenario in (*RAFT_SCENARIOS, *OPERATIONS)
+        if scenario.protocol
     )
-    yield from _table(("scenario", "what it is about", "protocol"), rows)
-
-
-def mutants() -> Lines:
-    """Return Raft's mutants that violate a safety property."""
-    yield from _mutants(RAFT_SCENARIOS)
-
-
-def liveness_mutants() -> Lines:
-    """Return Raft's mutants that violate a liveness property only."""
-    yield from _mutants(LIVENESS_SCENARIOS)
+    yield from _table(("scenario", "description", "protocol"), rows)
 
 
 def cluster_scenarios() -> Lines:
-    """Return the scenarios on Kubernetes with their counts; what each shows stands in the page, by hand."""
+    """Tabulate the Kubernetes scenarios. The last column is written in the page, and preserved."""
     page = (ROOT / "docs" / "kubernetes.md").read_text(encoding="utf-8")
-    shows = dict(re.findall(r"^\| `(kubernetes-[\w-]+)` \|.*\| (.*) \|$", page, re.MULTILINE))
+    shows = dict(re.findall(r"^\| `(kubernetes[\w-]*)` \|.*\| (.*) \|$", page, re.MULTILINE))
     rows = (
-        (f"`{one.name}`", one.expected, f"{_manifest()[one.name]['states']:,}", shows[one.name])
-        for one in KUBERNETES
+        (
+            f"`{scenario.name}`",
+            scenario.expected,
+            f"{_manifest()[scenario.name]['states']:,}",
+            shows[scenario.name],
+        )
+        for scenario in KUBERNETES
     )
     yield from _table(("scenario", "expected", "states", "what it shows"), rows)
 
 
-def cluster_mutants() -> Lines:
-    """Return the mutants of Kubernetes."""
-    yield from _mutants(KUBERNETES)
+def mutant_sources() -> Lines:
+    """Count the mutants that cite a bug report, and those that do not."""
+    entries = zoo.exhibits()
+    reported = sum(bool(BUG_REPORT.search(entry.hunt.mutant.cites)) for entry in entries)
+    yield (
+        f"Of the {len(entries)} mutants, {reported} cite an issue, a pull request, an incident or a "
+        f"published account of bugs.\nThe other {len(entries) - reported}, marked †, cite only the paper, "
+        "documentation or code that defines the rule."
+    )
 
 
 def lemma_table() -> Lines:
-    """Return every lemma, with what must come of it."""
-    rows = ((f"`{one.name}`", one.sentence, one.expected, one.cites) for one in lemmas())
-    yield from _table(("lemma", "what it says", "expected", "source"), rows)
+    """Tabulate the lemmas and their expected outcomes."""
+    rows = ((f"`{lemma.name}`", lemma.sentence, lemma.expected, lemma.cites) for lemma in lemmas())
+    yield from _table(("lemma", "statement", "expected", "source"), rows)
 
 
-def hunts() -> Lines:
-    """Return how each hunt ends, as the manifest of the tests and the committed traces have it."""
+def mutation_tests() -> Lines:
+    """Tabulate the mutation tests, using the test manifest and the committed traces."""
     rows = []
-    for one in zoo.exhibits():
-        trace = json.loads((ROOT / "traces" / "zoo" / f"{one.name}.json").read_text(encoding="utf-8"))
-        mutant, star = one.hunt.mutant, "*" if "loop" in trace or not one.is_exhausted else ""
-        searched = _manifest()[f"{one.found_as} {one.name}"] if one.is_exhausted else None
-        steps, states = len(trace["actions"]), f"{searched['states']:,}" if searched else "calm search"
-        names = f"`{one.name}`", f"`{mutant.rule}`", one.hunt.killed_by, f"`{one.found_as}`"
-        rows.append((*names, f"{steps}{star}", states, mutant.cites))
-    yield from _table(("mutant", "the rule", "violates", "in", "steps", "states", "source"), rows)
+    for entry in zoo.exhibits():
+        trace = json.loads((ROOT / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8"))
+        mutant, star = entry.hunt.mutant, "*" if "loop" in trace or not entry.is_exhausted else ""
+        searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhausted else None
+        steps = f"{len(trace['actions'])}{star}"
+        states = f"{searched['states']:,}" if searched else "macro-step search"
+        name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
+        bug = f"{mutant.sentence} (`{mutant.rule}`)"
+        rows.append((name, bug, entry.hunt.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))
+    yield from _table(("mutant", "bug (rule)", "violates", "scenario", "steps", "states", "source"), rows)
 
 
-def walks() -> Lines:
-    """Return how random walks find each mutant that violates a safety property, but for the deepest."""
+def simulations() -> Lines:
+    """Simulate each safety mutant that random runs can detect, and tabulate the effort."""
     rows = []
-    for one in zoo.exhibits():
-        if one.liveness is not None or not one.is_exhausted:
+    for entry in zoo.exhibits():
+        if entry.liveness is not None or not entry.is_exhausted:
             continue
-        walked = zoo.walk(one, Plan(late=None))
-        assert walked.trace is not None, f"{one.name} is not found"
-        weights = ", ".join(f"{kind} {factor:g}" for kind, factor in one.hunt.weights.items())
-        shortest = _manifest()[f"{one.found_as} {one.name}"]["depth"]
-        star = "" if walked.shortened.shortest or len(walked.trace.actions) == shortest else "*"
+        report = zoo.walk(entry, Plan(late=None))
+        assert report.trace is not None, f"{entry.name} is not found"
+        weights = ", ".join(f"{kind} {factor:g}" for kind, factor in entry.hunt.weights.items())
+        shortest = _manifest()[f"{entry.found_as} {entry.name}"]["depth"]
+        star = "" if report.shortened.shortest or len(report.trace.actions) == shortest else "*"
         figures = (
-            walked.simulation.runs,
-            walked.simulation.steps,
-            walked.shortened.found,
-            walked.shortened.shrunk,
+            report.simulation.runs,
+            report.simulation.steps,
+            report.shortened.found,
+            report.shortened.shrunk,
         )
-        told = f"{len(walked.trace.actions)}{star}"
-        rows.append((f"`{one.name}`", *(f"{figure:,}" for figure in figures), told, weights or "-"))
-    yield from _table(("mutant", "runs", "steps", "failed after", "shrunk to", "told in", "weights"), rows)
+        length = f"{len(report.trace.actions)}{star}"
+        rows.append((f"`{entry.name}`", *(f"{figure:,}" for figure in figures), length, weights or "-"))
+    yield from _table(
+        ("mutant", "runs", "steps", "failed after", "shrunk to", "trace steps", "weights"), rows
+    )
 
 
 def systems() -> Lines:
-    """Return the examples, with their numbers of states as the tests have them."""
+    """Tabulate the example systems, with the state counts that the tests pin."""
     tests = (ROOT / "tests" / "objects" / "test_examples.py").read_text(encoding="utf-8")
-    pinned = ast.literal_eval(re.search(r"^EXAMPLES = (\{.*?^\})", tests, re.MULTILINE | re.DOTALL)[1])  # type: ignore[index]  # it is there
+    pinned = ast.literal_eval(re.search(r"^EXAMPLES = (\{.*?^\})", tests, re.MULTILINE | re.DOTALL)[1])  # type: ignore[index]
     rows = []
     for name, (_, _, states) in pinned.items():
-        file, found = ROOT / "seatrial" / "examples" / f"{name}.py", find_scenario(name.replace("_", "-"))
+        file, scenario = ROOT / "seatrial" / "examples" / f"{name}.py", find_scenario(name.replace("_", "-"))
         text = file.read_text(encoding="utf-8")
-        mutants = [one.mutant for one in found.hunts]
-        system = text[: min(text.index(f"class {one.protocol.__name__}(") for one in mutants)]
-        told = ", ".join(f"`{one.name}`" for one in mutants)
-        link = f"[{found.name}](../{file.relative_to(ROOT).as_posix()})"
-        rows.append((link, _first_sentence(file), f"{_lines_of_code(system)}", f"{states:,}", told))
+        mutants = [test.mutant for test in scenario.hunts]
+        system = text[: min(text.index(f"class {mutant.protocol.__name__}(") for mutant in mutants)]
+        names = ", ".join(f"`{mutant.name}`" for mutant in mutants)
+        link = f"[{scenario.name}](../{file.relative_to(ROOT).as_posix()})"
+        rows.append((link, _first_sentence(file), f"{_lines_of_code(system)}", f"{states:,}", names))
     yield from _table(("system", "what it shows", "lines", "states", "mutants"), rows)
 
 
 def _lines_of_code(text: str) -> int:
-    """Return how many lines are neither empty nor a comment, nor of a docstring."""
-    told = set[int]()
-    for one in ast.walk(ast.parse(text)):
-        if isinstance(one, ast.Expr) and isinstance(one.value, ast.Constant):
-            told |= {*range(one.lineno, (one.end_lineno or one.lineno) + 1)}
+    """Count the lines that are not blank, comments or docstrings."""
+    docstring_lines = set[int]()
+    for node in ast.walk(ast.parse(text)):
+        if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
+            docstring_lines |= {*range(node.lineno, (node.end_lineno or node.lineno) + 1)}
     lines = enumerate(text.splitlines(), start=1)
-    return sum(bool(line.strip()) and line.strip()[0] != "#" and at not in told for at, line in lines)
+    return sum(
+        bool(line.strip()) and line.strip()[0] != "#" and number not in docstring_lines
+        for number, line in lines
+    )
 
 
 def _first_sentence(file: Path) -> str:
@@ -176,64 +186,45 @@ def _first_sentence(file: Path) -> str:
     return " ".join(docstring.split("\n\n")[0].split()).rstrip(":").replace("``", "`")
 
 
-TABLES: dict[str, Callable[[], Lines]] = {
+TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "rules": rules,
     "variants": variants,
     "invariants": invariants,
     "witnesses": witnesses,
     "scenarios": scenarios,
-    "mutants": mutants,
-    "liveness mutants": liveness_mutants,
+    "commands": commands,
+    "json fields": json_fields,
     "cluster scenarios": cluster_scenarios,
-    "cluster mutants": cluster_mutants,
+    "mutant sources": mutant_sources,
     "lemmas": lemma_table,
-    "hunts": hunts,
+    "hunts": mutation_tests,
     "systems": systems,
     "api": api,
 }
 
-SLOW_TABLES = {"walks": walks, "story": story}
+SLOW_TABLES = {"walks": simulations, "story": story}
 
 
 @cache
 def _manifest() -> dict[str, dict[str, Any]]:
-    """Return what every search comes to, as the tests have it."""
-    found: dict[str, dict[str, Any]] = json.loads(
+    """Return the search results that the tests pin."""
+    manifest: dict[str, dict[str, Any]] = json.loads(
         (ROOT / "tests/support/manifest.json").read_text(encoding="utf-8")
     )
-    return found
+    return manifest
 
 
-def _rules(found: Iterable[Rule]) -> Lines:
-    yield from _table(
-        ("rule", "what it says", "source"), ((f"`{one.name}`", one.sentence, one.cites) for one in found)
-    )
+def _rules(selected: Iterable[Rule]) -> Lines:
+    rows = ((f"`{rule.name}`", rule.sentence, rule.cites) for rule in selected)
+    yield from _table(("rule", "description", "source"), rows)
 
 
 def _properties(*kinds: Kind) -> Lines:
-    stated: dict[str, Property] = {one.name: one for each in RAFT_SCENARIOS for one in each.properties}
-    rows = ((f"`{one.name}`", one.sentence, one.cites) for one in stated.values() if one.kind in kinds)
-    yield from _table(("property", "what it says", "source"), rows)
-
-
-def _mutants(among: Iterable[Scenario]) -> Lines:
-    """Return each mutant once, where it is hunted first."""
-    found: dict[str, tuple[Scenario, Hunt]] = {}
-    for scenario in among:
-        for hunt in scenario.hunts:
-            found.setdefault(hunt.mutant.name, (scenario, hunt))
-    rows = (
-        (
-            f"`{name}`",
-            one.mutant.sentence,
-            f"`{one.mutant.rule}`",
-            one.killed_by,
-            f"`{scenario.name}`",
-            one.mutant.cites,
-        )
-        for name, (scenario, one) in found.items()
-    )
-    yield from _table(("mutant", "the mistake", "the rule", "violates", "in", "source"), rows)
+    by_name: dict[str, Property] = {
+        prop.name: prop for scenario in RAFT_SCENARIOS for prop in scenario.properties
+    }
+    rows = ((f"`{prop.name}`", prop.sentence, prop.cites) for prop in by_name.values() if prop.kind in kinds)
+    yield from _table(("property", "description", "source"), rows)
 
 
 def _table(head: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> Lines:

@@ -145,15 +145,15 @@ def case_of(
     if property is not None:
         selected = find_properties(scenario, property)
         liveness = tuple(prop for prop in liveness if prop in selected)
-        checked = tuple(
-            prop for prop in checked if prop in {*selected, no_failure} or prop.is_witness
-        )
+        checked = tuple(prop for prop in checked if prop in {*selected, no_failure} or prop.is_witness)
         only = selected[0]
         if isinstance(only, Property) and only.is_witness:
             witness = only
             checked = (evolve(only, kind=Kind.STEP if only.shape is Shape.STEP else Kind.ALWAYS), no_failure)
     apart = tuple(prop for prop in checked if prop.name in scenario.apart and property is None)
-    return Case(scenario, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart)
+    return Case(
+        scenario, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart
+    )
 
 
 def _importable_name(target: object, known: Mapping[str, object], fallback: str) -> str:

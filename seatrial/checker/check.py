@@ -88,8 +88,16 @@ def check(  # noqa: C901  # the phases of a check, in order
         rebuild = partial(stated_in, case.name, dict(case.parameters), case.mutant, property)
         engine = evolve(engine, anew=rebuild)
     identity: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
-    identity |= {"symmetry": engine.symmetric, "deadlock": limits.deadlock, **case.scenario.shown(case.parameters)}
-    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(identity)) as checkpoint:
+    identity |= {
+        "symmetry": engine.symmetric,
+        "deadlock": limits.deadlock,
+        **case.scenario.shown(case.parameters),
+    }
+    with (
+        deadline,
+        case.confirming(),
+        nullcontext() if folder is None else closing(folder(identity)) as checkpoint,
+    ):
         result = search_case(case.at_first(), limits, evolve(engine, folder=checkpoint), tell)
         unexercised = _unexercised_in_search(case, result, never)
         if unexercised and result.verdict is Verdict.HOLDS and case.witness is None:
@@ -109,7 +117,13 @@ def check(  # noqa: C901  # the phases of a check, in order
         if mutant is not None:
             assert_replays(trace)
     return Report(
-        case, result, trace, symmetric=engine.symmetric, tally=case.tally(), idle=unexercised, at_first=primary_verdict
+        case,
+        result,
+        trace,
+        symmetric=engine.symmetric,
+        tally=case.tally(),
+        idle=unexercised,
+        at_first=primary_verdict,
     )
 
 
@@ -118,7 +132,9 @@ def _in_memory(limits: Limits, *, has_checkpoint: bool) -> Limits:
     return evolve(limits, memory=None) if has_checkpoint else limits
 
 
-def _add_secondary_violations(case: Case, result: Result, engine: Engine, on_progress: Tell, memory: int) -> Result:
+def _add_secondary_violations(
+    case: Case, result: Result, engine: Engine, on_progress: Tell, memory: int
+) -> Result:
     """Add violated secondary properties to a result, searching again for a trace if it has none."""
     violated = [prop for prop in case.apart if prop.name in result.witnesses]
     if not violated:
@@ -211,7 +227,9 @@ def assert_replays(trace: Trace) -> None:
     """Raise WrongUsage unless a mutant's counterexample reproduces on a freshly built system."""
     try:
         replayed = replay(trace)
-        reason = None if replayed.finding is not None else replayed.why_gone or f"{trace.property} is not violated"
+        reason = (
+            None if replayed.finding is not None else replayed.why_gone or f"{trace.property} is not violated"
+        )
     except NotPossible as error:
         reason = str(error).removeprefix(f"{trace.id}: ")
     if reason is not None:

@@ -105,7 +105,11 @@ class Spaces:
             self._clean.append(increments)
         reached, values = set(map(_dashed, report.result.bounds_reached)), self.values(increments)
         for index, bound in enumerate(self.bounds):
-            value, wider, before = values[bound.name], _changed(increments, index, 1), _changed(increments, index, -1)
+            value, wider, before = (
+                values[bound.name],
+                _changed(increments, index, 1),
+                _changed(increments, index, -1),
+            )
             if before in self.sizes:
                 self._growth[index] = states / self.sizes[before]
             can_show_more = (bound.name in reached or not value) and self.sizes.get(before) != states

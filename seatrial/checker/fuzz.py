@@ -20,6 +20,7 @@ from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.shrink import shrink
 from seatrial.checker.search.state_machine import Run, Violated, machine_of
 from seatrial.checker.trace.file import make_trace, written
+from seatrial.checker.trace.library import TRACES
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
@@ -31,9 +32,6 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.text import listed
 
 E = TypeVar("E", bound=BaseException)
-
-TRACES = "seatrial-traces"
-"""The default directory for counterexamples, relative to the working directory."""
 
 SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow,)
 """Drawing each message executes a model step, which Hypothesis would report as slow data generation."""

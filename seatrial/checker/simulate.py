@@ -121,7 +121,12 @@ class SimulationReport:
             "remarks": list(self.case.scenario.remarks(self.case.parameters)),
             "never_occurred": list(self.idle),
             "calm": [
-                {"late": search.late, "states": search.states, "depth": search.depth, "stopped_by": search.stopped_by}
+                {
+                    "late": search.late,
+                    "states": search.states,
+                    "depth": search.depth,
+                    "stopped_by": search.stopped_by,
+                }
                 for search in self.calm
             ],
             "failed_run": simulation.failed_run,
@@ -180,14 +185,22 @@ def simulate(
         "weights": {**plan.weights},
         **case.scenario.shown(case.parameters),
     }
-    with deadline, case.confirming(), nullcontext() if folder is None else closing(folder(identity)) as checkpoint:
+    with (
+        deadline,
+        case.confirming(),
+        nullcontext() if folder is None else closing(folder(identity)) as checkpoint,
+    ):
         simulation, searches = _explore(case, plan, tell, checkpoint, budget)
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         missing: tuple[str, ...] = ()
         reached = {name for name, runs in simulation.witnesses.items() if runs}
         unexercised = idle_in(case, never, reached=reached, asked=simulation.asked, taken=simulation.kinds)
         unexercised = unexercised if simulation.runs else ()
-        if found is None and not simulation.interrupted and not any(search.interrupted for search in searches):
+        if (
+            found is None
+            and not simulation.interrupted
+            and not any(search.interrupted for search in searches)
+        ):
             missing, found = look_for(case, unexercised, never)
         if found is not None:
             violation, shortened = _shorten(case, found, memory)
@@ -196,7 +209,9 @@ def simulate(
             checkpoint.end("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
         assert_replays(trace)
-    return SimulationReport(case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing))
+    return SimulationReport(
+        case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing)
+    )
 
 
 def _explore(
@@ -226,7 +241,13 @@ def _explore(
     if not is_kept("walk"):
         walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
     simulation = walk(
-        case.system, case.at_first().checked, plan, on_progress, checkpoint, memory=memory, after_batch=after_batch
+        case.system,
+        case.at_first().checked,
+        plan,
+        on_progress,
+        checkpoint,
+        memory=memory,
+        after_batch=after_batch,
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.apart if simulation.witnesses.get(prop.name)]
@@ -255,7 +276,9 @@ def _run_macro_searches(case: Case, plan: Plan, budget: Budget, on_progress: Tel
         limits = evolve(CALM if plan.seconds is None else Limits(seconds=share), memory=budget.memory)
         abstraction = case.scenario.description.look
         searches.append(
-            search_calmly(case.system, case.at_first().checked, late, limits, tell=on_progress, look=abstraction)
+            search_calmly(
+                case.system, case.at_first().checked, late, limits, tell=on_progress, look=abstraction
+            )
         )
         if searches[-1].violation is not None or searches[-1].interrupted:
             break
@@ -269,7 +292,9 @@ def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Viol
     if not shrunk.actions:
         return shrunk, Shortened(*lengths)
     # Unless a limit stops it, this search finds the shrunk run or a shorter one.
-    result = Engine().search(case.system, [violated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory))
+    result = Engine().search(
+        case.system, [violated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory)
+    )
     if result.violation is not None:
         return result.violation, Shortened(*lengths)
     assert result.stopped_by is not None, "a complete search to this depth must find the violation"

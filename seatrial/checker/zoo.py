@@ -169,7 +169,9 @@ class Hunted:
 def exhibits(scenario: str | None = None) -> tuple[Exhibit, ...]:
     """Return the first mutation test of each mutant, in the whole catalogue or in one scenario."""
     by_name = (
-        {listed.name: listed for listed in scenarios()} if scenario is None else {scenario: find_scenario(scenario)}
+        {listed.name: listed for listed in scenarios()}
+        if scenario is None
+        else {scenario: find_scenario(scenario)}
     )
     found: dict[str, Exhibit] = {}
     for name, candidate in by_name.items():
@@ -255,7 +257,9 @@ def exit_code(results: Iterable[Hunted]) -> int:
         is_wrong=Verdict.VIOLATED in controls or any(result.verdict == "survived" for result in results),
         is_open=any(
             not result.is_killed
-            or (result.exhibit.is_exhausted and result.control and result.control.verdict is not Verdict.HOLDS)
+            or (
+                result.exhibit.is_exhausted and result.control and result.control.verdict is not Verdict.HOLDS
+            )
             for result in results
         ),
     )

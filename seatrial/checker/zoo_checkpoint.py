@@ -104,8 +104,16 @@ class ZooCheckpoint:
             self._compare(f"the control of {name}", stored["control"], control)
         fallback_fields = None
         if fallback is not None:
-            fallback_fields = (fallback.plan, fallback.simulation, fallback.shortened, fallback.trace, fallback.calm)
-        details = converter().unstructure(StoredDetails(report.result, report.trace, fallback_fields, result.control))
+            fallback_fields = (
+                fallback.plan,
+                fallback.simulation,
+                fallback.shortened,
+                fallback.trace,
+                fallback.calm,
+            )
+        details = converter().unstructure(
+            StoredDetails(report.result, report.trace, fallback_fields, result.control)
+        )
         self._finished.append({"mutant": name, "search": search, "control": control, "details": details})
         if not self._pending:
             progress = {"done": len(self._finished), "of": self._total}

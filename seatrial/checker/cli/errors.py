@@ -30,7 +30,11 @@ def refusal(error: click.ClickException) -> str:
     path = " ".join([context.command_path if context else "seatrial", *([scenario.name] if scenario else [])])
     if isinstance(error, click.NoSuchOption):
         option, suggestions = error.option_name, error.possibilities
-        accepting = [candidate.name for candidate in scenarios() if any(f"--{parameter.name}" == option for parameter in candidate.parameters)]
+        accepting = [
+            candidate.name
+            for candidate in scenarios()
+            if any(f"--{parameter.name}" == option for parameter in candidate.parameters)
+        ]
         if accepting and not scenario:
             named = accepting[0] if len(accepting) == 1 else "SCENARIO"
             return f"{path} has no option {option}; use seatrial check {named} {option}"
@@ -44,7 +48,8 @@ def blamed(error: BaseException) -> str | None:
     """Describe an exception from user code and its location. Return None for a bug in seatrial."""
     frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _is_rule_wrapper(frame)]
     last = max(
-        (index for index, (frame, _) in enumerate(frames) if _package(frame) == "seatrial.checker"), default=-1
+        (index for index, (frame, _) in enumerate(frames) if _package(frame) == "seatrial.checker"),
+        default=-1,
     )
     outside = frames[last + 1 :]
     if not outside or _package(outside[0][0]) in LIBRARIES:

@@ -41,7 +41,8 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
 def _commands() -> dict[str, tuple[str, str]]:
     from importlib.metadata import entry_points  # noqa: PLC0415  # slow to import
 
-    modules = [import_module(point.value) for point in entry_points(group="seatrial.commands")]
+    plugins = [point.value for point in entry_points(group="seatrial.commands")]
+    modules = map(import_module, ["seatrial.article.commands", *plugins])
     return dict(COMMANDS) | {name: entry for module in modules for name, entry in module.COMMANDS.items()}
 
 

@@ -81,12 +81,8 @@ def _module(example: str) -> ModuleType:
 def _check_name(name: str, taken: set[str]) -> None:
     """Raise WrongUsage unless `name` can be used for both a new module and its scenario."""
     if not name.isidentifier() or iskeyword(name):
-        raise WrongUsage(
-            f"invalid NAME: {name!r}; use a Python identifier, such as my_lock"
-        )
+        raise WrongUsage(f"invalid NAME: {name!r}; use a Python identifier, such as my_lock")
     if name in taken:
         raise WrongUsage(f"the example already uses the name {name}; choose another name")
     if not Path(f"{name}.py").exists() and find_spec(name) is not None:
-        raise WrongUsage(
-            f"a module named {name} already exists and could shadow yours; choose another name"
-        )
+        raise WrongUsage(f"a module named {name} already exists and could shadow yours; choose another name")

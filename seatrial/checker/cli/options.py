@@ -298,7 +298,9 @@ class ScenarioCommand(click.Command):
         elif ctx.obj.parameters:
             defaults = ctx.obj.shown(ctx.obj.complete({}))
             with formatter.section(f"Parameters of {ctx.obj.name}"):
-                formatter.write_dl([_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters])
+                formatter.write_dl(
+                    [_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters]
+                )
 
 
 _BOOLEANS = dict.fromkeys(("true", "yes", "on"), "1") | dict.fromkeys(("false", "no", "off"), "0")

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 from collections.abc import Callable
 from pathlib import Path
 from shlex import quote
@@ -14,6 +13,7 @@ from seatrial.checker.cli.screen import complain, dump, say
 from seatrial.checker.render import FORMS
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
+from seatrial.core.atomic import write_atomically
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
@@ -117,19 +117,6 @@ def write_text(path: Path, text: str) -> None:
         if in_place or not os.access(path.parent, os.W_OK):
             path.write_text(text, encoding="utf-8")
         else:
-            _replace(path, text)
+            write_atomically(path, text.encode())
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
-
-
-def _replace(path: Path, text: str) -> None:
-    """Replace a file atomically, preserving its permissions."""
-    temporary = path.with_name(f".{path.name}.{os.getpid()}")
-    try:
-        temporary.write_text(text, encoding="utf-8", newline="\n")
-        if path.exists():
-            shutil.copymode(path, temporary)
-        temporary.replace(path)
-    except BaseException:
-        temporary.unlink(missing_ok=True)
-        raise

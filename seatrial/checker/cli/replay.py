@@ -97,10 +97,12 @@ def _report(replayed: Replay) -> Json:
 
 def _describe(replayed: Replay) -> str:
     if replayed.finding is not None:
-        after = plural(replayed.seen_after, "step")
+        after = plural(replayed.seen_after or 0, "step")
         still = "still undetermined" if replayed.undetermined else "still there"
         return f"{still} after {after}: {replayed.finding}"
-    return f"gone: every step is possible, {'and' if replayed.why_gone is None else 'but'} {_why_gone(replayed)}"
+    return (
+        f"gone: every step is possible, {'and' if replayed.why_gone is None else 'but'} {_why_gone(replayed)}"
+    )
 
 
 def _why_gone(replayed: Replay) -> str:

@@ -76,7 +76,9 @@ def words_of_walks(progress: Progress) -> str:
 
 
 @contextmanager
-def progress_line(formatter: Callable[[Progress], str] = words_of_search) -> Iterator[Callable[[Progress], None]]:
+def progress_line(
+    formatter: Callable[[Progress], str] = words_of_search,
+) -> Iterator[Callable[[Progress], None]]:
     """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
     if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
         from rich.console import Console  # noqa: PLC0415  # slow to import

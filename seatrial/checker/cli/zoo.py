@@ -86,15 +86,11 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     if mutant is not None and with_controls:
         raise WrongUsage(f"--all tests every mutant; remove either --all or {mutant}")
     if mutant is None and form in FORMS:
-        raise WrongUsage(
-            f"--format {form} shows a single trace; add the name of a mutant"
-        )
+        raise WrongUsage(f"--format {form} shows a single trace; add the name of a mutant")
     if by == "search" and (seed is not None or runs is not None):
         raise WrongUsage("--seed and --runs require --by simulation")
     if by == "simulation" and with_controls:
-        raise WrongUsage(
-            "--all needs exhaustive searches; remove either --all or --by simulation"
-        )
+        raise WrongUsage("--all needs exhaustive searches; remove either --all or --by simulation")
     if open_checkpoint is not None and (mutant is not None or by == "simulation"):
         raise WrongUsage("checkpoints require a search of all mutants; remove --checkpoint or --resume")
     scenario = scenario and scenario_name(scenario)
@@ -107,7 +103,9 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     limits = Limits(seconds=time_limit, memory=max_memory * MIB)
     identity = {"command": "zoo", "mutants of": scenario, "controls": with_controls}
     with nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as directory:
-        return _search(entries, limits, form, output, mutant, directory=directory, with_controls=with_controls)
+        return _search(
+            entries, limits, form, output, mutant, directory=directory, with_controls=with_controls
+        )
 
 
 def _search(

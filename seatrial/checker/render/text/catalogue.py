@@ -159,7 +159,9 @@ def _grouped(title: str, usage: str, items: Iterable[Json], template: str) -> It
     for scenarios, common in groups.items():
         *first, last = scenarios
         yield ""
-        yield from paragraph(f"{title} of {', '.join(first)}{' and ' * bool(first)}{last} ({usage})", "", "  ")
+        yield from paragraph(
+            f"{title} of {', '.join(first)}{' and ' * bool(first)}{last} ({usage})", "", "  "
+        )
         for item in common:
             cites = f" ({item['cites']})" if item["cites"] else ""
             yield from _item(item["name"], template.format(**{**item, "cites": cites}))

@@ -7,11 +7,11 @@ from seatrial.checker.proof.induction import ALWAYS, FIRST, Answer, Proved, Ques
 from seatrial.checker.proof.mutant import Judged
 from seatrial.checker.render import phrases
 from seatrial.checker.render.text.lines import pairs, paragraph
-from seatrial.core.plural import plural
 from seatrial.checker.render.text.report import wider
 from seatrial.checker.trace.replay import shows
 from seatrial.core.encoding import Json
 from seatrial.core.lemma import Part, Step
+from seatrial.core.plural import plural
 from seatrial.core.process import Receive
 
 
@@ -86,7 +86,9 @@ def _comparison_lines(comparison: Judged) -> Iterator[str]:
         part, step = comparison.broken.part, comparison.broken.step
         yield from (
             "",
-            *paragraph(f"This invariant depends on that condition: {part.sentence} ({part.name})", "  ", "  "),
+            *paragraph(
+                f"This invariant depends on that condition: {part.sentence} ({part.name})", "  ", "  "
+            ),
         )
         yield "  Smallest counterexample to induction:"
         for line in comparison.broken.told:
@@ -103,7 +105,8 @@ def _undecided(comparison: Judged) -> Iterator[str]:
         )
     if comparison.stopped_by:
         yield (
-            f"The search stopped at {comparison.stopped_by}, before the mutant could be compared with the proof "
+            f"The search stopped at {comparison.stopped_by}, before the mutant could be compared "
+            "with the proof "
             f"within these bounds: {pairs(comparison.parameters)}."
         )
     if comparison.report is None:

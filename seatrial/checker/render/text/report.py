@@ -5,10 +5,10 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from seatrial.checker.render.text.lines import bounds_of, pairs, paragraph
-from seatrial.core.plural import plural
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict, witnesses_missed
 from seatrial.checker.trace.answer import Tally
+from seatrial.core.plural import plural
 from seatrial.core.scenario import Hunt
 from seatrial.core.text import listed
 
@@ -249,7 +249,11 @@ def wider(report: Report) -> str:
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
     fixed = reached - {parameter.name for parameter in at_limit}
     values = report.case.parameters
-    at_zero = [parameter for parameter in parameters if parameter.name in bounds - reached and values[parameter.name] == 0]
+    at_zero = [
+        parameter
+        for parameter in parameters
+        if parameter.name in bounds - reached and values[parameter.name] == 0
+    ]
     sizes = [
         parameter
         for parameter in parameters

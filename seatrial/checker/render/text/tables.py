@@ -9,10 +9,10 @@ from rich.table import Table as Grid
 
 from seatrial.checker.proof.lemmas import Outcome, Proof
 from seatrial.checker.render.text.lines import drawn, paragraph
-from seatrial.core.plural import plural
 from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
+from seatrial.core.plural import plural
 
 DIGITS = 9
 """Decimal places shown for a probability."""

@@ -8,11 +8,11 @@ from attrs import evolve
 
 from seatrial.checker.render import phrases
 from seatrial.checker.render.text.lines import paragraph
-from seatrial.core.plural import plural
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.narrative import Divergence, Moment, Narrative
 from seatrial.checker.trace.step import Change, Step
 from seatrial.core.catalogue import find_mutant
+from seatrial.core.plural import plural
 from seatrial.core.scenario import Scenario
 
 _MEMBER = re.compile(r"\[([^]]*)\]")
@@ -33,7 +33,10 @@ def trace_lines(
 ) -> Iterator[str]:
     """Yield the lines of `render_trace`. `show_mutant` includes the description of the mutant's bug."""
     prop = next((prop for prop in scenario.statements if prop.name == trace.property), None)
-    kind, stale_note = scenario.kind_of(trace.property), None if narrative is None else phrases.gone(narrative)
+    kind, stale_note = (
+        scenario.kind_of(trace.property),
+        None if narrative is None else phrases.gone(narrative),
+    )
     if stale_note is not None:
         trace = evolve(trace, loop=None)  # the cycle no longer reproduces
     heading = phrases.opening(kind, trace.loop, is_there=stale_note is None)

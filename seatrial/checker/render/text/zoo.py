@@ -7,7 +7,6 @@ from rich.table import Table as Grid
 
 from seatrial.checker.render.phrases import cited
 from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, drawn, paragraph
-from seatrial.core.plural import plural
 from seatrial.checker.render.text.report import render_report
 from seatrial.checker.render.text.simulation import WIDE, render_simulation
 from seatrial.checker.search.verdict import Result, Verdict
@@ -16,6 +15,7 @@ from seatrial.checker.trace.mutant_source import Source, beside, right_and_wrong
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.zoo import Exhibit, Hunted
 from seatrial.core.encoding import Json
+from seatrial.core.plural import plural
 
 
 def zoo_json(outcomes: Sequence[Hunted]) -> Json:
@@ -66,7 +66,8 @@ def _items(outcomes: Sequence[Hunted]) -> Iterator[str]:
         yield f"  {mutant.name}"
         details = (
             f"the rule {mutant.rule}, in {outcome.exhibit.found_as}; violates {_violated(outcome)}; "
-            f"{_steps(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; {mutant.cites}"
+            f"{_steps(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; "
+            f"{mutant.cites}"
         )
         yield from paragraph(details, "      ", "      ")
 
@@ -116,7 +117,9 @@ def _score_lines(outcomes: Sequence[Hunted]) -> Iterator[str]:
     yield f"{killed} of {len(outcomes)} mutants violate the property named; {seconds:.1f} s of search."
     controls = {id(outcome.control): outcome.control for outcome in outcomes if outcome.control is not None}
     if controls:
-        held = sum(outcome.control is not None and outcome.control.verdict is Verdict.HOLDS for outcome in outcomes)
+        held = sum(
+            outcome.control is not None and outcome.control.verdict is Verdict.HOLDS for outcome in outcomes
+        )
         yield (
             f"{held} of {len(outcomes)} controls hold (those with the same bounds are searched once); "
             f"{sum(control.seconds for control in controls.values()):.1f} s of search."

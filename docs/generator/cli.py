@@ -1,0 +1,54 @@
+"""Generate the command reference and the lists of JSON fields in docs/cli.md."""
+
+import json
+from collections.abc import Iterator
+from contextlib import chdir
+from tempfile import TemporaryDirectory
+
+import click
+from generator.transcripts import printed
+
+from seatrial.checker.cli.help import help_data
+from seatrial.checker.cli.main import seatrial
+
+JSON_SAMPLES = (
+    "simulate raft --mutant vote-twice",
+    "zoo vote-twice",
+    "zoo --scenario lease-lock",
+    "status run",
+    "list",
+    "show trace.json",
+    "replay trace.json",
+    "cite trace.json",
+    "prove majorities-intersect",
+    "topology",
+)
+
+
+def commands() -> Iterator[str]:
+    """Yield the help of every command, in the order of ``seatrial --help``."""
+    root = click.Context(seatrial, info_name="seatrial", terminal_width=100, **seatrial.context_settings)
+    for title, names in help_data()["commands"].items():
+        yield f"## {title}\n"
+        for name in names:
+            yield from _help(root, name)
+
+
+def _help(parent: click.Context, name: str) -> Iterator[str]:
+    command = parent.command.get_command(parent, name)
+    context = command.context_class(command, parent, name)
+    yield f"### {context.command_path}\n\n```text\n{context.get_help()}\n```\n"
+    if isinstance(command, click.Group):
+        for subcommand in command.list_commands(context):
+            yield from _help(context, subcommand)
+
+
+def json_fields() -> list[str]:
+    """Run sample commands and tabulate the top-level keys of their JSON output."""
+    lines = ["| Command | Fields |", "|---|---|"]
+    with TemporaryDirectory() as directory, chdir(directory):
+        printed("seatrial check raft --mutant vote-twice --checkpoint run -o trace.json")
+        for sample in JSON_SAMPLES:
+            keys = json.loads(printed(f"seatrial {sample} --format json"))
+            lines.append(f"| `{sample}` | {', '.join(f'`{key}`' for key in keys)} |")
+    return lines
