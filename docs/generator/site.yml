@@ -1,6 +1,6 @@
-# The site, which `make site` builds of the README and of docs/.
+# MkDocs configuration for `make site`.
 site_name: seatrial
-site_description: The sea trial of replicated systems
+site_description: A Python model checker for Raft, Kubernetes and your own protocols
 docs_dir: pages
 site_dir: site
 theme:
@@ -13,6 +13,7 @@ theme:
 markdown_extensions: [tables, toc: { permalink: true }, pymdownx.superfences, pymdownx.highlight]
 nav:
   - seatrial: index.md
-  - Use it: [checking.md, your-own-system.md, systems.md, api.md, contract.md, real-code.md, long-runs.md, cluster.md, play.md, traces.md, liveness.md]
-  - Learn from it: [raft.md, zoo.md, proof.md, lemmas.md, kubernetes.md, questions.md, article/README.md]
-  - Judge it: [benchmarks.md, architecture.md]
+  - Guides: [installation.md, upgrading.md, checking.md, fuzzing.md, your-own-system.md, systems.md, liveness.md, real-code.md, traces.md, play.md, long-runs.md, distributed-search.md]
+  - Built-in models: [raft.md, kubernetes.md, zoo.md, proof.md, lemmas.md, questions.md, article/README.md]
+  - Reference: [cli.md, api.md, semantics.md, contract.md, limits.md, glossary.md, benchmarks.md]
+  - Development: [architecture.md, engine.md, translations.md]
