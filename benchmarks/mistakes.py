@@ -1,15 +1,19 @@
-"""Mistakes in Raft that the catalogue does not have: does ``check raft`` find them, without being told where?
+"""Measure how many held-out Raft bugs ``check raft`` finds without tailored bounds.
 
-Each class misreads one rule of `seatrial.model.raft.rules.Raft`, in their order. Each violates a property,
-some only in a larger group. Run it with ``python benchmarks/mistakes.py [SECONDS [NAME…]]``: each is checked
-with the default parameters, and then within wider bounds for so many seconds, 60 by default. Prints Markdown.
+    python benchmarks/mistakes.py [SECONDS [NAME...]]
 
-Left out, as they are safe: to vote for a candidate of an older term (its log was as good then, and it counts
-no answer of another term); to begin with match indexes as long as the leader's log (only what is acknowledged
-is committed by counting); to tell the entry that is sent as the one before it (nothing is ever accepted).
+Each class breaks one rule of `seatrial.model.raft.rules.Raft` and violates a property, some only in a larger
+group. None is a built-in mutant. Each is checked with the default parameters, then with widening bounds for
+SECONDS (default 60). The output is a Markdown table.
+
+Three other changes are omitted because they are safe:
+
+- Voting for a candidate from an older term: its log was up to date, and it ignores other terms' responses.
+- Initializing match indexes to the leader's log length: only acknowledged entries are committed by counting.
+- Describing the sent entry as its own predecessor: followers never accept anything.
 """
 
-# ruff: noqa: ARG002, RUF021  # a mistake may not look at what it is told
+# ruff: noqa: ARG002, RUF021  # the bugs ignore arguments and omit parentheses
 
 import sys
 from collections.abc import Collection, Iterator, Mapping
@@ -40,7 +44,7 @@ from seatrial.properties.raft.scenarios import RAFT
 
 
 class StandsInTheSameTerm(Raft):
-    """A candidate does not begin a new term, unless there was none yet."""
+    """A candidate does not increment its term after the first election."""
 
     def term_to_stand_in(self, current_term: int) -> int:
         return max(current_term, 1)
@@ -61,49 +65,49 @@ class EarlierVotesKept(Raft):
 
 
 class IndexAndTermSwapped(Raft):
-    """A candidate tells the term of its last entry as the index, and the index as the term."""
+    """A candidate swaps the index and term of its last entry in RequestVote."""
 
     def log_told(self, log: Log) -> tuple[int, int]:
         return term_at(log, last_index(log)) or 0, last_index(log)
 
 
 class NextIndexTold(Raft):
-    """A candidate tells where its next entry will be, not where the last one is."""
+    """A candidate reports its next log index instead of its last."""
 
     def log_told(self, log: Log) -> tuple[int, int]:
         return last_index(log) + 1, term_at(log, last_index(log)) or 0
 
 
 class SameTermTakenForNewer(Raft):
-    """A message of the same term has a server begin that term anew."""
+    """A server treats a message from its current term as one from a newer term."""
 
     def is_newer_term(self, term: int, current_term: int) -> bool:
         return term >= current_term
 
 
 class AnyOtherTermAdopted(Raft):
-    """A server adopts whatever term is not its own."""
+    """A server adopts any term that differs from its own, even an older one."""
 
     def is_newer_term(self, term: int, current_term: int) -> bool:
         return term != current_term
 
 
 class LaterTermOrLongerLog(Raft):
-    """A candidate's log may have the later last term, or be as long: one of the two suffices."""
+    """A log counts as up to date if it has a later last term or is at least as long."""
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return last_log_term > (term_at(log, last_index(log)) or 0) or last_log_index >= last_index(log)
 
 
 class LengthBeforeTerm(Raft):
-    """Of two logs the longer one wins; only among equals does the last term decide."""
+    """Logs are compared by length first and by last term second."""
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return (last_log_index, last_log_term) >= (last_index(log), term_at(log, last_index(log)) or 0)
 
 
 class AndBeforeOr(Raft):
-    """A pair of brackets is missing: a free vote, or else a log that is up to date."""
+    """An operator precedence error grants a vote if either the vote is free or the log is up to date."""
 
     def grants_vote(self, request: RequestVote, candidate: ServerId, durable: Durable) -> bool:
         return (
@@ -114,21 +118,21 @@ class AndBeforeOr(Raft):
 
 
 class VoteNotRecorded(Raft):
-    """Whoever grants its vote does not record it."""
+    """A server does not record the vote that it grants."""
 
     def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         return voted_for
 
 
 class AnyRoleCountsVotes(Raft):
-    """A server counts votes that arrive when it is no candidate any more."""
+    """A server counts votes even when it is no longer a candidate."""
 
     def counts_vote(self, response: RequestVoteResponse, role: Role, current_term: int) -> bool:
         return response.term == current_term
 
 
 class HalfRoundedUp(Raft):
-    """A majority is taken for half of the servers, rounded up."""
+    """The vote quorum is half of the servers, rounded up."""
 
     def vote_quorum(self) -> int:
         return (len(self.servers) + 1) // 2
@@ -149,7 +153,7 @@ class NoOpOfNoTerm(Raft):
 
 
 class CandidateTakesRequests(Raft):
-    """A candidate takes a client's request, as if it had won."""
+    """A candidate accepts client requests as if it were the leader."""
 
     def takes_requests(self, role: Role) -> bool:
         return role is not Role.FOLLOWER
@@ -163,7 +167,7 @@ class OldEntriesDropped(Raft):
 
 
 class CountedFromZero(Raft):
-    """The next index is used as if the log began at 0: what is sent is one entry too late."""
+    """The leader treats the next index as zero-based and skips an entry."""
 
     def entries_to_send(self, log: Log, next_index: int) -> tuple[Entry, ...]:
         return log[next_index : next_index + self.batch]
@@ -177,7 +181,7 @@ class LastEntriesSent(Raft):
 
 
 class MatchToldAsCommitted(Raft):
-    """A leader tells a follower that all is committed that the two have."""
+    """The leader reports a follower's match index as the commit index."""
 
     def commit_index_told(self, commit_index: int, match_index: int) -> int:
         return max(commit_index, match_index)
@@ -191,42 +195,42 @@ class OldAcknowledgementCounted(Raft):
 
 
 class SuccessMeansAllSent(Raft):
-    """A leader takes each success for an answer to what it would send now."""
+    """The leader treats any success response as acknowledging the entries it would send now."""
 
     def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         return sent_up_to if response.success else None
 
 
 class AcknowledgementsCounted(Raft):
-    """Each acknowledgement is taken for one more entry."""
+    """Each acknowledgement increments the match index."""
 
     def match_index_after(self, match_index: int, acknowledged: int) -> int:
         return match_index + 1
 
 
 class NoLowerLimit(Raft):
-    """After a refusal, the leader goes back one index, however far it went back already."""
+    """After a rejection, the leader decrements the next index without a lower bound."""
 
     def next_index_after_refusal(self, next_index: int, match_index: int) -> int:
         return next_index - 1
 
 
 class SentTakenForStored(Raft):
-    """Whoever is to be sent a later entry next is taken to have this one."""
+    """The leader counts replicas by next index instead of match index."""
 
     def replicas(self, index: int, leader: ServerId, progress: Collection[Progress]) -> frozenset[ServerId]:
-        return frozenset((leader, *(known.peer for known in progress if known.next_index >= index)))
+        return frozenset((leader, *(follower.peer for follower in progress if follower.next_index >= index)))
 
 
 class LeaderCountedTwice(Raft):
-    """The leader is added to those that hold an entry, and is one of them already."""
+    """The leader counts itself twice among an entry's replicas."""
 
     def is_replicated(self, holders: frozenset[ServerId]) -> bool:
         return len(holders) + 1 >= self.commit_quorum()
 
 
 class WholeLogCommitted(Raft):
-    """Once a new entry is replicated, the leader takes its whole log for committed."""
+    """Once a new entry is replicated, the leader commits its whole log."""
 
     def leader_commit_index(
         self, durable: Durable, commit_index: int, leader: ServerId, progress: Collection[Progress]
@@ -236,42 +240,42 @@ class WholeLogCommitted(Raft):
 
 
 class MissingEntryAccepted(Raft):
-    """A follower objects to another entry before the new ones, and not to none at all."""
+    """A follower rejects a conflicting previous entry but accepts a missing one."""
 
     def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return term_at(log, prev_log_index) in {prev_log_term, None}
 
 
 class LastTermCompared(Raft):
-    """A follower compares the term before the new entries with that of its last entry."""
+    """A follower compares prevLogTerm with the term of its last entry."""
 
     def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return prev_log_index == 0 or term_at(log, last_index(log)) == prev_log_term
 
 
 class ConflictStays(Raft):
-    """A follower appends what its log is too short for, and keeps the rest as it is."""
+    """A follower appends entries past the end of its log but never overwrites conflicting ones."""
 
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:
         return log + entries[max(0, len(log) - prev_log_index) :]
 
 
 class TailStays(Raft):
-    """A follower replaces an entry in conflict, and keeps those that follow it."""
+    """A follower replaces a conflicting entry but keeps the entries after it."""
 
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:
         return log[:prev_log_index] + entries + log[prev_log_index + len(entries) :]
 
 
 class AppendedTakenForCommitted(Raft):
-    """A follower takes for committed what it has just appended."""
+    """A follower commits entries as soon as it appends them."""
 
     def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:
         return max(commit_index, last_new_index)
 
 
 class OneEntryAcknowledged(Raft):
-    """A follower acknowledges one entry for each message, and a heartbeat has none."""
+    """A follower acknowledges one entry per message, even for an empty heartbeat."""
 
     def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:
         return prev_log_index + 1
@@ -292,35 +296,35 @@ class TermReadFromLog(Raft):
 
 
 class RestartsAsCandidate(Raft):
-    """A server that starts again goes on with its election."""
+    """A server restarts as a candidate."""
 
     def after_restart(self) -> Volatile:
         return Volatile(role=Role.CANDIDATE)
 
 
-def measure(mistake: type[Raft], seconds: float) -> tuple[str, ...]:
-    """Return the row of a mistake."""
-    first: list[Report] = []
+def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
+    """Search for one bug and return its table row."""
+    reports: list[Report] = []
 
-    def search(given: Mapping[str, object], limits: Limits) -> Report:
-        report = check(RAFT, given, mutant=mistake, limits=limits)
-        first.append(report)
+    def search(parameters: Mapping[str, object], limits: Limits) -> Report:
+        report = check(RAFT, parameters, mutant=mutant, limits=limits)
+        reports.append(report)
         return report
 
-    began, used = perf_counter(), process_time()
+    wall_start, cpu_start = perf_counter(), process_time()
     report = deepen(search, {}, Limits(seconds=seconds))
-    times = f"{perf_counter() - began:.0f}", f"{process_time() - used:.0f}"
-    rule = RAFT.describe_mutant(mistake, mistake.__name__).rule
-    start, there = first[0].case.parameters, report.case.parameters
-    wider = ", ".join(f"{name} {value}" for name, value in there.items() if value != start[name])
+    times = f"{perf_counter() - wall_start:.0f}", f"{process_time() - cpu_start:.0f}"
+    rule = RAFT.describe_mutant(mutant, mutant.__name__).rule
+    defaults, final = reports[0].case.parameters, report.case.parameters
+    wider = ", ".join(f"{name} {value}" for name, value in final.items() if value != defaults[name])
     if report.trace is None:
-        return mistake.__name__, rule, "no", "no", "", "", "", *times
-    is_first = first[0].trace is not None
+        return mutant.__name__, rule, "no", "no", "", "", "", *times
+    found_by_default = reports[0].trace is not None
     steps = str(len(report.trace.actions))
     return (
-        mistake.__name__,
+        mutant.__name__,
         rule,
-        "yes" if is_first else "no",
+        "yes" if found_by_default else "no",
         "yes",
         report.trace.property,
         wider,
@@ -330,18 +334,18 @@ def measure(mistake: type[Raft], seconds: float) -> tuple[str, ...]:
 
 
 def rows(seconds: float, names: Collection[str]) -> Iterator[tuple[str, ...]]:
-    """Yield the row of each mistake, and then how many were found."""
-    for mistake in Raft.__subclasses__():
-        if mistake.__module__ == __name__ and (not names or mistake.__name__ in names):
-            yield measure(mistake, seconds)
+    """Yield a table row for each selected bug."""
+    for mutant in Raft.__subclasses__():
+        if mutant.__module__ == __name__ and (not names or mutant.__name__ in names):
+            yield measure(mutant, seconds)
 
 
 if __name__ == "__main__":
     check("raft", {"servers": 1})  # load the kernels
     found = [0, 0, 0]
-    head = ("mistake", "rule", "by default", "deepened", "property", "wider", "steps", "s", "s of processor")
-    print(f"| {' | '.join(head)} |\n|{'---|' * len(head)}")
+    headings = ("bug", "rule", "by default", "deepened", "property", "wider", "steps", "s", "CPU s")
+    print(f"| {' | '.join(headings)} |\n|{'---|' * len(headings)}")
     for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else SECONDS, sys.argv[2:]):
         print(f"| {' | '.join(row)} |", flush=True)
         found = [found[0] + 1, found[1] + (row[2] == "yes"), found[2] + (row[3] == "yes")]
-    print("\nOf {} mistakes, the default parameters show {}, and deepening {}.".format(*found))
+    print("\nOf {} bugs, the default parameters find {} and deepening finds {}.".format(*found))

@@ -1,4 +1,4 @@
-"""Measure how closely commands keep their time and memory limits.
+"""Measure how closely commands respect their time and memory limits.
 
     python benchmarks/overrun.py [--seconds 1 10] [--only TEXT]
 
@@ -38,7 +38,7 @@ MEMORY_MIB = 1000
 
 def measure(command: str, timeout: float) -> tuple[int, float, float]:
     """Run a command; return its exit code, its duration in seconds and its peak memory in MiB."""
-    began, peak = monotonic(), 0
+    start, peak = monotonic(), 0
     process = psutil.Popen(
         [sys.executable, "-m", "seatrial", *command.split()],
         cwd=Path(__file__).parent,
@@ -48,10 +48,10 @@ def measure(command: str, timeout: float) -> tuple[int, float, float]:
     while process.poll() is None:
         with suppress(psutil.NoSuchProcess):
             peak = max(peak, process.memory_info().rss)
-            if monotonic() - began > timeout:
+            if monotonic() - start > timeout:
                 process.kill()
         sleep(0.01)
-    return process.returncode, monotonic() - began, peak / 2**20
+    return process.returncode, monotonic() - start, peak / 2**20
 
 
 def main() -> int:
@@ -77,9 +77,9 @@ def main() -> int:
         if options.only in command:
             code, seconds, peak = measure(command, allowed + 20)
             fits = "--max-memory" not in command or peak <= 1.1 * MEMORY_MIB
-            met = code in codes and seconds <= allowed and fits
-            misses += not met
-            print(f"| `{command}` | {code} | {seconds:.2f} | {peak:.0f} | {'met' if met else 'MISSED'} |")
+            passed = code in codes and seconds <= allowed and fits
+            misses += not passed
+            print(f"| `{command}` | {code} | {seconds:.2f} | {peak:.0f} | {'met' if passed else 'MISSED'} |")
     return int(misses > 0)
 
 

@@ -1,9 +1,11 @@
-"""How long it takes to find the mistakes of the zoo.
+"""Measure how long it takes to find the bug in each built-in mutant.
 
-``python benchmarks/zoo.py hunts`` searches each where it is hunted, ``common`` all of them at one common
-bound, and ``deep [SEEDS]`` looks for those that need five servers and 20 to 40 steps: by random runs, with so
-many seeds (20), and calmly. One search at a time, one worker. One that takes more than a minute, or more than
-6 GiB, is given up, and that is told. Prints Markdown.
+    python benchmarks/zoo.py hunts         each mutation test, with its own bounds
+    python benchmarks/zoo.py common        the Raft mutants, with one common set of bounds
+    python benchmarks/zoo.py deep [SEEDS]  bugs that need five servers and 20 to 40 steps
+
+``deep`` compares random simulation (20 seeds by default) with macro-step search. Searches run one at a time
+with one worker, and stop after a minute or at 6 GiB. The output is a Markdown table.
 """
 
 import sys
@@ -25,40 +27,40 @@ LIMITS = Limits(seconds=60.0, memory=6 * 2**30)
 COMMON: dict[str, int | None] = {
     "servers": 3, "terms": 2, "entries": 2, "requests": 2, "crashes": 1, "losses": 1, "duplicates": 1,
 }  # fmt: skip
-"""Two requests for two entries; what is not said here is by default, messages in flight among it."""
+"""Two entries need two requests. Other parameters, including in-flight messages, keep their defaults."""
 
 
-def hunts() -> Iterator[tuple[str, ...]]:
-    """Yield a row for each mutant under the bounds of its hunt, with its control."""
+def own_bounds() -> Iterator[tuple[str, ...]]:
+    """Yield a row for each mutation test and its unmutated control."""
     controls = Controls(LIMITS)
-    for exhibit in exhibits():
-        found, control = hunt(exhibit, LIMITS), controls.of(exhibit)
-        steps = "-" if found.trace is None else str(len(found.trace.actions))
-        yield f"`{exhibit.name}`", found.verdict, steps, *_size(found.report.result), *_size(control)
+    for test in exhibits():
+        outcome, control = hunt(test, LIMITS), controls.of(test)
+        steps = "-" if outcome.trace is None else str(len(outcome.trace.actions))
+        yield f"`{test.name}`", outcome.verdict, steps, *_size(outcome.report.result), *_size(control)
 
 
-def at_the_common_bound() -> Iterator[tuple[str, ...]]:
-    """Yield a row for each mutant of Raft that violates a safety property, and for each correct group.
+def common_bounds() -> Iterator[tuple[str, ...]]:
+    """Yield a row for each Raft safety mutant and for each unmutated scenario.
 
-    Where servers come and go, a change would be one bound more: those mutants are left out.
+    Membership-change mutants are skipped, because they would need an additional bound.
     """
     correct: dict[str, Result] = {}
-    for exhibit in exhibits():
-        names = {one.name for one in exhibit.scenario.parameters}
-        if exhibit.liveness is not None or not set(COMMON) <= names or "changes" in names:
+    for test in exhibits():
+        names = {parameter.name for parameter in test.scenario.parameters}
+        if test.liveness is not None or not set(COMMON) <= names or "changes" in names:
             continue
-        killer, place = exhibit.hunt.killed_by, exhibit.found_as
-        report = check(place, COMMON, mutant=exhibit.name, property=killer, limits=LIMITS)
+        prop, scenario = test.hunt.killed_by, test.found_as
+        report = check(scenario, COMMON, mutant=test.name, property=prop, limits=LIMITS)
         steps = "-" if report.trace is None else str(len(report.trace.actions))
-        yield f"`{exhibit.name}`", place, killer, _found(report.result), steps, *_size(report.result)
-        if place not in correct:
-            correct[place] = check(place, COMMON, limits=LIMITS).result
-    for place, result in correct.items():
-        yield "*correct*", place, "all", _found(result), "-", *_size(result)
+        yield f"`{test.name}`", scenario, prop, _outcome(report.result), steps, *_size(report.result)
+        if scenario not in correct:
+            correct[scenario] = check(scenario, COMMON, limits=LIMITS).result
+    for scenario, result in correct.items():
+        yield "*correct*", scenario, "all", _outcome(result), "-", *_size(result)
 
 
-def _found(result: Result) -> str:
-    return "no: given up" if result.stopped_by else "yes" if result.violation else "no: exhausted"
+def _outcome(result: Result) -> str:
+    return "no: limit reached" if result.stopped_by else "yes" if result.violation else "no: exhausted"
 
 
 def _size(result: Result) -> tuple[str, str]:
@@ -74,34 +76,41 @@ DEEP = {
 
 
 def deep(seeds: int) -> Iterator[tuple[str, ...]]:
-    """Yield a row for each deep mutant, in seconds of the processor: the median over the seeds, and how many
-    found it; a calm search with no late message, and with one.
+    """Yield the CPU seconds needed to find each deep bug.
+
+    The columns are the median of random simulation with the number of successful seeds, and macro-step search
+    with zero and with one delayed message.
     """
     small = make_case("raft", {}).system  # loads the kernels
     walk(small, (), Plan(runs=1))
     search_calmly(small, (), 0, Limits(states=1))
-    for mutant, given in DEEP.items():
-        case = make_case("raft", given, mutant)
-        took = [_walk(case, seed) for seed in range(seeds)]
-        found = sum(one < float("inf") for one in took)
-        told = f"{median(took):.1f}" if 2 * found > seeds else "-"
-        yield f"`{mutant}`", f"{told} ({found} of {seeds})", _calmly(case, 0), _calmly(case, 1)
+    for mutant, parameters in DEEP.items():
+        case = make_case("raft", parameters, mutant)
+        times = [_walk(case, seed) for seed in range(seeds)]
+        successes = sum(seconds < float("inf") for seconds in times)
+        median_text = f"{median(times):.1f}" if 2 * successes > seeds else "-"
+        yield (
+            f"`{mutant}`",
+            f"{median_text} ({successes} of {seeds})",
+            _macro_step_search(case, 0),
+            _macro_step_search(case, 1),
+        )
 
 
 def _walk(case: Case, seed: int) -> float:
-    began = process_time()
-    found = walk(case.system, case.checked, Plan(10_000_000, seed=seed, seconds=LIMITS.seconds)).violation
-    return process_time() - began if found else float("inf")
+    start = process_time()
+    violation = walk(case.system, case.checked, Plan(10_000_000, seed=seed, seconds=LIMITS.seconds)).violation
+    return process_time() - start if violation else float("inf")
 
 
-def _calmly(case: Case, late: int) -> str:
-    began, look = process_time(), case.scenario.description.look
-    found = search_calmly(case.system, case.checked, late, LIMITS, look=look).violation
-    return f"{process_time() - began:.1f}" if found else "-"
+def _macro_step_search(case: Case, late: int) -> str:
+    start, projection = process_time(), case.scenario.description.look
+    violation = search_calmly(case.system, case.checked, late, LIMITS, look=projection).violation
+    return f"{process_time() - start:.1f}" if violation else "-"
 
 
 def table(columns: str, rows: Iterable[Iterable[str]]) -> None:
-    """Print a table, each row as soon as it is known; columns are named with bars between."""
+    """Print a Markdown table row by row. `columns` are separated by ``|``."""
     print(f"| {columns} |\n|{'---|' * len(columns.split('|'))}", flush=True)
     for row in rows:
         print(f"| {' | '.join(row)} |", flush=True)
@@ -110,11 +119,16 @@ def table(columns: str, rows: Iterable[Iterable[str]]) -> None:
 if __name__ == "__main__":
     match sys.argv[1:]:
         case ["hunts"]:
-            table("mutant | verdict | steps | states | seconds | states of the control | seconds", hunts())
+            table(
+                "mutant | verdict | steps | states | seconds | states of the control | seconds", own_bounds()
+            )
         case ["common"]:
             columns = "mutant | scenario | property | found | steps | states | seconds"
-            table(columns, at_the_common_bound())
+            table(columns, common_bounds())
         case ["deep", *seeds]:
-            table("mutant | random runs | calm search, none late | one late", deep(int(*seeds or ["20"])))
+            table(
+                "mutant | random runs | macro-step search, no delay | one delayed message",
+                deep(int(*seeds or ["20"])),
+            )
         case _:
             raise SystemExit(__doc__)

@@ -2,7 +2,7 @@
 (* The system `lease-lock` in TLA+: two clients share a lock with leases; the storage checks their tokens.  *)
 EXTENDS Naturals, Sequences
 
-CONSTANTS Leases, Writes  \* how many there may be
+CONSTANTS Leases, Writes  \* maximum numbers of leases and writes
 
 VARIABLES free, leases, writes, client, messages
 vars == <<free, leases, writes, client, messages>>

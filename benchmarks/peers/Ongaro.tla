@@ -1,9 +1,9 @@
 ------------------------------- MODULE Ongaro -------------------------------
-(* The scenario `ongaro` in TLA+: a Raft group with the transitions of Diego Ongaro's specification. There  *)
-(* is one client's value, so a log is the sequence of the terms of its entries; and one copy of a message.  *)
+(* The `ongaro` scenario: a Raft group with the transitions of Diego Ongaro's specification. There is only  *)
+(* one client value, so a log is a sequence of terms. At most one copy of each message is in flight.        *)
 EXTENDS Naturals, Sequences, FiniteSets
 
-CONSTANTS Servers, Terms, Entries, InFlight  \* how many, the last term, the longest log, the most messages
+CONSTANTS Servers, Terms, Entries, InFlight  \* group size; maximum term, log length and messages in flight
 
 VARIABLES server, messages
 vars == <<server, messages>>
@@ -14,7 +14,7 @@ Nobody == 0
 Last(log) == IF log = <<>> THEN 0 ELSE log[Len(log)]
 TermAt(log, index) == IF index = 0 THEN 0 ELSE log[index]
 Min(a, b) == IF a < b THEN a ELSE b
-IsQuorum(some) == 2 * Cardinality(some) > Servers
+IsQuorum(servers) == 2 * Cardinality(servers) > Servers
 
 Started(term, vote, log) == [
     term |-> term, vote |-> vote, log |-> log,
@@ -34,7 +34,7 @@ Reply(m, answer) ==
     LET others == messages \ {m} IN answer \notin others /\ messages' = others \union {answer}
 
 ----------------------------------------------------------------------------
-(* What a server does of its own accord. *)
+(* Actions that a server initiates. *)
 
 Restart(i) == LET s == server[i] IN Set(i, Started(s.term, s.vote, s.log)) /\ UNCHANGED messages
 
@@ -44,7 +44,7 @@ TimeOut(i) ==
             !.role = "candidate", !.term = @ + 1, !.vote = Nobody, !.answered = {}, !.granted = {}])
     /\ UNCHANGED messages
 
-AskForVote(i, peer) == LET s == server[i] IN
+RequestVote(i, peer) == LET s == server[i] IN
     /\ s.role = "candidate" /\ peer \notin s.answered
     /\ Send([type |-> "ask", term |-> s.term, from |-> i, to |-> peer,
              lastTerm |-> Last(s.log), lastIndex |-> Len(s.log)])
@@ -79,7 +79,7 @@ AdvanceCommit(i) ==
         /\ UNCHANGED messages
 
 ----------------------------------------------------------------------------
-(* What it does at a message. A step that leaves the message in flight is followed by another. *)
+(* Message handlers. Some leave the message in flight, to be handled again in a later step. *)
 
 UpdateTerm(i, m) ==
     /\ m.term > server[i].term
@@ -133,7 +133,7 @@ Lose(m) == messages' = messages \ {m} /\ UNCHANGED server
 Next ==
     \/ \E i \in Server :
         \/ Restart(i) \/ TimeOut(i) \/ BecomeLeader(i) \/ ClientRequest(i) \/ AdvanceCommit(i)
-        \/ \E peer \in Server : AskForVote(i, peer) \/ SendEntries(i, peer)
+        \/ \E peer \in Server : RequestVote(i, peer) \/ SendEntries(i, peer)
     \/ \E m \in messages :
         \/ UpdateTerm(m.to, m) \/ Vote(m.to, m) \/ CountVote(m.to, m)
         \/ Follow(m.to, m) \/ CountAppended(m.to, m) \/ IgnoreStale(m.to, m) \/ Lose(m)
@@ -156,8 +156,8 @@ StateMachineSafety == \A i, j \in Server : \A n \in 1..Min(server[i].commit, ser
 
 LeaderCompleteness == \A i, j \in Server :
     server[j].role = "leader" /\ server[j].term >= server[i].term =>
-        LET owed == Committed(server[i]) IN
-        Len(owed) <= Len(server[j].log) /\ SubSeq(server[j].log, 1, Len(owed)) = owed
+        LET prefix == Committed(server[i]) IN
+        Len(prefix) <= Len(server[j].log) /\ SubSeq(server[j].log, 1, Len(prefix)) = prefix
 
 LeaderAppendOnly == [][\A i \in Server :
     server[i].role = "leader" /\ server'[i].role = "leader" /\ server[i].term = server'[i].term =>

@@ -1,19 +1,19 @@
 ----------------------------- MODULE TwoLeaders -----------------------------
 (* The scenario `kubernetes-two-leaders` in TLA+: schedulers elect a leader by a lease in the store, and    *)
-(* bind pods to nodes with room for one pod each. Each key in the store has the revision of its last write. *)
+(* bind pods to nodes that can hold one pod each. Each key in the store has the revision of its last write. *)
 EXTENDS Naturals
 
-CONSTANT Revisions  \* the store's last one
+CONSTANT Revisions  \* the maximum store revision
 
 VARIABLES revision, lease, pods, scheduler, requests
 vars == <<revision, lease, pods, scheduler, requests>>
 
 Schedulers == 1..2
 Pods == 1..2
-Nodes == 1..2  \* a pod on node 0 waits, and a lease of scheduler 0 is free
+Nodes == 1..2  \* node 0 means an unbound pod, and holder 0 a free lease
 
-First(some) == CHOOSE one \in some : \A other \in some : one <= other
-Last(some) == CHOOSE one \in some : \A other \in some : one >= other
+First(S) == CHOOSE x \in S : \A y \in S : x <= y
+Last(S) == CHOOSE x \in S : \A y \in S : x >= y
 
 Init ==
     LET free == [holder |-> 0, renewals |-> 0, transitions |-> 0]
@@ -25,7 +25,7 @@ Init ==
                 [lists |-> {}, leads |-> FALSE, seen |-> free, assumed |-> nowhere]]
         /\ requests = {}
 
-(* A list shows where each pod is, and the lease with its revision; it arrives later. *)
+(* A list request snapshots the pod bindings and the lease with its revision. The response arrives later. *)
 List(s) ==
     /\ scheduler[s].lists = {}
     /\ scheduler' = [scheduler EXCEPT ![s].lists =
@@ -34,14 +34,14 @@ List(s) ==
 
 (* The leader renews its lease. Another takes it if it was not renewed between two lists. *)
 Campaign(s, held, seen) ==
-    LET Ask(value) == {[client |-> s, lease |-> value, at |-> held.at]} IN
-    IF held.value.holder = s THEN Ask([held.value EXCEPT !.renewals = @ + 1])
-    ELSE IF held.value = seen THEN Ask([
+    LET Update(value) == {[client |-> s, lease |-> value, at |-> held.at]} IN
+    IF held.value.holder = s THEN Update([held.value EXCEPT !.renewals = @ + 1])
+    ELSE IF held.value = seen THEN Update([
         holder |-> s, renewals |-> 0, transitions |-> IF seen.holder = 0 THEN 0 ELSE seen.transitions + 1])
     ELSE {}
 
-(* The leader binds a pod that waits to the first node with room. It counts what it has asked for until a   *)
-(* list shows it. The second scheduler begins with the last pod.                                            *)
+(* The leader binds a pending pod to the first free node, and assumes that binding until a list response    *)
+(* shows the pod as bound. The second scheduler starts with the last pod.                                   *)
 Receive(s, list) ==
     LET leads == list.lease.value.holder = s
         assumed == [pod \in Pods |-> IF list.node[pod] = 0 THEN scheduler[s].assumed[pod] ELSE 0]
@@ -57,7 +57,7 @@ Receive(s, list) ==
                 \union IF binds THEN {[client |-> s, pod |-> pod, node |-> First(free)]} ELSE {}
         /\ UNCHANGED <<revision, lease, pods>>
 
-(* The apiserver writes only if the lease is as it was, and the pod not bound. *)
+(* The apiserver updates the lease only if its revision is unchanged, and binds only unbound pods. *)
 Admit(request) ==
     /\ requests' = requests \ {request} /\ UNCHANGED scheduler
     /\ IF "lease" \in DOMAIN request

@@ -1,4 +1,4 @@
-"""PySyncObj, as pip installs it. Its clock stands still, and its network is this checker's."""
+"""Check the unmodified PySyncObj library, with a frozen clock and seatrial's network."""
 
 from contextlib import nullcontext
 from types import SimpleNamespace
@@ -10,10 +10,10 @@ from pysyncobj.transport import Transport
 
 from seatrial import Process, System, may, require, scenario
 
-library.monotonicTime = lambda: 0.0  # that time runs out is a step of its own
+library.monotonicTime = lambda: 0.0  # timeouts are explicit actions
 library.random = SimpleNamespace(random=lambda: 0.0)
 
-KEPT = """raftState raftCurrentTerm votedForNodeId votesCount raftLeader raftCommitIndex raftLastApplied
+STATE_FIELDS = """raftState raftCurrentTerm votedForNodeId votesCount raftLeader raftCommitIndex raftLastApplied
     raftNextIndex raftMatchIndex leaderCommitIndex lastResponseTime noopIDx needLoadDumpFile""".split()
 LEADER = 2
 
@@ -31,7 +31,7 @@ class Post(Transport):
 
 
 class Member(SyncObj):
-    """The library's class, which can now be copied: its log and the fields in KEPT are all that changes."""
+    """A copyable SyncObj. Only its log and STATE_FIELDS change."""
 
     def __init__(self, name, others, log=()):
         self.post, self.given, nodes = Post(), (name, others), [Node(other) for other in others]
@@ -46,8 +46,8 @@ class Member(SyncObj):
                 self._SyncObj__raftLog.add(*entry)
 
     def __reduce__(self):
-        kept = {f"_SyncObj__{name}": getattr(self, f"_SyncObj__{name}") for name in KEPT}
-        return Member, (*self.given, tuple(self._SyncObj__raftLog[:])), kept
+        state = {f"_SyncObj__{name}": getattr(self, f"_SyncObj__{name}") for name in STATE_FIELDS}
+        return Member, (*self.given, tuple(self._SyncObj__raftLog[:])), state
 
 
 class Server(Process):

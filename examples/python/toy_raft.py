@@ -1,4 +1,6 @@
-"""A small Raft and its driver. A leader always sends its whole log, so it guesses no next index."""
+"""A minimal Raft and its seatrial driver. The leader always sends its whole log, so it needs no
+next index.
+"""
 
 import json
 import sys
@@ -8,7 +10,7 @@ NEW = {**MEMORY, "term": 0, "vote": 0, "log": []}
 
 
 def react(node, me, others, event):
-    """Let an event happen: change the node, and return what it sends; None if it cannot happen."""
+    """Apply an event to the node. Return the messages to send, or None if the event is not enabled."""
     leads = node["role"] == "leader"
     match event["do"], node["up"]:
         case "look", _:
@@ -86,13 +88,13 @@ def appends(node, others):
 
 
 for line in sys.stdin:
-    asked = json.loads(line)
-    node = json.loads(asked["state"] or json.dumps(NEW))
-    me, others = asked["id"], [to for to in range(1, asked["peers"] + 1) if to != asked["id"]]
-    sends = react(node, me, others, asked)
+    request = json.loads(line)
+    node = json.loads(request["state"] or json.dumps(NEW))
+    me, others = request["id"], [to for to in range(1, request["peers"] + 1) if to != request["id"]]
+    sends = react(node, me, others, request)
     if sends is None:
-        answer = {"not": True}
+        response = {"not": True}
     else:
-        sends = [{"from": me, "term": node["term"], **one} for one in sends]
-        answer = {"state": json.dumps(node), "view": node, "sends": sends}
-    print(json.dumps(answer), flush=True)
+        sends = [{"from": me, "term": node["term"], **message} for message in sends]
+        response = {"state": json.dumps(node), "view": node, "sends": sends}
+    print(json.dumps(response), flush=True)

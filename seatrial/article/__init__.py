@@ -1,1 +1,1 @@
-"""An article on Kubernetes and Raft, settled: each of its statements, and the studies that it needs."""
+"""Fact-check an introductory article on Kubernetes and Raft, and answer cluster operators' questions."""

@@ -1,15 +1,7 @@
-"""Claims: the statements of the source article, each with what is run to settle it.
+"""Data types for the article's claims and the evidence that tests them.
 
-No claim says whether it is true. It says what is asked (searches, lemmas, counts, trials in time); the
-verdict is computed from what comes back (`seatrial.article.settle`). There are three groups:
-
-- *as said*: the statement in the article's own generality. If all of this holds, the claim is true.
-- *under a condition*: the same statement where something more is given. If it fails as said and holds
-  here, the claim is true only under that condition.
-- *as corrected*: what is so instead, or beside it. It must hold in any case: if it does not, or if
-  a search was stopped early, the claim is unsettled.
-
-All texts are English; `seatrial.article.zh_tw` has the Chinese.
+A claim does not store a verdict. It lists evidence (searches, lemmas, calculations and timed simulations),
+from which `seatrial.article.evaluation` computes one. Texts are in English and are translated for display.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -25,10 +17,10 @@ from seatrial.core.scenario import Scenario, Statement
 
 @frozen
 class Search:
-    """Whether a scenario keeps a property under some parameters, or never reaches a witness.
+    """An exhaustive search for a violation of a property, or for a witness (a state of interest).
 
-    The answer speaks for the claim if that is `kept` as this says. What is not kept has the shortest run that
-    shows it. The `protocol` is a mutant, or another reading of a rule; None for the correct one.
+    With `should_hold`, the search supports the claim if it finds nothing; otherwise, if it finds a trace.
+    `protocol` is a mutant or variant to use instead of the correct protocol.
     """
 
     scenario: Scenario
@@ -40,10 +32,7 @@ class Search:
 
 @frozen
 class Figures:
-    """A table of figures that were computed exactly: what it is, its columns and rows.
-
-    The rows are those of the mutant that is asked for, if any.
-    """
+    """A table of exact values. `rows` is called with the selected mutant, or None."""
 
     title: str
     columns: Columns = field(eq=False)
@@ -52,11 +41,10 @@ class Figures:
 
 @frozen
 class Count:
-    """Something that is counted out, or computed exactly: `objection` says what speaks against `sentence`, or
-    None.
+    """A statement checked by enumeration or exact arithmetic.
 
-    `bounds` say in words what was gone through, and what was assumed. It is made of the mutant that is asked
-    for, if that is one of the protocols whose `rules` the count follows; of None otherwise.
+    `refute` returns a message that describes a counterexample, or None. Its argument is the selected mutant
+    if that subclasses one of `protocols`, and None otherwise. `bounds` describes the scope and assumptions.
     """
 
     name: str
@@ -69,9 +57,10 @@ class Count:
 
 @frozen
 class Trials:
-    """A study in time, with its settings, so many trials of each row, and seed 0.
+    """A statement checked by a timed simulation with seed 0.
 
-    `holds` returns whether the summaries of its rows bear out `sentence`, and `measured` what was measured.
+    Both callbacks receive the study's summary rows: `holds` decides whether they support the statement, and
+    `describe` formats the measurements.
     """
 
     sentence: str
@@ -87,10 +76,18 @@ Evidence = Search | Lemma | Count | Trials
 
 @frozen
 class Claim:
-    """A statement of the article, in our own words, and what settles it.
+    """A statement from the article, with the evidence that tests it.
 
-    `why` says in one sentence why its verdict is what it is, by the correct rules; `correct` what is so,
-    where there is more to say. The evidence *as corrected* checks it.
+    Attributes:
+        id: The name used on the command line.
+        statement: A paraphrase of the article.
+        reason: A short explanation of the verdict for the unmutated protocol.
+        as_said: Evidence for the statement as written. If it all holds, the claim is true.
+        under_condition: Evidence for the statement with an extra assumption. If this holds and `as_said` does
+            not, the claim is conditionally true.
+        as_corrected: Evidence for the correction and related facts. If any of it fails, or any search is
+            incomplete, the claim is unsettled.
+        correction: A more precise statement, if one is needed.
     """
 
     id: str
@@ -103,7 +100,7 @@ class Claim:
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
-        """All that is asked."""
+        """The evidence of all three groups."""
         return (*self.as_said, *self.under_condition, *self.as_corrected)
 
 
@@ -113,31 +110,31 @@ NONE: Given = {}
 
 def always(
     scenario: Scenario,
-    stated: Statement,
-    given: Given = NONE,
+    prop: Statement,
+    parameters: Given = NONE,
     *,
     protocol: type | None = None,
-    **more: int | str | None,
+    **overrides: int | str | None,
 ) -> Search:
-    """Ask whether every run keeps a property, or never reaches a witness, under the parameters given."""
-    return Search(scenario, stated, _parameters(given, more), kept=True, protocol=protocol)
+    """Return evidence that expects a property to hold, or a witness to be unreachable."""
+    return Search(scenario, prop, _parameters(parameters, overrides), kept=True, protocol=protocol)
 
 
 never = always
-"""As it is said of a witness."""
+"""Alias of `always` that reads better with a witness."""
 
 
 def some_run(
     scenario: Scenario,
-    stated: Statement,
-    given: Given = NONE,
+    prop: Statement,
+    parameters: Given = NONE,
     *,
     protocol: type | None = None,
-    **more: int | str | None,
+    **overrides: int | str | None,
 ) -> Search:
-    """Ask whether a run reaches a witness, or violates a property."""
-    return Search(scenario, stated, _parameters(given, more), kept=False, protocol=protocol)
+    """Return evidence that expects a trace that reaches a witness or violates a property."""
+    return Search(scenario, prop, _parameters(parameters, overrides), kept=False, protocol=protocol)
 
 
-def _parameters(given: Given, more: Given) -> dict[str, int | str | None]:
-    return {name.replace("_", "-"): value for name, value in (*given.items(), *more.items())}
+def _parameters(parameters: Given, overrides: Given) -> dict[str, int | str | None]:
+    return {name.replace("_", "-"): value for name, value in (*parameters.items(), *overrides.items())}

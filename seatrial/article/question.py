@@ -1,8 +1,7 @@
-"""Questions of people who run clusters, each with what is run to answer it.
+"""Data types for cluster operators' questions, and the function that answers them.
 
-An answer is made of sentences. Which one is said, `yes` or `no`, is decided by evidence, of the same kinds as
-that of claims (`seatrial.article.claim`); what it says of numbers is computed. So a rule of the model that
-changes, or a mutant, changes the answer.
+Each sentence of an answer has two versions, and evidence (see `seatrial.article.claim`) selects one. Numbers
+are computed too, so changing a rule of the model or applying a mutant changes the answer.
 """
 
 from collections.abc import Callable, Sequence
@@ -16,15 +15,15 @@ from seatrial.checker.search.verdict import Tell, untold
 from seatrial.checker.trace.file import Trace
 from seatrial.core.text import Text, say
 
-OPEN = "This was not settled, as the evidence is incomplete: {}"
-"""What is said in place of a sentence whose evidence is open."""
+OPEN = "Undecided, because the evidence is incomplete: {}"
+"""Replaces a sentence whose evidence is inconclusive."""
 
 
 @frozen
 class Line:
-    """A sentence of an answer: `yes` where all that is `asked` comes out as expected, else `no`.
+    """One sentence of an answer: `yes` if all the evidence comes out as expected, otherwise `no`.
 
-    `filled` returns what fills the blanks of both, computed by the rules of the model.
+    `arguments` computes the values for the placeholders of either template.
     """
 
     yes: str
@@ -33,18 +32,25 @@ class Line:
     filled: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
 
 
-def line(yes: str, no: str, *asked: Evidence, filled: Callable[[], Sequence[object]] = tuple) -> Line:
-    """Return the sentence that the evidence decides on."""
-    return Line(yes, no, asked, filled)
+def line(yes: str, no: str, *evidence: Evidence, filled: Callable[[], Sequence[object]] = tuple) -> Line:
+    """Build an `AnswerLine` from positional evidence."""
+    return Line(yes, no, evidence, filled)
 
 
 @frozen
 class Question:
-    """A question, and the sentences that answer it: in `short`, and what there is `more` to say.
+    """A question and the sentences that answer it.
 
-    `documented` is what the short answer needs and the model does not have, `beyond` what else it cannot
-    answer; both begin with what that is. `sources` are the threads in which it was asked, `pages` those of
-    the official documentation.
+    Attributes:
+        id: The name used on the command line.
+        question: The text of the question.
+        short: The short answer.
+        more: Further details.
+        documented: Facts that the short answer needs but the model lacks. Follows "Not in the model:".
+        limitations: Other aspects that the model omits. Follows the same prefix.
+        tables: Tables to show with the answer.
+        sources: URLs of threads in which the question was asked.
+        pages: URLs of official documentation.
     """
 
     id: str
@@ -59,27 +65,27 @@ class Question:
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
-        """All that is asked."""
-        return tuple(one for part in (*self.short, *self.more) for one in part.asked)
+        """The evidence for all sentences."""
+        return tuple(evidence for part in (*self.short, *self.more) for evidence in part.asked)
 
 
 @frozen
 class Told:
-    """A sentence as it came out, and what decided on it; `holds` is None if that is incomplete."""
+    """A sentence with the results of its evidence. `holds` is None if they are inconclusive."""
 
     line: Line
     answers: tuple[Answer, ...]
 
     @property
     def holds(self) -> bool | None:
-        speaking = [answer.speaks for answer in self.answers]
-        return False if False in speaking else None if None in speaking else True
+        outcomes = [item.speaks for item in self.answers]
+        return False if False in outcomes else None if None in outcomes else True
 
     @property
     def sentence(self) -> Text:
-        """What is said."""
+        """The version of the sentence that the evidence selects."""
         if self.holds is None:
-            return say(OPEN, next(one.finding or "" for one in self.answers if one.speaks is None))
+            return say(OPEN, next(item.finding or "" for item in self.answers if item.speaks is None))
         return say(self.line.yes if self.holds else self.line.no, *self.line.filled())
 
 
@@ -93,30 +99,33 @@ class Answered:
 
     @property
     def answers(self) -> tuple[Answer, ...]:
-        """What came of all that was asked, each once."""
-        every = [answer for told in (*self.short, *self.more) for answer in told.answers]
-        asked = [answer.evidence for answer in every]
-        return tuple(answer for place, answer in enumerate(every) if answer.evidence not in asked[:place])
+        """The result of each distinct piece of evidence."""
+        results = [item for part in (*self.short, *self.more) for item in part.answers]
+        evidence = [item.evidence for item in results]
+        return tuple(item for index, item in enumerate(results) if item.evidence not in evidence[:index])
 
     @property
     def trace(self) -> Trace | None:
-        """The run that shows it: the first that was found."""
-        return next((answer.trace for answer in self.answers if answer.trace is not None), None)
+        """The first trace in the evidence, which illustrates the answer."""
+        return next((item.trace for item in self.answers if item.trace is not None), None)
 
     @property
     def is_open(self) -> bool:
         """Whether some of the evidence is incomplete."""
-        return any(answer.speaks is None for answer in self.answers)
+        return any(item.speaks is None for item in self.answers)
 
     @property
     def interrupted(self) -> bool:
-        return any(one.result is not None and one.result.interrupted for one in self.answers)
+        return any(item.result is not None and item.result.interrupted for item in self.answers)
 
 
-def answer(question: Question, court: Court, tell: Tell = untold) -> Answered:
-    """Ask for all the evidence of a question, and say what comes of it."""
+def answer(question: Question, evaluator: Court, on_progress: Tell = untold) -> Answered:
+    """Evaluate the evidence for a question and return its answer."""
 
-    def told(lines: tuple[Line, ...]) -> tuple[Told, ...]:
-        return tuple(Told(one, tuple(court.ask(evidence, tell) for evidence in one.asked)) for one in lines)
+    def evaluate(lines: tuple[Line, ...]) -> tuple[Told, ...]:
+        return tuple(
+            Told(part, tuple(evaluator.ask(evidence, on_progress) for evidence in part.asked))
+            for part in lines
+        )
 
-    return Answered(question, told(question.short), told(question.more))
+    return Answered(question, evaluate(question.short), evaluate(question.more))

@@ -1,7 +1,7 @@
-"""Settling claims: what each of them asks is run, and its verdict computed from the answers.
+"""Run the evidence for a claim and compute the claim's verdict.
 
-Each piece of a claim's evidence is a search, a lemma, a count, or trials in time (`seatrial.article.claim`);
-its answer speaks for the claim, against it, or is open. Nothing else decides: no verdict is written down.
+Each piece of evidence (see `seatrial.article.claim`) supports the claim, contradicts it or is inconclusive.
+The verdict depends on these results alone.
 """
 
 from collections.abc import Sequence
@@ -23,26 +23,25 @@ from seatrial.core.scenario import Scenario
 from seatrial.model.raft.rules import Raft
 
 LIMITS = Limits(seconds=120.0, memory=6 * 2**30)
-"""When one search gives up."""
+"""Time and memory limits for each search."""
 
 
 class Standing(Enum):
-    """What became of a claim."""
+    """The verdict on a claim."""
 
     TRUE = "true"
     FALSE = "false"
     ONLY_IF = "only-if"
     UNSETTLED = "unsettled"
-    """A search was stopped early, or the correct statement did not hold either."""
+    """A search stopped early, or the evidence contradicts the correction."""
 
 
 @frozen
 class Answer:
-    """What came of one piece of evidence; `speaks` is True for the claim, False against it, None if open.
+    """The result of one piece of evidence. `supports_claim` is None if it is inconclusive.
 
-    `finding` is what was found: an objection, a counterexample, what was measured, or why the answer is open.
-    `mutant` is the one that it was asked of, if any; `unmoved` says that a mutant is asked for, and has
-    nothing to do with this.
+    `message` describes the counterexample, the measurements, or why the result is inconclusive. `mutant` is
+    the mutant that was applied. `mutant_skipped` is true if a mutant was selected but does not apply here.
     """
 
     evidence: Evidence
@@ -59,7 +58,7 @@ class Answer:
 
 @frozen
 class Settled:
-    """A claim and the answers to what it asks, in its three groups; of which `mutant`, if of one."""
+    """A claim with the results of its three groups of evidence, and the mutant applied, if any."""
 
     claim: Claim
     as_said: tuple[Answer, ...]
@@ -73,154 +72,159 @@ class Settled:
 
     @property
     def standing(self) -> Standing:
-        """The verdict: as said, or else under the condition, and in any case as corrected."""
-        if any(answer.speaks is None for answer in self.answers) or not _all_speak_for(self.as_corrected):
+        """The verdict. See `Claim` for the role of each group of evidence."""
+        if any(item.speaks is None for item in self.answers) or not _all_support(self.as_corrected):
             return Standing.UNSETTLED
-        if _all_speak_for(self.as_said):
+        if _all_support(self.as_said):
             return Standing.TRUE
-        if self.under_condition and _all_speak_for(self.under_condition):
+        if self.under_condition and _all_support(self.under_condition):
             return Standing.ONLY_IF
         return Standing.FALSE
 
     @property
     def deciding(self) -> tuple[Answer, ...]:
-        """The answers that made the verdict what it is."""
+        """The results that determine the verdict."""
         match self.standing:
             case Standing.TRUE:
                 return self.as_said
             case Standing.UNSETTLED:
-                open_ones = tuple(answer for answer in self.answers if answer.speaks is None)
-                return open_ones or tuple(one for one in self.as_corrected if not one.speaks)
-        return tuple(answer for answer in self.as_said if not answer.speaks)
+                inconclusive = tuple(item for item in self.answers if item.speaks is None)
+                return inconclusive or tuple(item for item in self.as_corrected if not item.speaks)
+        return tuple(item for item in self.as_said if not item.speaks)
 
     @property
     def finding(self) -> str | None:
-        """What was found that made the verdict what it is: against the condition, if that fails, too."""
-        failed = [one for one in self.under_condition if not one.speaks]
-        deciding = failed if failed and self.standing is Standing.FALSE else self.deciding
-        return next((one.finding for one in deciding if one.finding is not None), None)
+        """The message that explains the verdict, preferring a failure of the conditional statement."""
+        failed = [item for item in self.under_condition if not item.speaks]
+        decisive = failed if failed and self.standing is Standing.FALSE else self.deciding
+        return next((item.finding for item in decisive if item.finding is not None), None)
 
     @property
     def trace(self) -> Trace | None:
-        """The run that shows it: why the claim fails as said, or what goes with it where it is true."""
-        decided = () if self.standing is Standing.TRUE else self.deciding
-        by_weight = (*decided, *self.as_corrected, *self.as_said, *self.under_condition)
-        return next((answer.trace for answer in by_weight if answer.trace is not None), None)
+        """A counterexample to the claim, or else another trace that illustrates it."""
+        decisive = () if self.standing is Standing.TRUE else self.deciding
+        by_relevance = (*decisive, *self.as_corrected, *self.as_said, *self.under_condition)
+        return next((item.trace for item in by_relevance if item.trace is not None), None)
 
     @property
     def interrupted(self) -> bool:
-        return any(one.result is not None and one.result.interrupted for one in self.answers)
+        return any(item.result is not None and item.result.interrupted for item in self.answers)
 
 
-def _all_speak_for(answers: Sequence[Answer]) -> bool:
-    return all(answer.speaks for answer in answers)
+def _all_support(results: Sequence[Answer]) -> bool:
+    return all(item.speaks for item in results)
 
 
 @define
 class Court:
-    """Settles claims; the same search, lemma or study is run once, however many claims ask for it.
+    """Evaluates claims, caching searches, lemmas and studies that several of them share.
 
-    A `mutant`, a protocol with one rule overridden, takes the place of every correct protocol that it is a
-    mutant of.
+    `mutant`, a protocol with one rule overridden, replaces every correct protocol that it subclasses.
     """
 
     mutant: type | None = None
     limits: Limits = LIMITS
-    _known: dict[object, Answer] = Factory(dict)
+    _cache: dict[object, Answer] = Factory(dict)
 
-    def settle(self, claim: Claim, tell: Tell = untold) -> Settled:
-        """Ask for all the evidence of a claim."""
+    def settle(self, claim: Claim, on_progress: Tell = untold) -> Settled:
+        """Evaluate all the evidence for a claim."""
 
-        def ask(group: Sequence[Evidence]) -> tuple[Answer, ...]:
-            return tuple(self.ask(one, tell) for one in group)
+        def evaluate_group(group: Sequence[Evidence]) -> tuple[Answer, ...]:
+            return tuple(self.ask(evidence, on_progress) for evidence in group)
 
-        groups = ask(claim.as_said), ask(claim.under_condition), ask(claim.as_corrected)
+        groups = (
+            evaluate_group(claim.as_said),
+            evaluate_group(claim.under_condition),
+            evaluate_group(claim.as_corrected),
+        )
         return Settled(claim, *groups, self.mutant if self.concerns(claim.evidence) else None)
 
-    def ask(self, evidence: Evidence, tell: Tell = untold) -> Answer:
-        """Return what comes of a piece of evidence."""
-        return evolve(self._ask(evidence, tell), unmoved=self._is_unmoved(evidence))
+    def ask(self, evidence: Evidence, on_progress: Tell = untold) -> Answer:
+        """Evaluate one piece of evidence."""
+        return evolve(self._run(evidence, on_progress), unmoved=self._skips_mutant(evidence))
 
-    def concerns(self, every: Sequence[Evidence]) -> bool:
-        """Return whether any of the evidence is asked of the mutant."""
-        return any(self._mutant_for(one) is not None for one in every)
+    def concerns(self, evidence: Sequence[Evidence]) -> bool:
+        """Return whether the mutant applies to any of the evidence."""
+        return any(self._mutant_for(item) is not None for item in evidence)
 
     def _mutant_for(self, evidence: Evidence) -> type | None:
-        """Return the mutant, if the evidence follows rules that it is a mutant of."""
-        rules = rules_of(evidence)
-        return self.mutant if self.mutant is not None and issubclass(self.mutant, rules) else None
+        """Return the mutant if it subclasses a protocol that the evidence uses."""
+        protocols = rules_of(evidence)
+        return self.mutant if self.mutant is not None and issubclass(self.mutant, protocols) else None
 
-    def _is_unmoved(self, evidence: Evidence) -> bool:
-        """Return whether a mutant is asked for, and evidence is not asked of it, nor brings its own."""
-        brings = isinstance(evidence, Search) and evidence.protocol is not None
-        return self.mutant is not None and self._mutant_for(evidence) is None and not brings
+    def _skips_mutant(self, evidence: Evidence) -> bool:
+        """Return whether the evidence uses the correct protocol although a mutant is selected."""
+        has_own_protocol = isinstance(evidence, Search) and evidence.protocol is not None
+        return self.mutant is not None and self._mutant_for(evidence) is None and not has_own_protocol
 
-    def _ask(self, evidence: Evidence, tell: Tell) -> Answer:
+    def _run(self, evidence: Evidence, on_progress: Tell) -> Answer:
         mutant = self._mutant_for(evidence)
         match evidence:
             case Search():
-                return self._search(evidence, mutant, tell)
+                return self._search(evidence, mutant, on_progress)
             case Lemma():
-                if evidence.name not in self._known:
+                if evidence.name not in self._cache:
                     proof = prove(evidence)
                     proved = {Outcome.PROVED: True, Outcome.REFUTED: False}.get(proof.outcome)
-                    self._known[evidence.name] = Answer(
+                    self._cache[evidence.name] = Answer(
                         evidence, proved, proof.told or proof.reason, proof=proof
                     )
-                return self._known[evidence.name]
+                return self._cache[evidence.name]
             case Count():
-                objection = evidence.objection(mutant)
-                return Answer(evidence, objection is None, objection, mutant=mutant)
+                counterexample = evidence.objection(mutant)
+                return Answer(evidence, counterexample is None, counterexample, mutant=mutant)
             case Trials():
                 return self._trials(evidence, mutant)
 
-    def _search(self, search: Search, mutant: type | None, tell: Tell) -> Answer:
-        """Search a scenario; the answer is open if the search did not come to an end."""
+    def _search(self, search: Search, mutant: type | None, on_progress: Tell) -> Answer:
+        """Run a search. An incomplete search is inconclusive."""
         scenario, protocol = search.scenario, mutant or search.protocol
-        given = scenario.complete(search.given)
-        key = (scenario.name, tuple(given.items()), search.stated.name, protocol)
-        if key not in self._known:
-            case = case_of(scenario, scenario.name, given, _named(protocol, scenario), search.stated.name)
-            result = search_case(case, self.limits, Engine(), tell)
+        parameters = scenario.complete(search.given)
+        key = (scenario.name, tuple(parameters.items()), search.stated.name, protocol)
+        if key not in self._cache:
+            case = case_of(
+                scenario, scenario.name, parameters, _mutant_name(protocol, scenario), search.stated.name
+            )
+            result = search_case(case, self.limits, Engine(), on_progress)
             violation, trace = result.violation, None
             if violation is not None and result.verdict is Verdict.VIOLATED:
                 trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
-            kept = {Verdict.HOLDS: True, Verdict.VIOLATED: False}.get(result.verdict)
-            finding = result.stopped_by if violation is None else violation.finding
-            self._known[key] = Answer(search, kept, finding, case, result, trace, mutant=protocol)
-        known = self._known[key]
+            holds = {Verdict.HOLDS: True, Verdict.VIOLATED: False}.get(result.verdict)
+            message = result.stopped_by if violation is None else violation.finding
+            self._cache[key] = Answer(search, holds, message, case, result, trace, mutant=protocol)
+        cached = self._cache[key]
         return evolve(
-            known, evidence=search, speaks=None if known.speaks is None else known.speaks == search.kept
+            cached, evidence=search, speaks=None if cached.speaks is None else cached.speaks == search.kept
         )
 
     def _trials(self, trials: Trials, mutant: type | None) -> Answer:
-        """Conduct a study; the answer is open if by the rules of a mutant no trial can begin."""
+        """Run a study. It is inconclusive if the mutant prevents its trials from running."""
         key = trials.study.name, tuple(sorted(trials.settings.items())), trials.number
-        if key not in self._known:
+        if key not in self._cache:
             try:
-                conducted = conduct(trials.study, trials.settings, trials.number, mutant=mutant)
-                self._known[key] = Answer(trials, None, conducted=conducted, mutant=mutant)
+                result = conduct(trials.study, trials.settings, trials.number, mutant=mutant)
+                self._cache[key] = Answer(trials, None, conducted=result, mutant=mutant)
             except WrongUsage as error:
                 if mutant is None:
                     raise
-                self._known[key] = Answer(trials, None, str(error), mutant=mutant)
-        known = self._known[key]
-        if known.conducted is None:
-            return known
-        rows = known.conducted.summaries
-        return evolve(known, evidence=trials, speaks=trials.holds(rows), finding=trials.measured(rows))
+                self._cache[key] = Answer(trials, None, str(error), mutant=mutant)
+        cached = self._cache[key]
+        if cached.conducted is None:
+            return cached
+        rows = cached.conducted.summaries
+        return evolve(cached, evidence=trials, speaks=trials.holds(rows), finding=trials.measured(rows))
 
 
-def _named(protocol: type | None, scenario: Scenario) -> str | None:
-    """Return the name of a protocol as --mutant takes it: the short one, if the scenario has one."""
+def _mutant_name(protocol: type | None, scenario: Scenario) -> str | None:
+    """Return a protocol's name for --mutant, preferring the scenario's short name."""
     if protocol is None:
         return None
-    known = (hunt.mutant.name for hunt in scenario.hunts if hunt.mutant.protocol is protocol)
-    return next(known, f"{protocol.__module__}:{protocol.__qualname__}")
+    names = (test.mutant.name for test in scenario.hunts if test.mutant.protocol is protocol)
+    return next(names, f"{protocol.__module__}:{protocol.__qualname__}")
 
 
 def rules_of(evidence: Evidence) -> tuple[type, ...]:
-    """Return the protocols whose rules a piece of evidence follows."""
+    """Return the protocols that a mutant can replace in this evidence."""
     match evidence:
         case Search():
             base = evidence.scenario.protocol
@@ -233,9 +237,9 @@ def rules_of(evidence: Evidence) -> tuple[type, ...]:
             return ()
 
 
-def exit_code(settled: Sequence[Settled]) -> int:
-    """Return 0 if every claim was settled, however; 20 if one is unsettled; 130 if it was interrupted."""
-    if any(one.interrupted for one in settled):
+def exit_code(results: Sequence[Settled]) -> int:
+    """Return 130 if interrupted, 20 if a claim is unsettled, and otherwise 0, even for false claims."""
+    if any(result.interrupted for result in results):
         return INTERRUPTED
-    is_open = any(one.standing is Standing.UNSETTLED for one in settled)
-    return (Verdict.INCOMPLETE if is_open else Verdict.HOLDS).exit_code
+    is_incomplete = any(result.standing is Standing.UNSETTLED for result in results)
+    return (Verdict.INCOMPLETE if is_incomplete else Verdict.HOLDS).exit_code

@@ -1,8 +1,8 @@
-//! The system `lease-lock` for Stateright: what LeaseLock.tla says, with the same names.
+//! The `lease-lock` scenario for Stateright. It mirrors LeaseLock.tla and uses the same names.
 
 use stateright::{Model, Property};
 
-use crate::few::Few;
+use crate::small_set::SmallSet;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Method {
@@ -31,7 +31,7 @@ pub struct State {
     leases: u8,
     writes: Vec<u8>,
     clients: [Client; 2],
-    messages: Few<Message>,
+    messages: SmallSet<Message>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ impl Model for LeaseLock {
 
     fn init_states(&self) -> Vec<State> {
         let clients = [Client { asked: false, token: 0 }; 2];
-        vec![State { free: true, leases: 0, writes: vec![], clients, messages: Few::new() }]
+        vec![State { free: true, leases: 0, writes: vec![], clients, messages: SmallSet::new() }]
     }
 
     fn actions(&self, state: &State, actions: &mut Vec<Action>) {

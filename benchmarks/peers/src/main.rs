@@ -1,15 +1,15 @@
-//! Searches one of the systems with Stateright, and prints how many states it has, as TLC does.
+//! Checks one model with Stateright and prints its state counts in TLC's format.
 //!
-//! `peers THREADS SYSTEM LIMIT…`: the limits are those that the system's TLA+ has, in that order.
+//! Usage: `peers THREADS SYSTEM LIMIT…`, where the limits are the TLA+ module's constants, in order.
 
 use std::fmt::Debug;
 use std::hash::Hash;
 
 use stateright::{Checker, Model};
 
-mod few;
 mod lease_lock;
 mod ongaro;
+mod small_set;
 mod two_leaders;
 
 fn search<M>(threads: u8, model: M)
@@ -18,15 +18,15 @@ where
     M::State: Clone + Debug + Hash + PartialEq + Send + Sync,
     M::Action: Clone + Debug + PartialEq + Send + Sync,
 {
-    let found = model.checker().threads(threads.into()).spawn_bfs().join();
-    found.assert_properties();
-    println!("{} states generated, {} distinct", found.state_count(), found.unique_state_count());
+    let checker = model.checker().threads(threads.into()).spawn_bfs().join();
+    checker.assert_properties();
+    println!("{} states generated, {} distinct", checker.state_count(), checker.unique_state_count());
 }
 
 fn main() {
-    let words: Vec<String> = std::env::args().skip(1).collect();
-    let numbers: Vec<u8> = words.iter().filter_map(|word| word.parse().ok()).collect();
-    match (words[1].as_str(), &numbers[..]) {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    let numbers: Vec<u8> = args.iter().filter_map(|arg| arg.parse().ok()).collect();
+    match (args[1].as_str(), &numbers[..]) {
         ("Ongaro", &[threads, 2, terms, entries, in_flight]) => {
             search(threads, ongaro::Ongaro::<2> { terms, entries, in_flight });
         }
@@ -39,6 +39,6 @@ fn main() {
         ("LeaseLock", &[threads, leases, writes]) => {
             search(threads, lease_lock::LeaseLock { leases, writes });
         }
-        _ => panic!("expected the number of threads, a system and its limits, not {words:?}"),
+        _ => panic!("expected the number of threads, a system and its limits, not {args:?}"),
     }
 }

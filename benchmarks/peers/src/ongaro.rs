@@ -1,10 +1,10 @@
-//! The scenario `ongaro` for Stateright: what Ongaro.tla says, with the same names.
+//! The `ongaro` scenario for Stateright. It mirrors Ongaro.tla and uses the same names.
 
 use std::array::from_fn;
 
 use stateright::{Model, Property};
 
-use crate::few::Few;
+use crate::small_set::SmallSet;
 
 type Id = usize;
 
@@ -15,7 +15,7 @@ enum Role {
     Leader,
 }
 
-/// `answered` and `granted` are sets of servers, a bit for each.
+/// `answered` and `granted` are bit sets of servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server<const N: usize> {
     term: u8,
@@ -31,7 +31,7 @@ pub struct Server<const N: usize> {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Content {
-    Ask { last: (u8, usize) },
+    RequestVote { last: (u8, usize) },
     Vote { granted: bool },
     Append { index: usize, previous: u8, entries: Vec<u8>, commit: usize },
     Appended { success: bool, matched: usize },
@@ -48,14 +48,14 @@ pub struct Message {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State<const N: usize> {
     servers: [Server<N>; N],
-    messages: Few<Message>,
+    messages: SmallSet<Message>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Restart(Id),
     TimeOut(Id),
-    AskForVote(Id, Id),
+    RequestVote(Id, Id),
     BecomeLeader(Id),
     ClientRequest(Id),
     SendEntries(Id, Id),
@@ -71,7 +71,7 @@ pub struct Ongaro<const N: usize> {
 }
 
 fn term_at(log: &[u8], index: usize) -> u8 {
-    index.checked_sub(1).map_or(0, |place| log[place])
+    index.checked_sub(1).map_or(0, |position| log[position])
 }
 
 impl<const N: usize> Server<N> {
@@ -128,7 +128,7 @@ impl<const N: usize> State<N> {
         let is_current = term == server.term;
         let rest = self.without(message);
         match *content {
-            Content::Ask { last } => {
+            Content::RequestVote { last } => {
                 let may_vote = server.vote.is_none_or(|vote| vote == from);
                 let granted = is_current && may_vote && last >= server.last();
                 let next = rest.send(me, from, Content::Vote { granted })?;
@@ -176,7 +176,7 @@ impl<const N: usize> Model for Ongaro<N> {
         let (next, matched) = ([1; N], [0; N]);
         let server =
             Server { term: 1, vote: None, log, role, commit: 0, answered: 0, granted: 0, next, matched };
-        vec![State { servers: from_fn(|_| server.clone()), messages: Few::new() }]
+        vec![State { servers: from_fn(|_| server.clone()), messages: SmallSet::new() }]
     }
 
     fn actions(&self, state: &State<N>, actions: &mut Vec<Action>) {
@@ -191,7 +191,7 @@ impl<const N: usize> Model for Ongaro<N> {
                     actions.push(Action::BecomeLeader(id));
                 }
                 let silent = (0..N).filter(|&peer| may_send && server.answered & 1 << peer == 0);
-                actions.extend(silent.map(|peer| Action::AskForVote(id, peer)));
+                actions.extend(silent.map(|peer| Action::RequestVote(id, peer)));
             }
             if server.role == Role::Leader {
                 if server.log.len() < self.entries.into() {
@@ -214,8 +214,8 @@ impl<const N: usize> Model for Ongaro<N> {
                 (server.role, server.term, server.vote) = (Role::Candidate, server.term + 1, None);
                 (server.answered, server.granted) = (0, 0);
             }),
-            Action::AskForVote(id, peer) => {
-                state.send(id, peer, Content::Ask { last: state.servers[id].last() })
+            Action::RequestVote(id, peer) => {
+                state.send(id, peer, Content::RequestVote { last: state.servers[id].last() })
             }
             Action::BecomeLeader(id) => state.with(id, |server| {
                 server.role = Role::Leader;
@@ -227,7 +227,7 @@ impl<const N: usize> Model for Ongaro<N> {
             Action::Receive(message) => state.receive(&message),
             Action::Lose(message) => Some(state.without(&message)),
         }?;
-        // Stateright has properties of states only: this one is of a step.
+        // Stateright has no transition properties, so assert LeaderAppendOnly here.
         for (before, after) in state.servers.iter().zip(&next.servers) {
             let still_leads = (before.role, after.role) == (Role::Leader, Role::Leader);
             assert!(!still_leads || before.term != after.term || after.log.starts_with(&before.log));
@@ -238,10 +238,10 @@ impl<const N: usize> Model for Ongaro<N> {
     fn properties(&self) -> Vec<Property<Self>> {
         vec![
             Property::always("election safety", |_, state| {
-                each_two(state, |a, b| a.role != Role::Leader || b.role != Role::Leader || a.term != b.term)
+                all_pairs(state, |a, b| a.role != Role::Leader || b.role != Role::Leader || a.term != b.term)
             }),
             Property::always("log matching", |_, state| {
-                each_two(state, |a, b| {
+                all_pairs(state, |a, b| {
                     let mut both = 0..a.log.len().min(b.log.len());
                     both.all(|n| a.log[n] != b.log[n] || a.log[..n] == b.log[..n])
                 })
@@ -250,13 +250,13 @@ impl<const N: usize> Model for Ongaro<N> {
                 state.servers.iter().all(|server| server.commit <= server.log.len())
             }),
             Property::always("state machine safety", |_, state| {
-                each_two(state, |a, b| {
+                all_pairs(state, |a, b| {
                     let both = a.commit.min(b.commit);
                     a.log[..both] == b.log[..both]
                 })
             }),
             Property::always("leader completeness", |_, state| {
-                each_two(state, |a, b| {
+                all_pairs(state, |a, b| {
                     b.role != Role::Leader || b.term < a.term || b.log.starts_with(&a.log[..a.commit])
                 })
             }),
@@ -264,7 +264,7 @@ impl<const N: usize> Model for Ongaro<N> {
     }
 }
 
-fn each_two<const N: usize>(state: &State<N>, holds: fn(&Server<N>, &Server<N>) -> bool) -> bool {
+fn all_pairs<const N: usize>(state: &State<N>, holds: fn(&Server<N>, &Server<N>) -> bool) -> bool {
     let servers = &state.servers;
     (0..N).all(|a| (0..N).all(|b| a == b || holds(&servers[a], &servers[b])))
 }

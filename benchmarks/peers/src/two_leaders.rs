@@ -1,8 +1,8 @@
-//! The scenario `kubernetes-two-leaders` for Stateright: what TwoLeaders.tla says, with the same names.
+//! The `kubernetes-two-leaders` scenario for Stateright. It mirrors TwoLeaders.tla and uses the same names.
 
 use stateright::{Model, Property};
 
-use crate::few::Few;
+use crate::small_set::SmallSet;
 
 const NODES: usize = 2;
 const PODS: usize = 2;
@@ -27,7 +27,7 @@ struct List {
     nodes: [Option<usize>; PODS],
 }
 
-/// `assumed` has the node of each pod that it has bound, and that no list has shown yet.
+/// `assumed` holds the bindings that the scheduler has requested but not yet seen in a list response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Scheduler {
     list: Option<List>,
@@ -48,7 +48,7 @@ pub struct State {
     lease: Stored<Lease>,
     pods: [Stored<usize>; PODS],
     schedulers: [Scheduler; SCHEDULERS],
-    requests: Few<Request>,
+    requests: SmallSet<Request>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -68,7 +68,7 @@ fn campaign(me: usize, held: Stored<Lease>, seen: Option<Lease>) -> Option<Reque
         Some(lease) if seen != Some(lease) => return None,
         free => Lease { holder: me, renewals: 0, transitions: free.map_or(0, |lease| lease.transitions + 1) },
     };
-    // Stateright has properties of states only: this one is of a step.
+    // Stateright has no transition properties, so assert LeaseIsTakenWhenExpired here.
     assert!(held.value.is_none_or(|lease| lease.holder == me || seen == Some(lease)));
     Some(Request::Update { client: me, lease, at: held.at })
 }
@@ -90,17 +90,17 @@ impl State {
             scheduler.assumed[pod] = scheduler.assumed[pod].filter(|_| list.nodes[pod].is_none());
         }
         let assumed = scheduler.assumed;
-        let waits = |pod: &usize| list.nodes[*pod].is_none() && assumed[*pod].is_none();
-        let has_room = |node: &usize| !list.nodes.contains(&Some(*node)) && !assumed.contains(&Some(*node));
-        let first = if me == 0 { (0..PODS).find(waits) } else { (0..PODS).rev().find(waits) };
-        if let (Some(pod), Some(node)) = (first, (0..NODES).find(has_room)) {
+        let is_pending = |pod: &usize| list.nodes[*pod].is_none() && assumed[*pod].is_none();
+        let is_free = |node: &usize| !list.nodes.contains(&Some(*node)) && !assumed.contains(&Some(*node));
+        let first = if me == 0 { (0..PODS).find(is_pending) } else { (0..PODS).rev().find(is_pending) };
+        if let (Some(pod), Some(node)) = (first, (0..NODES).find(is_free)) {
             scheduler.assumed[pod] = Some(node);
             next.requests.insert(Request::Bind { client: me, pod, node });
         }
         next
     }
 
-    /// Write if the lease is as it was, and the pod not bound.
+    /// Update the lease only if its revision is unchanged, and bind only unbound pods.
     fn admit(&self, request: &Request) -> State {
         let mut next = State { requests: self.requests.without(request), ..self.clone() };
         let at = self.revision + 1;
@@ -116,7 +116,7 @@ impl State {
         next
     }
 
-    /// Check the properties of a step: a pod is bound once, and no update of the lease is lost.
+    /// Check the transition properties: a pod is bound once, and no update of the lease is lost.
     fn check_step(&self, next: &State) {
         for (before, after) in self.pods.iter().zip(&next.pods) {
             assert!(before.value.is_none() || before.value == after.value);
@@ -140,7 +140,7 @@ impl Model for TwoLeaders {
             lease: Stored { value: None, at: 0 },
             pods: std::array::from_fn(|pod| Stored { value: None, at: (NODES + pod + 1) as u8 }),
             schedulers: std::array::from_fn(|_| scheduler.clone()),
-            requests: Few::new(),
+            requests: SmallSet::new(),
         }]
     }
 
@@ -168,8 +168,8 @@ impl Model for TwoLeaders {
 
     fn properties(&self) -> Vec<Property<Self>> {
         vec![Property::always("leads by the lease", |_, state: &State| {
-            let named = |me, seen: Option<Lease>| seen.is_some_and(|lease| lease.holder == me);
-            state.schedulers.iter().enumerate().all(|(me, one)| !one.leads || named(me, one.seen))
+            let is_holder = |me, seen: Option<Lease>| seen.is_some_and(|lease| lease.holder == me);
+            state.schedulers.iter().enumerate().all(|(me, s)| !s.leads || is_holder(me, s.seen))
         })]
     }
 }

@@ -29,14 +29,14 @@ impl Node {
     }
 
     fn start(&mut self) {
-        // Time runs out by an event, never by ticking.
+        // Elections start only on a campaign event, never on a tick.
         let config = Config { id: self.id, election_tick: 1 << 30, heartbeat_tick: 1, ..Config::default() };
         let silent = slog::Logger::root(slog::Discard, slog::o!());
         self.raw = Some(RawNode::new(&config, self.disk.clone(), &silent).expect("a valid configuration"));
     }
 
-    /// Lets an event happen, and returns what the node sends; None, if the event cannot happen now.
-    fn take(&mut self, event: &Value) -> Option<Vec<Message>> {
+    /// Applies an event. Returns the messages to send, or None if the event is not enabled.
+    fn apply(&mut self, event: &Value) -> Option<Vec<Message>> {
         let leads = self.raw.as_ref().is_some_and(|node| node.raft.state == StateRole::Leader);
         match (event["do"].as_str()?, self.raw.as_mut()) {
             ("look", _) => return Some(vec![]),
@@ -44,7 +44,7 @@ impl Node {
             ("crash", Some(_)) => self.raw = None,
             ("campaign", Some(node)) if !leads => node.campaign().expect("a follower may campaign"),
             ("beat", Some(node)) if leads => drop(node.tick()),
-            // What the library refuses changes nothing: a proposal without a leader, say.
+            // Ignore errors: a rejected call, such as a proposal without a leader, changes nothing.
             ("propose", Some(node)) if leads => drop(node.propose(vec![], event["value"].as_str()?.into())),
             ("receive", Some(node)) => {
                 let raw: Vec<u8> = serde_json::from_value(event["message"]["raw"].clone()).ok()?;
@@ -52,11 +52,11 @@ impl Node {
             }
             _ => return None,
         }
-        Some(self.settle())
+        Some(self.process_ready())
     }
 
-    /// Does what the library wants done, as an application must: save, send, apply.
-    fn settle(&mut self) -> Vec<Message> {
+    /// Processes every pending Ready, as an application must: persist, send, apply.
+    fn process_ready(&mut self) -> Vec<Message> {
         let mut sends = vec![];
         while let Some(node) = self.raw.as_mut().filter(|node| node.has_ready()) {
             let mut ready = node.ready();
@@ -85,7 +85,7 @@ impl Node {
             last => self.disk.entries(1, last + 1, None, GetEntriesContext::empty(false)).expect("entries"),
         };
         let mut view = json!({"up": false, "role": "", "term": hard.term, "vote": hard.vote, "lead": 0,
-            "commit": hard.commit, "log": told(&log), "votes": {}, "peers": []});
+            "commit": hard.commit, "log": encode_entries(&log), "votes": {}, "peers": []});
         if let Some(raft) = self.raw.as_ref().map(|node| &node.raft) {
             view["up"] = json!(true);
             view["role"] = json!(format!("{:?}", raft.state).to_lowercase());
@@ -101,28 +101,28 @@ impl Node {
         view
     }
 
-    /// Names all that the node holds and that an event of this driver can read.
-    fn name(&self) -> String {
-        let mut held = format!("{} {}", self.id, self.view());
+    /// Hashes all the node state that can affect a later event.
+    fn fingerprint(&self) -> String {
+        let mut state = format!("{} {}", self.id, self.view());
         if let Some(raft) = self.raw.as_ref().map(|node| &node.raft) {
-            held += &format!("{:?} {} {}", raft.raft_log.unstable, raft.raft_log.applied, raft.raft_log.persisted);
+            state += &format!("{:?} {} {}", raft.raft_log.unstable, raft.raft_log.applied, raft.raft_log.persisted);
             for id in 1..=self.peers {
                 let mut progress = raft.prs().get(id).expect("a member").clone();
                 progress.recent_active = false; // read with check_quorum only
-                held += &format!("{progress:?}");
+                state += &format!("{progress:?}");
             }
         }
         let mut hash = DefaultHasher::new();
-        held.hash(&mut hash);
+        state.hash(&mut hash);
         format!("{:016x}", hash.finish())
     }
 }
 
-fn told(entries: &[Entry]) -> Value {
-    entries.iter().map(|one| json!({"term": one.term, "value": String::from_utf8_lossy(&one.data)})).collect()
+fn encode_entries(entries: &[Entry]) -> Value {
+    entries.iter().map(|e| json!({"term": e.term, "value": String::from_utf8_lossy(&e.data)})).collect()
 }
 
-/// Tells a message: what anybody may see of it, by etcd's names, and the bytes that the library gets back.
+/// Encodes a message: its visible fields under etcd's names, and the raw bytes to deliver.
 fn wire(m: &Message) -> Value {
     let kind = match m.get_msg_type() {
         MessageType::MsgAppend => "MsgApp".into(),
@@ -133,19 +133,19 @@ fn wire(m: &Message) -> Value {
         other => format!("{other:?}"),
     };
     json!({"type": kind, "from": m.from, "to": m.to, "term": m.term, "index": m.index, "logTerm": m.log_term,
-        "commit": m.commit, "reject": m.reject, "entries": told(&m.entries), "raw": m.write_to_bytes().expect("bytes")})
+        "commit": m.commit, "reject": m.reject, "entries": encode_entries(&m.entries), "raw": m.write_to_bytes().expect("bytes")})
 }
 
-/// Brings a state about again: by the events that first led to it, each with the state before it.
-fn replay(reached: &HashMap<String, Value>, question: &Value) -> Node {
-    let (mut past, mut first) = (vec![], question);
+/// Rebuilds a state by replaying the events that first reached it. Each event names the previous state.
+fn replay(reached: &HashMap<String, Value>, request: &Value) -> Node {
+    let (mut past, mut first) = (vec![], request);
     while let Some(before) = first["state"].as_str().and_then(|state| reached.get(state)) {
         past.push(before);
         first = before;
     }
     let mut node = Node::new(first["id"].as_u64().expect("an id"), first["peers"].as_u64().expect("peers"));
     for event in past.iter().rev() {
-        node.take(event);
+        node.apply(event);
     }
     node
 }
@@ -153,23 +153,23 @@ fn replay(reached: &HashMap<String, Value>, question: &Value) -> Node {
 fn main() {
     let mut reached = HashMap::new();
     for line in stdin().lock().lines() {
-        let question: Value = serde_json::from_str(&line.expect("a line")).expect("JSON");
-        if question["do"] == "about" {
+        let request: Value = serde_json::from_str(&line.expect("a line")).expect("JSON");
+        if request["do"] == "about" {
             println!("{}", json!({"about": "raft-rs 0.7.0"}));
             continue;
         }
-        let mut node = replay(&reached, &question);
-        let answer = match catch_unwind(AssertUnwindSafe(|| node.take(&question))) {
+        let mut node = replay(&reached, &request);
+        let response = match catch_unwind(AssertUnwindSafe(|| node.apply(&request))) {
             Err(panic) => json!({"panic": panic.downcast_ref::<String>().map_or("no reason", String::as_str)}),
             Ok(None) => json!({"not": true}),
             Ok(Some(sends)) => {
                 let sends: Vec<_> = sends.iter().map(wire).collect();
-                json!({"state": node.name(), "view": node.view(), "sends": sends})
+                json!({"state": node.fingerprint(), "view": node.view(), "sends": sends})
             }
         };
-        if let Some(state) = answer["state"].as_str() {
-            reached.entry(state.to_string()).or_insert(question);
+        if let Some(state) = response["state"].as_str() {
+            reached.entry(state.to_string()).or_insert(request);
         }
-        println!("{answer}");
+        println!("{response}");
     }
 }

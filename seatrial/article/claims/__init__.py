@@ -1,4 +1,4 @@
-"""The claims of the source article, in its order; a file has those of a section."""
+"""The article's claims in their original order, with one module per section."""
 
 from types import ModuleType
 
@@ -19,15 +19,15 @@ _MODULES: dict[str, ModuleType] = {
 }
 
 SECTIONS: dict[str, tuple[Claim, ...]] = {title: stated_in((module,), Claim) for title, module in _MODULES.items()}
-"""The sections of the article, by their titles, with their claims."""
+"""Claims by section title."""
 
 CLAIMS: tuple[Claim, ...] = tuple(claim for claims in SECTIONS.values() for claim in claims)
 
 
 def searched() -> tuple[Scenario, ...]:
-    """Return the scenarios that claims search, each once."""
-    evidence = (one for claim in CLAIMS for one in claim.evidence)
-    return tuple({one.scenario.name: one.scenario for one in evidence if isinstance(one, Search)}.values())
+    """Return the distinct scenarios that the claims use."""
+    evidence = (item for claim in CLAIMS for item in claim.evidence)
+    return tuple({item.scenario.name: item.scenario for item in evidence if isinstance(item, Search)}.values())
 
 
 def find_claim(name: str) -> Claim:

@@ -1,4 +1,4 @@
-"""The claims on the control plane: the kube-apiserver, etcd, the scheduler and the controllers."""
+"""The article's claims about the kube-apiserver, etcd, the scheduler and the controllers."""
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
@@ -7,15 +7,14 @@ from seatrial.article.evidence.messages import CHANNELS
 from seatrial.article.evidence.outages import FROM_BACKUP, LOST_POD, REBUILT
 from seatrial.model.kubernetes.mutants.apiserver import NoAuthoriser
 from seatrial.model.kubernetes.mutants.store import RestoreUnderApiservers, RestoreUnderKubelets, StoreOpenToAll
-from seatrial.properties.kubernetes import access, liveness, pods, scenarios, store
-from seatrial.properties.kubernetes import reachability as reached
+from seatrial.properties.kubernetes import access, liveness, pods, reachability, scenarios, store
 
 APISERVER_RELAYS_ALL = Claim(
     "apiserver-relays-all",
     "Every message in the cluster is relayed by the kube-apiserver.",
     why=(
-        "Only what users, schedulers, controllers, kubelets and kube-proxies send and receive passes it. Pods can be reached while no kube-apiserver is up, and the members "
-        "of etcd talk to each other directly."
+        "It relays only the messages of users, schedulers, controllers, kubelets and kube-proxies. Pods stay reachable when no kube-apiserver is up, and etcd members "
+        "communicate directly."
     ),
     as_said=(always(STORE_ON_RAFT, cluster.every_message_passes_an_apiserver),),
     under_condition=(
@@ -31,11 +30,11 @@ APISERVER_RELAYS_ALL = Claim(
 
 APISERVER_AUTHORISES = Claim(
     "apiserver-authorises",
-    "Who a message comes from, and whether it is allowed, is for the kube-apiserver to decide.",
-    why="In no run does a request succeed that the kube-apiserver does not allow.",
+    "The kube-apiserver authenticates and authorises every request.",
+    why="No request succeeds unless the kube-apiserver allows it.",
     correct=(
-        "A kubelet that wants to change another node is refused. Only the kube-apiserver checks that: without its authoriser the request succeeds, and whoever reaches an "
-        "etcd that accepts every client needs no permission at all. The model takes for granted that a certificate proves who a client is."
+        "A kubelet's request to modify another node is rejected. Only the kube-apiserver checks this: without its authoriser the request succeeds, and anyone who can reach "
+        "an etcd that accepts all clients needs no permission. The model assumes that a certificate proves a client's identity."
     ),
     as_said=(
         always(INTRUDER, access.unauthorised_is_refused),
@@ -50,18 +49,18 @@ APISERVER_AUTHORISES = Claim(
 
 APISERVER_DOWN_PARALYSES = Claim(
     "apiserver-down-paralyses",
-    "When a kube-apiserver fails, the communication of the whole cluster is paralysed.",
-    why="Only if it is the only one; and then control stops, not the pods. With one of three down, a new pod still starts.",
-    as_said=(never(TOPOLOGY, reached.pod_runs, control_planes=3, dead=1),),
+    "When a kube-apiserver fails, communication in the whole cluster is paralysed.",
+    why="Only if it is the sole kube-apiserver, and even then pods keep running while management stops. With one of three down, a new pod still starts.",
+    as_said=(never(TOPOLOGY, reachability.pod_runs, control_planes=3, dead=1),),
     under_condition=(
-        never(LOST_POD, reached.pod_bound, apiserver=0),
-        never(LOST_POD, reached.pod_replaced, apiserver=0),
+        never(LOST_POD, reachability.pod_bound, apiserver=0),
+        never(LOST_POD, reachability.pod_replaced, apiserver=0),
     ),
     as_corrected=(
-        some_run(LOST_POD, reached.pod_bound),
-        some_run(LOST_POD, reached.pod_replaced),
+        some_run(LOST_POD, reachability.pod_bound),
+        some_run(LOST_POD, reachability.pod_replaced),
         always(LOST_POD, pods.silence_stops_nothing, apiserver=0),
-        some_run(LOST_POD, reached.container_restarted, apiserver=0),
+        some_run(LOST_POD, reachability.container_restarted, apiserver=0),
         always(LOST_POD, liveness.failed_containers_are_restarted, apiserver=0),
         some_run(NODE, cluster.reached_without_apiserver, deaths=1),
         always(TOPOLOGY, liveness.the_pod_runs, control_planes=3, dead=1),
@@ -71,7 +70,7 @@ APISERVER_DOWN_PARALYSES = Claim(
 ETCD_HOLDS_STATE = Claim(
     "etcd-holds-state",
     "The state of the cluster is kept in etcd, as keys and values.",
-    why="When everything except etcd has failed and come back without any memory, the pod that is stored in etcd runs again. With an empty etcd, only static pods do.",
+    why="After everything except etcd crashes and restarts with no state, the pod stored in etcd runs again. With an empty etcd, only static pods run.",
     as_said=(
         some_run(REBUILT, cluster.runs_again),
         always(REBUILT, cluster.what_the_store_has_runs_again),
@@ -79,21 +78,21 @@ ETCD_HOLDS_STATE = Claim(
         never(REBUILT, cluster.runs_again, kept=0),
         always(NODE, cluster.a_key_has_one_value),
     ),
-    as_corrected=(some_run(REBUILT, reached.static_pod_runs, kept=0),),
+    as_corrected=(some_run(REBUILT, reachability.static_pod_runs, kept=0),),
 )
 
 BACKUP_REBUILDS = Claim(
     "backup-rebuilds",
-    "A broken cluster is rebuilt by restoring the backup of etcd.",
-    why="Only if you can accept the loss of what was written after the backup, and first stop the kube-apiservers and the kubelets that watch through them.",
+    "A broken cluster can be rebuilt by restoring an etcd backup.",
+    why="Only if you can accept losing the writes made after the backup, and you first stop the kube-apiservers and the kubelets that watch through them.",
     correct=(
-        "A restore brings back exactly what was saved. What was written later can be lost, even if it was acknowledged, and the revision can go back. Whoever runs on has "
-        "seen newer events than etcd now has, and waits for later ones: so the kube-apiservers and the kubelets are stopped first. Volumes and certificates are not in etcd, "
-        "and need backups of their own."
+        "A restore recovers exactly the saved data. Later writes can be lost even if they were acknowledged, and the revision can decrease. A watcher that keeps running has "
+        "seen newer revisions than etcd now has and waits for later ones, so stop the kube-apiservers and kubelets first. Volumes and certificates are not in etcd and need "
+        "separate backups."
     ),
     as_said=(never(RESTORE, store.restore_loses_write),),
     under_condition=(
-        some_run(FROM_BACKUP, reached.pod_runs),
+        some_run(FROM_BACKUP, reachability.pod_runs),
         always(RESTORE, store.restore_is_exact),
         always(RESTORE, store.cache_misses_nothing),
         always(RESTORE, store.nobody_waits_for_the_past),
@@ -102,41 +101,41 @@ BACKUP_REBUILDS = Claim(
         some_run(RESTORE, store.revision_rewinds),
         some_run(RESTORE, store.cache_misses_nothing, protocol=RestoreUnderApiservers),
         some_run(RESTORE, store.nobody_waits_for_the_past, protocol=RestoreUnderKubelets),
-        never(FROM_BACKUP, reached.pod_runs, backup=0),
+        never(FROM_BACKUP, reachability.pod_runs, backup=0),
     ),
 )
 
 SCHEDULER_PLACES = Claim(
     "scheduler-places",
-    "The kube-scheduler decides on which node a pod is placed.",
-    why="Only if nobody else has chosen the node: a pod with nodeName, or a static pod, runs without any scheduler.",
-    as_said=(never(NODE, reached.pod_runs, scheduler=0, node_name=1),),
+    "The kube-scheduler decides which node a pod runs on.",
+    why="Only if the node is not already specified. A pod with nodeName, or a static pod, runs without a scheduler.",
+    as_said=(never(NODE, reachability.pod_runs, scheduler=0, node_name=1),),
     under_condition=(
         always(scenarios.ONE_SCHEDULER, pods.unbound_never_runs),
         always(scenarios.ONE_SCHEDULER, pods.bound_once),
-        never(NODE, reached.pod_bound, scheduler=0),
-        some_run(NODE, reached.pod_bound),
-        some_run(NODE, reached.pod_runs),
+        never(NODE, reachability.pod_bound, scheduler=0),
+        some_run(NODE, reachability.pod_bound),
+        some_run(NODE, reachability.pod_runs),
     ),
     as_corrected=(
-        never(NODE, reached.pod_runs, scheduler=0),
-        some_run(NO_CONTROL_PLANE, reached.static_pod_runs),
+        never(NODE, reachability.pod_runs, scheduler=0),
+        some_run(NO_CONTROL_PLANE, reachability.static_pod_runs),
     ),
 )
 
 CONTROLLER_RESTARTS = Claim(
     "controller-restarts",
-    "A pod that has failed is restarted by the kube-controller-manager until it runs.",
+    "The kube-controller-manager restarts a failed pod until it runs.",
     why="Only if the pod is lost, and then a new pod replaces it. A failed container is restarted by its kubelet, even if there is no controller.",
-    as_said=(never(LOST_POD, reached.container_restarted, controllers=0),),
+    as_said=(never(LOST_POD, reachability.container_restarted, controllers=0),),
     under_condition=(
-        some_run(LOST_POD, reached.pod_replaced),
+        some_run(LOST_POD, reachability.pod_replaced),
         always(ONE_CONTROL_PLANE, cluster.a_replacement_runs, deaths=0),
-        never(LOST_POD, reached.pod_replaced, controllers=0),
+        never(LOST_POD, reachability.pod_replaced, controllers=0),
     ),
     as_corrected=(
         always(LOST_POD, liveness.failed_containers_are_restarted),
         always(LOST_POD, liveness.failed_containers_are_restarted, controllers=0),
-        some_run(LOST_POD, reached.pod_bound, controllers=0),
+        some_run(LOST_POD, reachability.pod_bound, controllers=0),
     ),
 )

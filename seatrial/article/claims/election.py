@@ -1,4 +1,4 @@
-"""The claims on how a leader is elected."""
+"""The article's claims about Raft leader election."""
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import raft_properties as group
@@ -7,8 +7,7 @@ from seatrial.article.evidence.raft_scenarios import CONNECTED, CONNECTED_PREVOT
 from seatrial.article.studies.clock import MS
 from seatrial.model.raft.mutants import votes
 from seatrial.properties.lemmas import quorum as quorum_lemmas
-from seatrial.properties.raft import liveness, safety, steps
-from seatrial.properties.raft import reachability as reached
+from seatrial.properties.raft import liveness, reachability, safety, steps
 from seatrial.properties.raft.liveness_scenarios import FOLLOWERS, PARTIAL, PARTIAL_PREVOTE, PROGRESS, SPLIT_VOTES
 from seatrial.properties.raft.pre_vote import leader_unseated
 
@@ -18,8 +17,8 @@ ONE_ENTRY = {"terms": 2, "entries": 1, "requests": 1}
 
 NO_LEADER_ALL_CANDIDATES = Claim(
     "no-leader-all-candidates",
-    "While there is no leader, every etcd is a candidate.",
-    why="When a group starts, it has no leader, and all its members are followers. A member becomes a candidate when its own timer ends.",
+    "While there is no leader, every etcd member is a candidate.",
+    why="A group starts with no leader, and all its members are followers. A member becomes a candidate only when its own timer expires.",
     as_said=(always(GROUP, group.without_a_leader_all_are_candidates, VOTES),),
     as_corrected=(
         always(GROUP, group.whoever_starts_follows, VOTES, crashes=1),
@@ -29,18 +28,15 @@ NO_LEADER_ALL_CANDIDATES = Claim(
 
 RANDOM_TIMERS = Claim(
     "random-timers",
-    "Every candidate waits for a random time: an election needs that.",
-    why=(
-        "Only if nothing else keeps the timers apart. With equal time-outs, votes are split again and again, and a few milliseconds of randomness end that; but fixed "
-        "time-outs that differ do so, too."
-    ),
+    "An election requires every candidate to wait for a random time.",
+    why=("Only if nothing else staggers the timers. Equal timeouts cause repeated split votes. A few milliseconds of randomness prevent this, but so do distinct fixed timeouts."),
     correct=(
-        "An election needs timers that do not all end at once. Randomness sees to that, and nobody has to agree on who waits how long. If all timers end at once, votes can "
-        "be split for ever. But no term ever gets two leaders, whenever the timers end."
+        "An election needs timers that do not all expire at once. Randomness achieves this without coordination. If all timers expire together, votes can be split forever, "
+        "but no timing ever produces two leaders in one term."
     ),
     as_said=(
         trials.crashes(
-            "fixed time-outs, each server's 10 ms longer than the one before's: no leader within 10 s",
+            "with fixed timeouts staggered by 10 ms, no leader is elected within 10 s",
             trials.nobody_leads,
             trials.with_leader,
             (150, 150),
@@ -52,7 +48,7 @@ RANDOM_TIMERS = Claim(
     under_condition=(
         some_run(SPLIT_VOTES, liveness.a_leader_is_elected),
         trials.crashes(
-            "equal time-outs: no leader within 10 s; with 5 or 50 ms of randomness: always one",
+            "with equal timeouts no leader is elected within 10 s; with 5 or 50 ms of randomness one always is",
             trials.randomness_decides,
             trials.with_leader,
             (150, 150),
@@ -69,11 +65,11 @@ RANDOM_TIMERS = Claim(
 
 VOTES_IF_NO_LEADER = Claim(
     "votes-if-no-leader",
-    "Whoever is asked votes for the candidate, if there is no leader yet.",
-    why="Only once in a term, and only for a candidate whose log is up to date. And in plain Raft a member may also vote while the leader of an older term is still up.",
+    "A member grants a candidate's vote request if there is no leader yet.",
+    why="Only once per term, and only if the candidate's log is up to date. In plain Raft a member may also vote while the leader of an older term is still up.",
     correct=(
-        "A member votes once in a term, and only for a candidate whose log is at least as up to date as its own. It has three reasons to refuse: it has voted for another, it"
-        " is in a later term already, or its own log is more up to date. With CheckQuorum there is a fourth: it leads, or has just heard from its leader."
+        "A member votes once per term, and only for a candidate whose log is at least as up to date as its own. It refuses for three reasons: it has voted for another "
+        "server, it is in a later term, or its own log is more up to date. CheckQuorum adds a fourth: it is the leader or has recently heard from the leader."
     ),
     as_said=(
         always(LED, group.votes_are_given_without_a_leader),
@@ -89,7 +85,7 @@ VOTES_IF_NO_LEADER = Claim(
     as_corrected=(
         some_run(LED, group.nobody_in_a_lease_votes),
         always(LED_IN_LEASE, group.nobody_in_a_lease_votes),
-        some_run(LED_IN_LEASE, reached.leader_replaced),
+        some_run(LED_IN_LEASE, reachability.leader_replaced),
         some_run(GROUP, safety.election_safety, terms=1, entries=0, requests=0, in_flight=None, protocol=votes.VoteTwice),
         some_run(GROUP, safety.leader_completeness, ONE_ENTRY, protocol=votes.NoLogCheckInVote),
     ),
@@ -97,11 +93,11 @@ VOTES_IF_NO_LEADER = Claim(
 
 MAJORITY_LEADS = Claim(
     "majority-leads",
-    "A candidate that gets the votes of more than half becomes the leader, and the others follow it.",
-    why="It takes the votes of more than half of all members, those that are down included. No term has two leaders; but leaders of two terms can exist at the same time.",
+    "A candidate that wins more than half of the votes becomes the leader, and the others follow it.",
+    why="It needs votes from a majority of all members, including those that are down. No term has two leaders, but leaders of different terms can coexist.",
     correct=(
-        "A term has one leader at most. An old leader that has not heard of the new one goes on leading its own term; but the new one has everything that the old one knows "
-        "to be committed."
+        "A term has at most one leader. An old leader remains leader of its own term until it learns of the new one, but the new leader has every entry that the old one "
+        "knows to be committed."
     ),
     as_said=(
         always(GROUP, group.nobody_stands_who_has_won, ALL_VOTES),
@@ -118,11 +114,11 @@ MAJORITY_LEADS = Claim(
 
 HEARTBEATS = Claim(
     "heartbeats",
-    "The heartbeats of the leader keep followers from becoming candidates.",
-    why="While they arrive in time, nobody becomes a candidate. A single one that is late can be enough for an election.",
+    "The leader's heartbeats keep followers from becoming candidates.",
+    why="No follower becomes a candidate while heartbeats arrive on time. A single late heartbeat can trigger an election.",
     correct=(
-        "If one heartbeat is late, a follower may become a candidate in a new term. In plain Raft a healthy leader steps down when it hears of that term. With PreVote and "
-        "CheckQuorum, a follower that alone was cut off cannot unseat the leader."
+        "If one heartbeat is late, a follower may become a candidate in a new term. In plain Raft a healthy leader steps down when it sees that term. With PreVote and "
+        "CheckQuorum, a single partitioned follower cannot depose the leader."
     ),
     as_said=(
         always(TIMELY, group.nobody_stands_beside_a_leader),
@@ -139,20 +135,20 @@ HEARTBEATS = Claim(
 
 REELECTION = Claim(
     "reelection",
-    "A leader that fails is replaced: the followers hear nothing, and elect another.",
-    why="Only if a majority is up: with two of three down, nobody is elected. If those that are up can all reach each other, that is enough.",
+    "When the leader fails, the followers stop hearing from it and elect a new one.",
+    why="Only if a majority is up: with two of three members down, no leader is elected. A majority is sufficient if all live members can reach each other.",
     correct=(
-        "If a majority is up, and all that are up can reach each other, a new leader is elected. That is sufficient, but not necessary: with PreVote and CheckQuorum, three "
-        "members keep a leader although two of them cannot reach each other. In plain Raft these two may depose each other for ever."
+        "A new leader is elected if a majority is up and all live members can reach each other. This is sufficient but not necessary: with PreVote and CheckQuorum, three "
+        "members keep a leader even if two of them cannot reach each other. In plain Raft those two may depose each other forever."
     ),
     as_said=(always(CONNECTED_PREVOTE, group.a_failed_leader_is_replaced, crashes=1, down=1, terms=1),),
     under_condition=(
         always(CONNECTED, group.a_failed_leader_is_replaced, crashes=1),
         always(CONNECTED, liveness.a_leader_stays, crashes=1),
-        some_run(CONNECTED, reached.leader_replaced, crashes=1),
+        some_run(CONNECTED, reachability.leader_replaced, crashes=1),
     ),
     as_corrected=(
-        never(CONNECTED, reached.leader_elected, down=2),
+        never(CONNECTED, reachability.leader_elected, down=2),
         some_run(PARTIAL, liveness.a_leader_stays),
         always(PARTIAL_PREVOTE, liveness.a_leader_stays),
     ),
@@ -160,20 +156,20 @@ REELECTION = Claim(
 
 FASTEST_TIMER_WINS = Claim(
     "fastest-timer-wins",
-    "Whoever's timer ends first is more likely to become the leader than any other.",
-    why="In simulated elections with time-outs of 150 to 300 ms, it wins more often than any other member, whether all logs are equal or two of four are behind.",
+    "The member whose timer expires first is the most likely to become the leader.",
+    why="In simulated elections with timeouts of 150 to 300 ms, it wins more often than any other member, whether all logs are equal or two of four are behind.",
     correct=(
-        "That takes time-outs that are spread widely, such as the paper's 150 to 300 ms. A member whose log is behind that of a majority never wins, however fast it is. With"
-        " time-outs of 150 to 151 ms and logs that differ, the member with the longest log wins more often."
+        "This requires a wide timeout range, such as the paper's 150 to 300 ms. A member whose log is behind a majority's never wins, however early its timer expires. With "
+        "timeouts of 150 to 151 ms and unequal logs, the member with the longest log wins more often."
     ),
     as_said=(
-        trials.crashes("equal logs: the member whose timer ends first wins more often than any other", trials.first_wins_most, trials.wins, (150, 300), logs_differ=False),
-        trials.crashes("each log shorter than the one before: it does so, too", trials.first_wins_most, trials.wins, (150, 300)),
+        trials.crashes("with equal logs, the first member to time out wins most often", trials.first_wins_most, trials.wins, (150, 300), logs_differ=False),
+        trials.crashes("with logs of decreasing length, it also wins most often", trials.first_wins_most, trials.wins, (150, 300)),
     ),
     as_corrected=(
-        trials.crashes("it wins more than half of the trials in which its log is up to date enough", trials.wins_where_it_can, trials.wins_of("first_can_win"), (150, 300)),
-        trials.crashes("it wins none of those in which its log is behind", trials.never_wins_behind, trials.wins_of("first_is_behind"), (150, 300)),
-        trials.crashes("time-outs of 150 to 151 ms: the member with the longest log (n2) wins more often", trials.longest_log_wins_more, trials.wins, (150, 151)),
+        trials.crashes("it wins more than half of the trials in which its log is sufficiently up to date", trials.wins_where_it_can, trials.wins_of("first_can_win"), (150, 300)),
+        trials.crashes("it wins no trial in which its log is behind", trials.never_wins_behind, trials.wins_of("first_is_behind"), (150, 300)),
+        trials.crashes("with timeouts of 150 to 151 ms, the member with the longest log (n2) wins more often", trials.longest_log_wins_more, trials.wins, (150, 151)),
         always(GROUP, safety.leader_completeness, ONE_ENTRY),
     ),
 )

@@ -1,22 +1,18 @@
-"""The claims on pods and nodes."""
+"""The article's claims about pods and nodes."""
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
 from seatrial.article.evidence.kubernetes_scenarios import ADDRESSES, NODE
 from seatrial.article.evidence.outages import REBUILT
-from seatrial.properties.kubernetes import pods
-from seatrial.properties.kubernetes import reachability as reached
+from seatrial.properties.kubernetes import pods, reachability
 
 POD_ADDRESS = Claim(
     "pod-address",
-    "A pod gets an IP address of its own when it is made, and pods talk to each other by these addresses.",
-    why=(
-        "Only pods without hostNetwork have an address of their own; the others share that of their node. And a pod gets its address when it is started on a node, not when "
-        "it is created."
-    ),
+    "A pod gets its own IP address when it is created, and pods use these addresses to communicate.",
+    why=("Only pods without hostNetwork have their own address; the others share the node's. Also, a pod gets its address when it starts on a node, not when it is created."),
     correct=(
-        "All pods with hostNetwork on a node share the node's address. Of the others, no two that run at the same time have the same address. A pod has none yet when it is "
-        "created or bound to a node. After it has ended, another pod may get its address: so an address does not identify a pod."
+        "Pods with hostNetwork share their node's address. All other running pods have distinct addresses. A pod has no address yet when it is created or bound to a node. "
+        "After it terminates, its address may be reused, so an address does not identify a pod."
     ),
     as_said=(always(REBUILT, pods.addresses_unique, host_network=1),),
     under_condition=(
@@ -32,15 +28,15 @@ POD_ADDRESS = Claim(
 NODE_PARTS = Claim(
     "node-parts",
     "Every node needs a kubelet, a container runtime and a kube-proxy.",
-    why="Pods run without a kube-proxy: only Services need it, and some network plug-ins do its work themselves.",
+    why="Pods run without kube-proxy. Only Services need it, and some network plugins replace it.",
     correct=(
-        "Without a kubelet or a container runtime, a pod can be bound to the node, but never runs. Without a kube-proxy it runs, but no Service leads to it. A network "
-        "plug-in such as Cilium can replace kube-proxy; the model has none."
+        "Without a kubelet or a container runtime, a pod can be bound to the node but never runs. Without kube-proxy it runs, but no Service routes to it. A network plugin "
+        "such as Cilium can replace kube-proxy; the model does not include one."
     ),
     as_said=(
-        never(NODE, reached.pod_runs, kubelet=0),
-        never(NODE, reached.pod_runs, runtime=0),
-        never(NODE, reached.pod_runs, proxy=0),
+        never(NODE, reachability.pod_runs, kubelet=0),
+        never(NODE, reachability.pod_runs, runtime=0),
+        never(NODE, reachability.pod_runs, proxy=0),
     ),
     under_condition=(
         some_run(NODE, cluster.service_leads_to_pod),
@@ -49,7 +45,7 @@ NODE_PARTS = Claim(
         never(NODE, cluster.service_leads_to_pod, proxy=0),
     ),
     as_corrected=(
-        some_run(NODE, reached.pod_bound, kubelet=0),
-        some_run(NODE, reached.pod_bound, runtime=0),
+        some_run(NODE, reachability.pod_bound, kubelet=0),
+        some_run(NODE, reachability.pod_bound, runtime=0),
     ),
 )

@@ -1,18 +1,18 @@
-"""The claim on how many masters are best: one of prices, computed exactly, under stated assumptions."""
+"""The article's claim about the best control-plane size, checked against an exact cost model."""
 
 from seatrial.article.claim import Claim
 from seatrial.article.evidence import counts
 
 THREE_TO_FIVE = Claim(
     "three-to-five",
-    "In practice three to five master nodes are best.",
+    "In practice, three to five control-plane nodes are best.",
     why=(
-        "It depends on what an outage costs. If each host is up 99 % of the time, a cluster with one master cannot be managed for 88 hours a year, with three for 2.6 hours, "
-        "with five for 5 minutes."
+        "It depends on the cost of an outage. If each host is up 99 % of the time, the control plane is down for 88 hours a year with one node, 2.6 hours with three and 5 "
+        "minutes with five."
     ),
     correct=(
-        "If hosts fail independently and are up 99 % of the time, three or five masters cost least if an hour of outage costs as much as one host does in 10 days to 20 "
-        "years. Far below that one master is best, far above it seven; an even number never is. With more members, a write also waits a little longer for its majority."
+        "If hosts fail independently and are up 99 % of the time, three or five nodes are cheapest when an hour of downtime costs as much as running one host for 10 days to "
+        "20 years. Well below that range one node is best, and well above it seven. An even number is never best. More members also increase write latency slightly."
     ),
     as_said=(counts.BEST_AT_ANY_PRICE,),
     under_condition=(counts.BEST_BETWEEN_PRICES,),

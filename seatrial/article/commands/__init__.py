@@ -1,17 +1,20 @@
-"""The commands that the article brings, in the form of `seatrial.checker.cli.main.COMMANDS`."""
+"""The article's CLI commands, in the format of `seatrial.checker.cli.main.COMMANDS`."""
 
 COMMANDS = {
-    "ask": ("seatrial.article.commands.ask:ask", "Answer questions of people who run clusters."),
+    "ask": (
+        "seatrial.article.commands.ask:ask",
+        "Answer common questions about operating etcd and Kubernetes.",
+    ),
     "claims": (
         "seatrial.article.commands.claims:claims",
-        "Test what an article says of Kubernetes and Raft: true, or false?",
+        "Fact-check an article on Kubernetes and Raft.",
     ),
     "election": (
         "seatrial.article.commands.election:election",
-        "Measure how long a group has no leader.",
+        "Simulate Raft elections and measure the time without a leader.",
     ),
     "practice": (
         "seatrial.article.commands.practice:practice",
-        "Compute what 1 to 9 masters bring and cost.",
+        "Compare availability and cost for 1 to 9 control-plane nodes.",
     ),
 }

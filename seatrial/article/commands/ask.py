@@ -1,4 +1,4 @@
-"""The command ``ask``: questions of people who run clusters, answered by what is run."""
+"""The ``ask`` command, which answers cluster operators' questions by running the models."""
 
 from pathlib import Path
 
@@ -23,59 +23,66 @@ from seatrial.core.errors import WrongUsage
 @click.command()
 @click.argument("words", nargs=-1)
 @language_option
-@click.option("--mutant", metavar="NAME", help="ask the same of this mutant, a name or my_module:MyMutant")
+@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
 @report_options()
 def ask(
     words: tuple[str, ...], language: str | None, mutant: str | None, form: str | None, output: Path | None
 ) -> int:
-    """Answer a question: its name, its number, or a few WORDS of it; without any, list them all.
+    """Answer common questions about operating etcd and Kubernetes.
 
-    The answer is made from what is run now. With --format markdown and no WORDS, all are answered.
+    WORDS select a question by name, number or keywords. The answer is computed by running the models.
+    Without WORDS, list the questions, or answer them all with --format markdown.
 
-    Exit codes: 0 answered; 20 the evidence is incomplete; 130 interrupted; 2 wrong usage.
+    Exit codes: 0 answered; 20 incomplete evidence; 130 interrupted; 2 usage error.
     """
-    tell = Speaker(language or "en")
+    formatter = Speaker(language or "en")
     if not words and form != "markdown":
         if form not in {None, "text", "json"}:
-            raise WrongUsage(f"--format {form} is of one run (expected WORDS of a question with it)")
-        listed = [{"id": one.id, "question": tell(one.question)} for one in QUESTIONS]
-        lines = [f"{place}. **{one['id']}**: {one['question']}" for place, one in enumerate(listed, start=1)]
-        how = tell(
-            "To ask one, by its name, its number or a few words of it: {}", f"`{asking('NAME', tell)}`"
+            raise WrongUsage(f"--format {form} shows a single trace. Name a question.")
+        entries = [{"id": question.id, "question": formatter(question.question)} for question in QUESTIONS]
+        lines = [
+            f"{number}. **{entry['id']}**: {entry['question']}"
+            for number, entry in enumerate(entries, start=1)
+        ]
+        hint = formatter(
+            "Select a question by name, number or keywords: {}", f"`{asking('NAME', formatter)}`"
         )
-        page = "\n".join([*lines, "", how])
-        return publish({"questions": listed}, lambda _: on_screen(page), form, output)
-    chosen = (find_question(words, tell.language),) if words else QUESTIONS
-    court = Court(None if mutant is None else find_protocol(mutant))
-    if mutant is not None and not any(court.concerns(one.evidence) for one in chosen):
+        page = "\n".join([*lines, "", hint])
+        return publish({"questions": entries}, lambda _: on_screen(page), form, output)
+    questions = (find_question(words, formatter.language),) if words else QUESTIONS
+    evaluator = Court(None if mutant is None else find_protocol(mutant))
+    if mutant is not None and not any(evaluator.concerns(question.evidence) for question in questions):
         raise WrongUsage(
-            f"{mutant} changes nothing that is asked (expected a mutant of a protocol searched there)"
+            f"{mutant} does not affect the evidence. Choose a mutant of a protocol that it uses."
         )
-    with progress_of(len(chosen), words_of_search) as progress:
-        answered = [answer(one, court, progress(place, one.id)) for place, one in enumerate(chosen, start=1)]
+    with progress_of(len(questions), words_of_search) as progress:
+        results = [
+            answer(question, evaluator, progress(number, question.id))
+            for number, question in enumerate(questions, start=1)
+        ]
     if words:
-        report, trace = answered_json(answered[0], tell), answered[0].trace
-        page = answer_page(answered[0], tell)
+        report, trace = answered_json(results[0], formatter), results[0].trace
+        page = answer_page(results[0], formatter)
     else:
-        report, trace = {"questions": [answered_json(one, tell) for one in answered]}, None
-        page = questions_page(answered, tell)
-    # Markdown is that of the answer here, not of a trace.
-    told = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    shown, opens = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
-    if trace is None and shown in FORMS:
-        said = f"nothing to show as {form}: the answer has no run (expected text, json or markdown)"
-        raise WrongUsage(said)
-    head = caption(answered[0])
+        report, trace = {"questions": [answered_json(result, formatter) for result in results]}, None
+        page = questions_page(results, formatter)
+    # Here --format markdown renders the whole answer, not just its trace.
+    text = page.rstrip("\n") if form == "markdown" else on_screen(page)
+    output_format, page_language = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
+    if trace is None and output_format in FORMS:
+        message = f"this answer has no trace to show as {form}. Use --format text, json or markdown."
+        raise WrongUsage(message)
+    heading = caption(results[0])
     publish(
         report,
-        lambda _: told,
-        shown,
+        lambda _: text,
+        output_format,
         output,
         trace,
-        language=opens,
-        claim=head,
+        language=page_language,
+        claim=heading,
         is_document=form == "markdown",
     )
-    if any(one.interrupted for one in answered):
+    if any(result.interrupted for result in results):
         return INTERRUPTED
-    return (Verdict.INCOMPLETE if any(one.is_open for one in answered) else Verdict.HOLDS).exit_code
+    return (Verdict.INCOMPLETE if any(result.is_open for result in results) else Verdict.HOLDS).exit_code

@@ -1,4 +1,4 @@
-"""The command ``claims``: the statements of the source article, each settled by what is run."""
+"""The ``claims`` command, which checks the article's claims against the models."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -33,14 +33,14 @@ from seatrial.locale import LANGUAGES
 @click.command()
 @click.argument("name", required=False)
 @language_option
-@click.option("--mutant", metavar="NAME", help="ask the same of this mutant, a name or my_module:MyMutant")
+@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
 @report_options()
 @plot_option
 @click.option(
     "--traces",
     type=Output(is_folder=True),
-    metavar="FOLDER",
-    help="write the traces that decide claims to this folder, for seatrial gallery, and nothing else",
+    metavar="DIR",
+    help="Write each claim's trace to DIR for seatrial gallery, instead of a report.",
 )
 def claims(  # noqa: PLR0917  # click passes every option by name
     name: str | None,
@@ -51,96 +51,106 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     plot: Path | None,
     traces: Path | None,
 ) -> int:
-    """Test what an article says of Kubernetes and Raft, or show NAME, one of its statements, in detail.
+    """Fact-check an article on Kubernetes and Raft, or show the claim NAME in detail.
 
-    The article is “Kubernetes 的架構與組件”, https://ithelp.ithome.com.tw/articles/10345505. With --format
-    markdown this makes a page to hand to a class.
+    The article is “Kubernetes 的架構與組件”, https://ithelp.ithome.com.tw/articles/10345505. Use --format
+    markdown to produce a class handout.
 
-    Exit codes: 0 each statement is settled, true or not; 20 the evidence of one is incomplete, or contradicts
-    the correct statement, too; 130 interrupted; 2 wrong usage.
+    Exit codes: 0 every claim has a verdict, true or not; 20 some evidence is incomplete or contradicts a
+    correction; 130 interrupted; 2 usage error.
     """
     if plot is not None and name not in CLAIM_CHARTS:
         raise WrongUsage(f"--plot needs a claim that has a chart. Name {' or '.join(CLAIM_CHARTS)}.")
     if traces is not None:
         return _write_traces(traces)
-    chosen = CLAIMS if name is None else (find_claim(name),)
+    selected = CLAIMS if name is None else (find_claim(name),)
     if name is None and form not in {None, "text", "json", "markdown"}:
-        raise WrongUsage(f"--format {form} is of one trace (expected the NAME of a claim with it)")
+        raise WrongUsage(f"--format {form} shows a single trace. Name a claim.")
     if language == "zh-TW" and form in FORMS and form not in {"markdown", "html"}:
         raise WrongUsage(
-            f"--format {form} is in English only (expected --lang en, or text, markdown, html or json)"
+            f"--format {form} is in English only. Use --lang en, or --format text, markdown, html or json."
         )
-    court, tell = Court(None if mutant is None else find_protocol(mutant)), Speaker(language or "en")
-    if mutant is not None and not any(court.concerns(claim.evidence) for claim in chosen):
-        what = "the claims ask" if name is None else f"{name} asks"
-        raise WrongUsage(
-            f"{mutant} changes nothing that {what} (expected a mutant of a protocol searched there)"
-        )
-    settled = _settle(chosen, court)
+    evaluator, formatter = Court(None if mutant is None else find_protocol(mutant)), Speaker(language or "en")
+    if mutant is not None and not any(evaluator.concerns(claim.evidence) for claim in selected):
+        scope = name or "any claim"
+        raise WrongUsage(f"{mutant} does not affect {scope}. Choose a mutant of a protocol that it uses.")
+    results = _evaluate(selected, evaluator)
     if name is not None:
-        page, report, trace = claim_page(settled[0], tell), claim_json(settled[0], tell), settled[0].trace
-        if form == "json" or output is not None:  # with a mutant, this settles the claim a second time
-            report |= correction_json(settled[0])
+        page, report, trace = (
+            claim_page(results[0], formatter),
+            claim_json(results[0], formatter),
+            results[0].trace,
+        )
+        if form == "json" or output is not None:  # with a mutant, this evaluates the claim a second time
+            report |= correction_json(results[0])
     else:
-        page = claims_page(settled, tell) if form == "markdown" else overview(settled, tell)
-        report, trace = claims_json(settled, tell), None
-    # Markdown is that of the claims here, not of a trace.
-    told = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    shown, opens = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
-    publish(report, lambda _: told, shown, output, trace, language=opens, is_document=form == "markdown")
+        page = claims_page(results, formatter) if form == "markdown" else overview(results, formatter)
+        report, trace = claims_json(results, formatter), None
+    # Here --format markdown renders the claims, not just a trace.
+    text = page.rstrip("\n") if form == "markdown" else on_screen(page)
+    output_format, page_language = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
+    publish(
+        report,
+        lambda _: text,
+        output_format,
+        output,
+        trace,
+        language=page_language,
+        is_document=form == "markdown",
+    )
     if plot is not None:
-        write_text(plot, draw(CLAIM_CHARTS[chosen[0].id](UP), tell))
-    return exit_code(settled) if len(settled) == len(chosen) else INTERRUPTED
+        write_text(plot, draw(CLAIM_CHARTS[selected[0].id](UP), formatter))
+    return exit_code(results) if len(results) == len(selected) else INTERRUPTED
 
 
-def _settle(chosen: Sequence[Claim], court: Court) -> list[Settled]:
-    """Settle claims, up to the first that is interrupted."""
-    settled = list[Settled]()
+def _evaluate(selected: Sequence[Claim], evaluator: Court) -> list[Settled]:
+    """Evaluate claims in order, stopping at an interrupt."""
+    results = list[Settled]()
     try:
-        with progress_of(len(chosen), words_of_search) as progress:
-            for number, claim in enumerate(chosen, start=1):
-                settled.append(court.settle(claim, progress(number, claim.id)))
-                if settled[-1].interrupted:
+        with progress_of(len(selected), words_of_search) as progress:
+            for number, claim in enumerate(selected, start=1):
+                results.append(evaluator.settle(claim, progress(number, claim.id)))
+                if results[-1].interrupted:
                     break
-    except KeyboardInterrupt:  # between two searches; what was settled so far is not lost
-        if not settled:
+    except KeyboardInterrupt:  # raised between searches; keep the results so far
+        if not results:
             raise
-    return settled
+    return results
 
 
-def _write_traces(folder: Path) -> int:
-    """Settle every claim, and write the trace of each that has one, and their captions."""
-    (folder / "claims").mkdir(parents=True, exist_ok=True)
-    for place, text in settled_files(Court()):
-        complain(f"settled {place}")
-        (folder / place).write_text(text, encoding="utf-8")
+def _write_traces(directory: Path) -> int:
+    """Write the claims' traces and their captions to a directory."""
+    (directory / "claims").mkdir(parents=True, exist_ok=True)
+    for path, text in settled_files(Court()):
+        complain(f"writing {path}")
+        (directory / path).write_text(text, encoding="utf-8")
     return 0
 
 
-def settled_files(court: Court) -> Iterator[tuple[str, str]]:
-    """Settle every claim; yield the files by their places: each trace that decides one, then the captions."""
+def settled_files(evaluator: Court) -> Iterator[tuple[str, str]]:
+    """Yield the relative path and content of each claim's trace, then of the captions file."""
     captions = {}
     for claim in CLAIMS:
-        settled = court.settle(claim)
-        if settled.trace is not None:
-            place = f"claims/{claim.id}.json"
-            captions[place] = asdict(caption_of(settled))
-            yield place, written(settled.trace)
+        result = evaluator.settle(claim)
+        if result.trace is not None:
+            path = f"claims/{claim.id}.json"
+            captions[path] = asdict(caption_of(result))
+            yield path, written(result.trace)
     yield CAPTIONS, json.dumps(captions, indent=1, ensure_ascii=False) + "\n"
 
 
-def caption_of(settled: Settled) -> Caption:
-    """Return what the page of a claim's trace says above it."""
+def caption_of(result: Settled) -> Caption:
+    """Return the caption for the HTML page of a claim's trace."""
     english, chinese = map(Speaker, LANGUAGES)
-    claim = settled.claim
+    claim = result.claim
 
-    def said(text: str) -> Said:
+    def bilingual(text: str) -> Said:
         return Said(text, chinese(text))
 
     return Caption(
-        said(claim.statement),
-        settled.standing.value,
-        Said(english.verdict(settled), chinese.verdict(settled)),
-        Said(english.reason(settled), chinese.reason(settled)),
-        said(claim.correct) if claim.correct else None,
+        bilingual(claim.statement),
+        result.standing.value,
+        Said(english.verdict(result), chinese.verdict(result)),
+        Said(english.reason(result), chinese.reason(result)),
+        bilingual(claim.correct) if claim.correct else None,
     )

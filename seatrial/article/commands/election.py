@@ -1,4 +1,4 @@
-"""The command ``election``: how long there is no leader. Times are in ms."""
+"""The ``election`` command, which simulates Raft elections. Time options are in milliseconds."""
 
 from fractions import Fraction
 from pathlib import Path
@@ -22,21 +22,21 @@ from seatrial.core.errors import WrongUsage
 
 STUDIES = {"crash": elections.STUDY, "heartbeats": heartbeats.STUDY}
 
-ONLY_WITH = {"crash": ("spread", "apart", "broadcast", "vary", "logs", "plot"), "heartbeats": ("every",)}
-"""The options that apply to one study only."""
+STUDY_OPTIONS = {"crash": ("spread", "apart", "broadcast", "vary", "logs", "plot"), "heartbeats": ("every",)}
+"""Options that apply to only one study."""
 
-LEAST, MOST = 1, 5_000
-"""Milliseconds that a time-out can have."""
-
-
-def _time(said: str) -> int | None:
-    """Return a time in microseconds that was typed in milliseconds."""
-    return int(Fraction(said) * MS) if 0 < Fraction(said) <= MOST else None
+MIN_MS, MAX_MS = 1, 5_000
+"""The allowed range of a timeout."""
 
 
-def _span(said: str) -> Span | None:
-    low, high = (Fraction(one) * MS for one in said.split("-"))
-    return (int(low), int(high)) if LEAST * MS <= low <= high <= MOST * MS else None
+def _time(text: str) -> int | None:
+    """Parse milliseconds into microseconds. Return None if the value is out of range."""
+    return int(Fraction(text) * MS) if 0 < Fraction(text) <= MAX_MS else None
+
+
+def _span(text: str) -> Span | None:
+    low, high = (Fraction(bound) * MS for bound in text.split("-"))
+    return (int(low), int(high)) if MIN_MS * MS <= low <= high <= MAX_MS * MS else None
 
 
 def _variation(text: str) -> tuple[int, int] | None:
@@ -45,13 +45,13 @@ def _variation(text: str) -> tuple[int, int] | None:
 
 VARIATION = Value("PART", _variation, "a fraction from 0 to 1, such as 1/2")
 SPREAD = Value(
-    "MS", lambda text: _span(f"150-{150 + Fraction(text)}"), f"milliseconds from 0 to {MOST - 150:,}"
+    "MS", lambda text: _span(f"150-{150 + Fraction(text)}"), f"milliseconds from 0 to {MAX_MS - 150:,}"
 )
-TIME = Value("MS", _time, f"milliseconds, more than 0 and up to {MOST:,}, such as 15")
+TIME = Value("MS", _time, f"milliseconds, more than 0 and up to {MAX_MS:,}, such as 15")
 SPAN = Value(
     "LOW-HIGH",
     _span,
-    f"LOW-HIGH in milliseconds, from {LEAST} to {MOST:,}, the lower one first, such as 150-300",
+    f"LOW-HIGH in milliseconds, from {MIN_MS} to {MAX_MS:,}, the lower one first, such as 150-300",
 )
 SERVERS = Value("N", int, "an integer from 3 to 7")
 
@@ -61,35 +61,40 @@ SERVERS = Value("N", int, "an integer from 3 to 7")
     "--what",
     type=click.Choice(list(STUDIES), case_sensitive=False),
     default="crash",
-    help="what goes wrong: the leader crashes, or its heartbeats are lost or late [crash]",
+    help="Fault to simulate: a leader crash, or lost and late heartbeats. [default: crash]",
 )
-@click.option("--servers", type=SERVERS, help="servers in the group, 3 to 7 [5]")
+@click.option("--servers", type=SERVERS, help="Number of servers, 3 to 7. [default: 5]")
 @click.option(
     "--timeouts",
     type=SPAN,
     multiple=True,
     metavar="LOW-HIGH",
-    help="election time-outs in ms; give it again for another row [those of Figure 16; heartbeats: 150-300]",
+    help=(
+        "Election timeout range in ms. Repeat for more rows. [default: the ranges in Figure 16 of the Raft "
+        "paper; 150-300 for heartbeats]"
+    ),
 )
-@click.option("--spread", type=SPREAD, multiple=True, help="short for --timeouts from 150 to 150 + MS")
-@click.option("--apart", type=TIME, help="each next server's time-outs are longer by this [0]")
-@click.option("--broadcast", type=TIME, help="mean time until all have answered a request [15]")
+@click.option("--spread", type=SPREAD, multiple=True, help="Shorthand for --timeouts from 150 to 150 + MS.")
+@click.option("--apart", type=TIME, help="Offset between successive servers' timeouts. [default: 0]")
+@click.option("--broadcast", type=TIME, help="Mean time until all peers respond to a request. [default: 15]")
 @click.option(
     "--request",
     type=TIME,
     metavar="MS",
-    help="mean time for a request to arrive, part of --broadcast [a sixth of it; heartbeats: 3]",
+    help="Mean transit time of a request. [default: a sixth of --broadcast; 3 for heartbeats]",
 )
-@click.option("--vary", type=VARIATION, help="transit times vary by up to this fraction of their mean [1/3]")
 @click.option(
-    "--every", type=TIME, multiple=True, help="heartbeat interval; may be repeated [75, 100 and 140]"
+    "--vary", type=VARIATION, help="Vary transit times by up to this fraction of their mean. [default: 1/3]"
+)
+@click.option(
+    "--every", type=TIME, multiple=True, help="Heartbeat interval. Repeatable. [default: 75, 100 and 140]"
 )
 @click.option(
     "--logs",
     type=click.Choice(["different", "equal"], case_sensitive=False),
-    help="each server's log is shorter than that of the one before, or all are alike [different]",
+    help="Start with logs of decreasing or equal length. [default: different]",
 )
-@click.option("--mutant", metavar="NAME", help="with this mutant, a name or my_module:MyMutant")
+@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
 @trials_option
 @seed_option
 @plot_option
@@ -106,32 +111,31 @@ def election(  # noqa: PLR0917  # click passes every option by name
     output: Path | None,
     **options: Any,
 ) -> int:
-    """Crash a leader again and again, and measure how long the group has no leader.
+    """Simulate Raft elections and measure the time without a leader after a crash.
 
     With --what heartbeats, measure how often a follower starts an election although the leader is alive.
-
-    The times are drawn from the seed: the same seed prints the same, byte for byte.
+    The same seed always produces identical output.
     """
-    given = {name: said for name, said in options.items() if said not in {None, ()}}
-    for study, names in ONLY_WITH.items():
+    settings = {name: value for name, value in options.items() if value not in {None, ()}}
+    for study, names in STUDY_OPTIONS.items():
         for name in names:
-            if study != what and {**given, "plot": plot}.get(name) is not None:
+            if study != what and {**settings, "plot": plot}.get(name) is not None:
                 raise WrongUsage(
                     f"--{name} does not apply to --what {what}. Remove it, or use --what {study}."
                 )
-    if "spread" in given:
-        given["timeouts"] = (*given.get("timeouts", ()), *given.pop("spread"))
-    for name in given.keys() & {"timeouts", "every"}:
-        given[name] = tuple(dict.fromkeys(given[name]))
-    if "logs" in given:
-        given["logs_differ"] = given.pop("logs") == "different"
-    if "broadcast" in given:
-        given.setdefault("request", max(given["broadcast"] // 6, 1))
+    if "spread" in settings:
+        settings["timeouts"] = (*settings.get("timeouts", ()), *settings.pop("spread"))
+    for name in settings.keys() & {"timeouts", "every"}:
+        settings[name] = tuple(dict.fromkeys(settings[name]))
+    if "logs" in settings:
+        settings["logs_differ"] = settings.pop("logs") == "different"
+    if "broadcast" in settings:
+        settings.setdefault("request", max(settings["broadcast"] // 6, 1))
     protocol = None if mutant is None else find_protocol(mutant)
-    with progress_line(words_of_walks) as tell:
-        conducted = conduct(STUDIES[what], given, trials, seed, tell, mutant=protocol)
-    speaker = Speaker(language or "en")
-    code = publish(conducted.as_json(), lambda _: render_study(conducted, speaker), form, output)
+    with progress_line(words_of_walks) as on_progress:
+        result = conduct(STUDIES[what], settings, trials, seed, on_progress, mutant=protocol)
+    formatter = Speaker(language or "en")
+    code = publish(result.as_json(), lambda _: render_study(result, formatter), form, output)
     if plot is not None:
-        write_text(plot, draw(election_chart(conducted), speaker))
+        write_text(plot, draw(election_chart(result), formatter))
     return code

@@ -5,9 +5,9 @@ import click
 from seatrial.checker.cli.options import SEED, TRIALS, Output
 
 trials_option = click.option(
-    "--trials", type=TRIALS, default=1000, metavar="N", help="trials for each measured row [1000]"
+    "--trials", type=TRIALS, default=1000, metavar="N", help="Trials per measured row. [default: 1000]"
 )
-seed_option = click.option("--seed", type=SEED, default=0, metavar="N", help="seed of the random numbers [0]")
+seed_option = click.option("--seed", type=SEED, default=0, metavar="N", help="Random seed. [default: 0]")
 plot_option = click.option(
-    "--plot", type=Output(".svg"), help="draw a chart of the result into this SVG file"
+    "--plot", type=Output(".svg"), help="Write a chart of the result to this SVG file."
 )

@@ -1,4 +1,4 @@
-"""The command ``practice``: what more masters bring, and what they cost."""
+"""The ``practice`` command, which compares control-plane sizes by availability, cost and latency."""
 
 from fractions import Fraction
 from pathlib import Path
@@ -22,7 +22,11 @@ from seatrial.core.errors import WrongUsage
 
 @click.command()
 @click.option(
-    "--host-availability", "up", type=PROBABILITY, default="0.99", help="each host is up with probability P"
+    "--host-availability",
+    "up",
+    type=PROBABILITY,
+    default="0.99",
+    help="Probability that a host is up, as a decimal or a fraction. [default: 0.99]",
 )
 @trials_option
 @seed_option
@@ -39,23 +43,23 @@ def practice(
     form: str | None,
     output: Path | None,
 ) -> int:
-    """Print availability, cost and write latency of 1 to 9 masters, exact; P is, too: 0.99, 99/100.
+    """Compare availability, cost and write latency for 1 to 9 control-plane nodes.
 
-    Which number is best depends on what an hour without a cluster costs: it is printed between which
-    prices each number is the cheapest. The last table measures write latency on the model.
+    The best size depends on the cost of an hour of downtime, so the report gives the range of costs for which
+    each size is cheapest. All tables are exact except the last, which measures write latency on the model.
     """
     if not 0 < up < 1:
-        raise WrongUsage(f"invalid --host-availability: {up} (expected more than 0, less than 1)")
+        raise WrongUsage(f"invalid --host-availability: {up}. Use a value strictly between 0 and 1.")
     with progress_line(words_of_walks) as on_progress:
         measured = conduct(writes.STUDY, {}, trials, seed, on_progress)
     report = {
         "host_availability": str(up),
-        **{name: [*map(with_fractions, ledger.rows(up))] for name, ledger in LEDGERS.items()},
-        "assumptions": [ledger.assumption for ledger in LEDGERS.values()],
+        **{name: [*map(with_fractions, table.rows(up))] for name, table in LEDGERS.items()},
+        "assumptions": [table.assumption for table in LEDGERS.values()],
         "measured": measured.as_json(),
     }
-    speaker = Speaker(language or "en")
-    code = publish(report, lambda _: render_practice(up, measured, speaker), form, output)
+    formatter = Speaker(language or "en")
+    code = publish(report, lambda _: render_practice(up, measured, formatter), form, output)
     if plot is not None:
-        write_text(plot, draw(practice_chart(up), speaker))
+        write_text(plot, draw(practice_chart(up), formatter))
     return code

@@ -1,1 +1,1 @@
-"""What the claims ask: properties, scenarios, lemmas, counts and trials."""
+"""Properties, scenarios, lemmas, calculations and simulations that test the article's claims."""

@@ -1,4 +1,4 @@
-"""What is computed exactly for the claim on how many masters are best."""
+"""Exact calculations for the claim that three to five control-plane nodes are best."""
 
 from collections.abc import Iterable
 from fractions import Fraction
@@ -18,86 +18,88 @@ from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import stacked
 
 UP = Fraction(99, 100)
-"""The probability that a host is up, whatever the others do."""
+"""The probability that a host is up. Hosts fail independently."""
 
 
 def figures_of(name: str) -> Figures:
     """Return a table of ``seatrial practice``."""
-    ledger = LEDGERS[name]
-    return Figures(ledger.sentence, ledger.columns, lambda _: ledger.rows(UP))
+    table = LEDGERS[name]
+    return Figures(table.sentence, table.columns, lambda _: table.rows(UP))
 
 
 DAY = Fraction(1, DAYS)
 """A host-day, in host-years."""
 
-LEAST, MOST = 10 * DAY, Fraction(20)
-"""Prices of an hour without a quorum, in host-years: from the one to the other, three or five are best."""
+MIN_PRICE, MAX_PRICE = 10 * DAY, Fraction(20)
+"""The range of hourly downtime costs, in host-years, for which three or five nodes are cheapest."""
 
-ASSUMED = (
-    "1 to 9 masters; each is up with probability 99/100, whatever the others do; an outage costs in "
-    "proportion to how long there is no quorum"
+ASSUMPTIONS = (
+    "1 to 9 control-plane nodes, each up independently with probability 99/100; the cost of an outage is "
+    "proportional to the time without a quorum"
 )
 
 
-def _other_than(best: Iterable[int], asked: Iterable[Fraction]) -> str | None:
-    """Name a price at which the cheapest number of masters is none of these."""
-    for price in asked:
-        found = cheapest(price, UP)
-        if found not in best:
-            said = "if an hour without a quorum costs {}, the best number of masters is {}"
-            return say(said, price_said(price), found)
+def _unexpected_optimum(best: Iterable[int], prices: Iterable[Fraction]) -> str | None:
+    """Describe the first price at which the cheapest size is not in `best`, if there is one."""
+    for price in prices:
+        size = cheapest(price, UP)
+        if size not in best:
+            template = "if an hour without a quorum costs {}, the best number of control-plane nodes is {}"
+            return say(template, price_said(price), size)
     return None
 
 
 BEST_AT_ANY_PRICE = Count(
     "best-at-any-price",
-    "three to five masters cost least, whatever an outage costs",
-    ASSUMED,
-    lambda _: _other_than((3, 4, 5), (DAY * Fraction(10) ** power for power in range(-1, 8))),
+    "three to five control-plane nodes are cheapest at any outage cost",
+    ASSUMPTIONS,
+    lambda _: _unexpected_optimum((3, 4, 5), (DAY * Fraction(10) ** power for power in range(-1, 8))),
 )
 
 
 def _three_to_five_between(_: type | None) -> str | None:
-    """Look at either end: between two prices at which three to five are best, they are the best, too."""
+    """Check both ends of the range, which suffices because the best size grows with the price."""
     return (
-        _other_than((3, 4, 5), (LEAST, MOST))
-        or _other_than((1,), (LEAST / 2,))
-        or _other_than((7,), (MOST * 2,))
+        _unexpected_optimum((3, 4, 5), (MIN_PRICE, MAX_PRICE))
+        or _unexpected_optimum((1,), (MIN_PRICE / 2,))
+        or _unexpected_optimum((7,), (MAX_PRICE * 2,))
     )
 
 
 BEST_BETWEEN_PRICES = Count(
     "best-between-prices",
-    "three or five cost least if an hour without a quorum costs what a host does in 10 days to 20 years; "
-    "one does at 5 days, seven at 40 years",
-    ASSUMED,
+    (
+        "three or five nodes are cheapest if an hour without a quorum costs 10 host-days to 20 host-years; "
+        "one is cheapest at 5 host-days, and seven at 40 host-years"
+    ),
+    ASSUMPTIONS,
     _three_to_five_between,
     figures_of("prices"),
 )
 
 
 def _hours_without_quorum(_: type | None) -> str | None:
-    """Hold the hours that the claim says against the exact ones."""
+    """Check that the claim's rounded downtimes are within 5% of the exact values."""
     hours = [downtime(stacked(masters), UP) for masters in (1, 3, 5)]
-    said = [Fraction(88), Fraction("2.6"), Fraction(5, 60)]
-    is_so = all(abs(one - other) < other / 20 for one, other in zip(hours, said, strict=True))
-    found = ", ".join(f"{float(one):.3g}" for one in hours)
-    return None if is_so else say("there is no quorum for {} hours", found)
+    claimed = [Fraction(88), Fraction("2.6"), Fraction(5, 60)]
+    matches = all(abs(exact - rounded) < rounded / 20 for exact, rounded in zip(hours, claimed, strict=True))
+    actual = ", ".join(f"{float(exact):.3g}" for exact in hours)
+    return None if matches else say("there is no quorum for {} hours", actual)
 
 
 HOURS_WITHOUT_QUORUM = Count(
     "hours-without-quorum",
-    "in a year, one master is without a quorum for 88 hours, three for 2.6 hours, five for 5 minutes",
-    "exact; each host is up with probability 99/100, whatever the others do",
+    "annual time without a quorum is 88 hours with one node, 2.6 hours with three and 5 minutes with five",
+    "exact; each host is up independently with probability 99/100",
     _hours_without_quorum,
     figures_of("groups"),
 )
 
 NEVER_EVEN = Count(
     "never-even",
-    "an even number never costs least",
-    ASSUMED,
-    lambda _: _other_than(
+    "an even number is never cheapest",
+    ASSUMPTIONS,
+    lambda _: _unexpected_optimum(
         range(1, LARGEST + 1, 2),
         (DAY * digit * Fraction(10) ** power for power, digit in product(range(-1, 8), (1, 2, 4, 7))),
     ),
@@ -111,7 +113,7 @@ def _latency_grows(_: type | None) -> str | None:
 
 LATENCY_GROWS = Count(
     "latency-grows",
-    "a leader waits longer for the quorum of 3 than of 1, of 5 than of 3, of 7, of 9",
-    "exact means; an answer takes an exponentially distributed time, whatever the others do",
+    "the leader's wait for a quorum increases across groups of 1, 3, 5, 7 and 9",
+    "exact means; response times are independent and exponentially distributed",
     _latency_grows,
 )

@@ -1,6 +1,6 @@
-"""What the article says of a cluster, word by word, as properties.
+"""The article's statements about Kubernetes, taken literally and expressed as properties.
 
-Some of these hold and some do not: that is what the claims ask.
+Some are false on purpose: their counterexamples refute a claim. Traces store the function names.
 """
 
 from collections.abc import Iterator
@@ -30,13 +30,14 @@ from seatrial.properties.kubernetes.store import stores_and_users
 Parts = tuple[Part, ...]
 
 FIRST_ADDRESS, FIRST_UID = Address("w1/1"), 2
-"""In `kubernetes-addresses` and `kubernetes-one-control-plane`, where p1 runs when the run begins, and the
-pod's uid: pods that are made in the run have greater ones.
+"""The initial address and UID of p1 in `kubernetes-addresses` and `kubernetes-one-control-plane`.
+
+Pods created later have higher UIDs.
 """
 
 
 def _running(parts: tuple[Any, ...]) -> Iterator[tuple[Kubelet, Sandbox]]:
-    """Yield each sandbox that runs, with the kubelet of its node."""
+    """Yield each running sandbox with its kubelet."""
     for kubelet in parts:
         if isinstance(kubelet, Kubelet):
             yield from ((kubelet, sandbox) for sandbox in in_order(kubelet.sandboxes) if sandbox.is_running)
@@ -47,7 +48,7 @@ def _running(parts: tuple[Any, ...]) -> Iterator[tuple[Kubelet, Sandbox]]:
 
 @sometimes(Shape.ONE, Kubelet, cites="the article, Pod")
 def address_reused(kubelet: Kubelet) -> Finding:
-    """The address of a pod is given to another pod later."""
+    """A pod's address is later assigned to another pod."""
     for sandbox in in_order(kubelet.sandboxes):
         if sandbox.address == FIRST_ADDRESS and sandbox.uid != FIRST_UID:
             return say(
@@ -58,8 +59,8 @@ def address_reused(kubelet: Kubelet) -> Finding:
 
 @sometimes(Shape.ALL, Part, cites="the article, Pod")
 def bound_without_address(parts: Parts) -> Finding:
-    """A pod is bound to a node, and has no address yet."""
-    started = {one.pod for part in parts if isinstance(part, Kubelet) for one in part.sandboxes}
+    """A pod is bound to a node but has no address yet."""
+    started = {sandbox.pod for part in parts if isinstance(part, Kubelet) for sandbox in part.sandboxes}
     for group in (part for part in parts if isinstance(part, Store)):
         for pod in group.members[0].data.values(Pod):
             if pod.node is not None and pod.name not in started and pod.address is None:
@@ -69,18 +70,18 @@ def bound_without_address(parts: Parts) -> Finding:
     return None
 
 
-def _reached(parts: Parts) -> tuple[str, Address] | None:
-    """Return a pod that runs, and the address by which the rules of a proxy lead to it."""
+def _routed_pod(parts: Parts) -> tuple[str, Address] | None:
+    """Return the name and address of a running pod that a kube-proxy routes to, if any."""
     backends = frozenset[Address]().union(*(part.backends for part in parts if isinstance(part, Proxy)))
-    found = ((sandbox.pod, sandbox.address) for _, sandbox in _running(parts) if sandbox.address in backends)
-    return next(found, None)
+    pods = ((sandbox.pod, sandbox.address) for _, sandbox in _running(parts) if sandbox.address in backends)
+    return next(pods, None)
 
 
 @sometimes(Shape.ALL, Part, cites="the article, Node")
 def service_leads_to_pod(parts: Parts) -> Finding:
-    """A service leads to a running pod."""
-    reached = _reached(parts)
-    return say("the service leads to {} at {}, which runs", *reached) if reached else None
+    """A Service routes to a running pod."""
+    pod = _routed_pod(parts)
+    return say("the service leads to {} at {}, which runs", *pod) if pod else None
 
 
 # The control plane
@@ -88,11 +89,11 @@ def service_leads_to_pod(parts: Parts) -> Finding:
 
 @sometimes(Shape.ALL, Part, cites="the article, apiserver")
 def reached_without_apiserver(parts: Parts) -> Finding:
-    """While no apiserver is up, a service leads to a running pod."""
-    reached = _reached(parts)
-    if reached is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
+    """A Service routes to a running pod while no apiserver is up."""
+    pod = _routed_pod(parts)
+    if pod is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
         return None
-    return say("the service leads to {} at {}, and no apiserver is up", *reached)
+    return say("the service leads to {} at {}, and no apiserver is up", *pod)
 
 
 @always(Shape.MESSAGE, object, cites="the article, apiserver")
@@ -100,20 +101,20 @@ def every_message_passes_an_apiserver(message: Message) -> Finding:
     """Every message goes to an apiserver or comes from one."""
     if APISERVER in {message.source, message.destination}:
         return None
-    said = "{} talks to {}, and no apiserver relays it: {}"
-    return say(said, message.source, message.destination, message.payload)
+    template = "{} talks to {}, and no apiserver relays it: {}"
+    return say(template, message.source, message.destination, message.payload)
 
 
 @each_step(Part, cites="the article, etcd")
 def who_starts_again_knows_nothing(before: Part, after: Part) -> Finding:
-    """Everything but the store loses all that it knows, and all that it runs, when its host dies."""
-    if not _is_down(before) or _is_down(after) or after == _made_anew(after):
+    """Every component except etcd loses its state and workloads when its host crashes."""
+    if not _is_down(before) or _is_down(after) or after == _fresh_state(after):
         return None
-    return say("{} has kept something over its crash", after.id)
+    return say("{} retained state across a crash", after.id)
 
 
 def _is_down(part: Part) -> bool:
-    """Return whether it is an apiserver, a component or a kubelet, and down."""
+    """Return whether the process is a crashed apiserver, control-plane component or kubelet."""
     match part:
         case Apiserver():
             return not part.is_up
@@ -122,45 +123,48 @@ def _is_down(part: Part) -> bool:
     return False
 
 
-def _made_anew(part: Part) -> Part:
+def _fresh_state(part: Part) -> Part:
     match part:
         case Component():
             return Component(part.id, part.role, part.elects, part.newest_first, session=part.session)
         case Kubelet():
-            made = Kubelet(part.id, part.node, part.capacity, part.containers, part.static)
-            return evolve(made, session=part.session)
+            kubelet = Kubelet(part.id, part.node, part.capacity, part.containers, part.static)
+            return evolve(kubelet, session=part.session)
     return Apiserver(part.id)
 
 
-def all_but_the_store_has_returned(parts: Parts) -> Lack:
-    """Say that everything but the store has died and returned, if it has."""
-    has_returned = all(part.session > 0 for part in parts if isinstance(part, Component | Kubelet))
-    return say("all but the store has died and returned") if has_returned else None
+def all_but_etcd_restarted(parts: Parts) -> Lack:
+    """Return a message if everything except etcd has crashed and restarted."""
+    restarted = all(part.session > 0 for part in parts if isinstance(part, Component | Kubelet))
+    return say("all but the store has died and returned") if restarted else None
 
 
-def _from_the_store(parts: Parts) -> tuple[Kubelet, Sandbox] | None:
-    """Return a pod that runs, with the kubelet of its node; static pods do not count."""
-    return next((one for one in _running(parts) if one[1].pod not in one[0].static), None)
+def _running_stored_pod(parts: Parts) -> tuple[Kubelet, Sandbox] | None:
+    """Return the kubelet and sandbox of a running non-static pod, if any."""
+    return next(
+        ((kubelet, sandbox) for kubelet, sandbox in _running(parts) if sandbox.pod not in kubelet.static),
+        None,
+    )
 
 
 @sometimes(Shape.ALL, Part, cites="the article, etcd")
 def runs_again(parts: Parts) -> Finding:
-    """After everything but the store has died and returned, a pod runs that is not static."""
-    returned, found = all_but_the_store_has_returned(parts), _from_the_store(parts)
-    if returned is None or found is None:
+    """A non-static pod runs after everything except etcd has crashed and restarted."""
+    restarted, running = all_but_etcd_restarted(parts), _running_stored_pod(parts)
+    if restarted is None or running is None:
         return None
-    return say("{}, and {} runs on {}", returned, found[1].pod, found[0].node)
+    return say("{}, and {} runs on {}", restarted, running[1].pod, running[0].node)
 
 
-@leads_to(Part, all_but_the_store_has_returned, fairness=BUSY, cites="the article, etcd")
+@leads_to(Part, all_but_etcd_restarted, fairness=BUSY, cites="the article, etcd")
 def what_the_store_has_runs_again(parts: Parts) -> Lack:
-    """When everything but the store has died and returned, the pod in the store runs again."""
-    return None if _from_the_store(parts) is not None else say("no pod runs that the store has")
+    """After everything except etcd has crashed and restarted, the stored pod runs again."""
+    return None if _running_stored_pod(parts) is not None else say("no pod runs that the store has")
 
 
 @always(Shape.ONE, Store, cites="the article, etcd; etcd documentation, Data model")
 def a_key_has_one_value(store: Store) -> Finding:
-    """No member of the store has two values for one key."""
+    """No etcd member has two values for one key."""
     for member in store.members:
         for key, following in pairwise(sorted(item.key for item in member.data.items)):
             if key == following:
@@ -171,50 +175,54 @@ def a_key_has_one_value(store: Store) -> Finding:
 # High availability
 
 
-def _dead(parts: tuple[Any, ...]) -> list[str]:
+def _dead_hosts(parts: tuple[Any, ...]) -> list[str]:
     """Return the hosts that are dead."""
     return sorted(host for part in parts if isinstance(part, Faults) for host in part.dead)
 
 
-def the_master_lives(parts: tuple[Any, ...]) -> Lack:
-    """Say that no host is dead, if none is."""
-    return None if _dead(parts) else say("the master lives")
+def control_plane_is_up(parts: tuple[Any, ...]) -> Lack:
+    """Return a message if all hosts are up."""
+    return None if _dead_hosts(parts) else say("the master lives")
 
 
-MENDING = evolve(
+RECOVERY_FAIRNESS = evolve(
     BUSY,
-    words="strong on the arrival of each message; weak on each list, and on the start and the restart of "
-    "each container; none on all else",
+    words=(
+        "strong for each message delivery; weak for each list request, container start and container "
+        "restart; none for other actions"
+    ),
     weak=("list", "start", "restart-container"),
 )
 
 
 @leads_to(
     object,
-    the_master_lives,
-    fairness=MENDING,
+    control_plane_is_up,
+    fairness=RECOVERY_FAIRNESS,
     cites="the article, controller and HA; Kubernetes documentation, ReplicaSet",
 )
 def a_replacement_runs(parts: tuple[Any, ...]) -> Lack:
-    """Once the master is up, a new pod runs in place of the lost one."""
-    is_there = any(sandbox.uid > FIRST_UID for _, sandbox in _running(parts))
-    return None if is_there else say("no pod that was made in place of the lost one runs")
+    """Once the control-plane node is up, a replacement for the lost pod eventually runs."""
+    is_replaced = any(sandbox.uid > FIRST_UID for _, sandbox in _running(parts))
+    return None if is_replaced else say("no pod that was made in place of the lost one runs")
 
 
-def _lost(parts: tuple[Any, ...], host: str) -> list[str]:
-    """Name what is lost with a host: an apiserver, a member of the store, or both."""
+def _failed_components(parts: tuple[Any, ...], host: str) -> list[str]:
+    """List the components that are down on a host: an apiserver, an etcd member or both."""
     apiservers = (part for part in parts if isinstance(part, Apiserver) and part.id == apiserver_on(host))
-    members = (one for part in parts if isinstance(part, Store) for one in part.members if one.id == host)
-    return ["an apiserver" for one in apiservers if not one.is_up] + [
-        "a member of etcd" for one in members if not one.is_up
+    members = (
+        process for part in parts if isinstance(part, Store) for process in part.members if process.id == host
+    )
+    return ["an apiserver" for process in apiservers if not process.is_up] + [
+        "a member of etcd" for process in members if not process.is_up
     ]
 
 
 @always(Shape.ALL, object, cites="the article, topologies")
 def a_dead_host_takes_both(parts: tuple[Any, ...]) -> Finding:
-    """Every host that dies takes an apiserver and a member of the store with it."""
-    for host in _dead(parts):
-        lost = _lost(parts, host)
+    """Every host failure takes down both an apiserver and an etcd member."""
+    for host in _dead_hosts(parts):
+        lost = _failed_components(parts, host)
         if len(lost) < 2:
             return say("{} is dead, and with it is lost {} only", host, lost or "nothing")
     return None
@@ -222,9 +230,9 @@ def a_dead_host_takes_both(parts: tuple[Any, ...]) -> Finding:
 
 @always(Shape.ALL, object, cites="the article, topologies")
 def a_dead_host_takes_one(parts: tuple[Any, ...]) -> Finding:
-    """No host that dies takes both an apiserver and a member of the store with it."""
-    for host in _dead(parts):
-        if len(_lost(parts, host)) > 1:
+    """No host failure takes down both an apiserver and an etcd member."""
+    for host in _dead_hosts(parts):
+        if len(_failed_components(parts, host)) > 1:
             return say("{} is dead, and with it an apiserver and a member of etcd are lost at once", host)
     return None
 
@@ -234,15 +242,17 @@ def a_dead_host_takes_one(parts: tuple[Any, ...]) -> Finding:
 
 @always(Shape.ALL, Part, cites="the article, replication 4")
 def what_a_dead_leader_left_is_void(parts: Parts) -> Finding:
-    """A write that a leader did not commit before it died, and that its user gave up, is never committed."""
+    """A write left uncommitted by a crashed leader and abandoned by its client is never committed."""
     for group, user in stores_and_users(parts):
         leader = group.leading
         if leader is None or group.term == 0:
             continue
         for request, result in user.outcomes:
             value = getattr(request, "value", None)
-            is_left = any(not one.is_up and value not in one.data.values(Thing) for one in group.members)
-            if result is Result.UNKNOWN and is_left and value in leader.data.values(Thing):
-                said = "the user gave up on {}, and the leader of term {} has committed it"
-                return say(said, value, group.term)
+            was_uncommitted = any(
+                not member.is_up and value not in member.data.values(Thing) for member in group.members
+            )
+            if result is Result.UNKNOWN and was_uncommitted and value in leader.data.values(Thing):
+                template = "the user gave up on {}, and the leader of term {} has committed it"
+                return say(template, value, group.term)
     return None

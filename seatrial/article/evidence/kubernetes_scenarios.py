@@ -1,14 +1,11 @@
-"""The clusters that settle the claims on Kubernetes: those of the catalogue, and a few more.
-
-Those in which something is missing or lost are in `seatrial.article.evidence.outages`.
-"""
+"""Kubernetes scenarios that test the article's claims. See `outages` for those with failed components."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
 
 from attrs import evolve
 
-from seatrial.article.evidence import kubernetes_properties as stated
+from seatrial.article.evidence import kubernetes_properties as article_properties
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Local, Outcome, ProcessId
@@ -21,8 +18,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.topology import external, single, stacked
-from seatrial.properties.kubernetes import reachability as reached
-from seatrial.properties.kubernetes import scenarios, store
+from seatrial.properties.kubernetes import reachability, scenarios, store
 from seatrial.properties.kubernetes import store_scenarios as stores
 from seatrial.properties.kubernetes.clusters import W1, A, B, shape_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
@@ -31,40 +27,42 @@ from seatrial.properties.kubernetes.on_raft import ON_RAFT
 Values = Mapping[str, Any]
 
 
-def asked(scenario: Scenario, *more: Property, liveness: tuple[LivenessProperty, ...] = ()) -> Scenario:
-    """Return a scenario of the catalogue under a name of its own, asked for these, too."""
+def _extend(
+    scenario: Scenario, *properties: Property, liveness: tuple[LivenessProperty, ...] = ()
+) -> Scenario:
+    """Return a copy of a built-in scenario with an ``article-`` name and additional properties."""
     return evolve(
         scenario,
         name=f"article-{scenario.name.removeprefix('kubernetes-')}",
-        properties=(*scenario.properties, *more),
+        properties=(*scenario.properties, *properties),
         liveness=(*scenario.liveness, *liveness),
         hunts=(),
     )
 
 
-def without(system: System, refuses: Callable[[ProcessId, Event], bool]) -> System:
-    """Return a system in which some events are never taken: by what is not there, or is dead for good."""
+def without(system: System, is_disabled: Callable[[ProcessId, Event], bool]) -> System:
+    """Return a system with some events disabled, to model an absent or permanently failed component."""
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        return None if refuses(process, event) else system.react(process, local, event)
+        return None if is_disabled(process, event) else system.react(process, local, event)
 
     return evolve(system, react=react)
 
 
 def scenario_of(
     name: str,
-    sentence: str,
+    description: str,
     build: Callable[[Values, type[Kubernetes]], System],
     parameters: tuple[Parameter, ...],
     *properties: Property,
     liveness: tuple[LivenessProperty, ...] = (),
 ) -> Scenario:
-    """Return a scenario of a cluster that settles a claim."""
+    """Return a Kubernetes scenario named ``article-<name>``."""
     return Scenario(
         name=f"article-{name}",
-        sentence=sentence,
+        sentence=description,
         parameters=parameters,
-        build=lambda given, protocol: build(given, protocol or Kubernetes),
+        build=lambda values, protocol: build(values, protocol or Kubernetes),
         properties=properties,
         liveness=liveness,
         protocol=Kubernetes,
@@ -72,93 +70,93 @@ def scenario_of(
     )
 
 
-def switch(name: str, sentence: str, default: int = 1) -> Parameter:
-    """Return a parameter that is 1 or 0."""
-    return Parameter(name, sentence, default, most=1)
+def switch(name: str, description: str, default: int = 1) -> Parameter:
+    """Return a boolean parameter, with values 0 and 1."""
+    return Parameter(name, description, default, most=1)
 
 
-def _node(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build one node, one pod, one service; each part of the node can be missing."""
+def _node(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a cluster with one node, pod and Service. Each node component is optional."""
     spec = Spec(
         topology=single(),
-        components=(*((Role.SCHEDULER,) if given["scheduler"] else ()), Role.ENDPOINTS),
-        workers=(Worker(W1, has_kubelet=bool(given["kubelet"]), has_proxy=bool(given["proxy"])),),
-        stored=(Node(W1), Pod("p1", node=W1 if given["node-name"] else None), Endpoints("web")),
-        mortal=("cp1",) if given["deaths"] else (),
-        budgets=Budgets(revisions=6, deaths=given["deaths"]),
+        components=(*((Role.SCHEDULER,) if values["scheduler"] else ()), Role.ENDPOINTS),
+        workers=(Worker(W1, has_kubelet=bool(values["kubelet"]), has_proxy=bool(values["proxy"])),),
+        stored=(Node(W1), Pod("p1", node=W1 if values["node-name"] else None), Endpoints("web")),
+        mortal=("cp1",) if values["deaths"] else (),
+        budgets=Budgets(revisions=6, deaths=values["deaths"]),
     )
     system = cluster(spec, protocol)
-    if given["runtime"]:
+    if values["runtime"]:
         return system
     return without(system, lambda _, event: isinstance(event, StartContainer))
 
 
 NODE = scenario_of(
     "node",
-    "A pod is placed on a node, started there, and put behind a service.",
+    "A pod is scheduled to a node, started and exposed through a Service.",
     _node,
     (
         switch("kubelet", "1: the node has a kubelet"),
         switch("runtime", "1: the node has a container runtime"),
         switch("proxy", "1: the node has a kube-proxy"),
         switch("scheduler", "1: the cluster has a scheduler"),
-        switch("node-name", "1: whoever made the pod named its node (nodeName)", 0),
-        Parameter("deaths", "deaths of the control-plane host", 0),
+        switch("node-name", "1: the pod specifies its node (nodeName)", 0),
+        Parameter("deaths", "crashes of the control-plane host", 0),
     ),
     *scenarios.RUNNING,
-    stated.service_leads_to_pod,
-    stated.reached_without_apiserver,
-    stated.a_key_has_one_value,
-    stated.bound_without_address,
-    reached.pod_runs,
-    reached.pod_bound,
+    article_properties.service_leads_to_pod,
+    article_properties.reached_without_apiserver,
+    article_properties.a_key_has_one_value,
+    article_properties.bound_without_address,
+    reachability.pod_runs,
+    reachability.pod_bound,
 )
 
 
-def _hosts(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build the control plane of a topology, whose hosts die."""
-    shape = shape_of(given)
+def _hosts(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a control plane in which any host can fail."""
+    topology = shape_of(values)
     return cluster(
-        Spec(topology=shape, mortal=shape.hosts, budgets=Budgets(deaths=given["deaths"])), protocol
+        Spec(topology=topology, mortal=topology.hosts, budgets=Budgets(deaths=values["deaths"])), protocol
     )
 
 
 HOSTS = scenario_of(
     "hosts",
-    "Hosts of a topology die: what is lost with each?",
+    "Hosts fail and take down the components that run on them.",
     _hosts,
     (
         Parameter("control-planes", "control-plane hosts", 3, least=1),
-        Parameter("members", "members of the store on hosts of their own; 0: stacked", 0, most=7),
-        Parameter("deaths", "hosts that die", 2),
+        Parameter("members", "etcd members on dedicated hosts; 0: stacked", 0, most=7),
+        Parameter("deaths", "number of host failures", 2),
     ),
-    stated.a_dead_host_takes_both,
-    stated.a_dead_host_takes_one,
+    article_properties.a_dead_host_takes_both,
+    article_properties.a_dead_host_takes_one,
 )
 
 
-def _copies(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build a store whose members die under a user who writes.
+def _copies(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build an etcd cluster whose members fail while a user writes.
 
-    The members that do not lead are alike: so those that may die are the leader, and as many others as die.
+    Followers are symmetric, so only the leader and the first `deaths` followers need to be able to fail.
     """
-    topology = external(1, given["members"])
+    topology = external(1, values["members"])
     spec = Spec(
         topology=topology,
-        plan=(A, B)[: given["revisions"]],
-        mortal=topology.member_hosts[: given["deaths"] + 1],
-        budgets=Budgets(revisions=given["revisions"], deaths=given["deaths"]),
+        plan=(A, B)[: values["revisions"]],
+        mortal=topology.member_hosts[: values["deaths"] + 1],
+        budgets=Budgets(revisions=values["revisions"], deaths=values["deaths"]),
     )
     return cluster(spec, protocol)
 
 
 COPIES = scenario_of(
     "copies",
-    "Members of the store die while a user writes.",
+    "etcd members fail while a user writes.",
     _copies,
     (
-        Parameter("members", "members of the store", 3, least=1, most=7),
-        Parameter("deaths", "hosts that die", 1),
+        Parameter("members", "etcd members", 3, least=1, most=7),
+        Parameter("deaths", "number of host failures", 1),
         Parameter("revisions", "writes", 2, least=1, most=2),
     ),
     store.acknowledged_on_majority,
@@ -167,10 +165,10 @@ COPIES = scenario_of(
 )
 
 
-def _cut_short(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build stacked hosts, the first of which dies under a user who writes through it."""
+def _interrupted_write(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a stacked control plane whose first host fails while a user writes through it."""
     budgets = Budgets(revisions=1, deaths=1, give_ups=1)
-    topology = stacked(given["control-planes"])
+    topology = stacked(values["control-planes"])
     return cluster(
         Spec(topology=topology, plan=(A,), via=("cp1",), mortal=("cp1",), budgets=budgets), protocol
     )
@@ -178,17 +176,17 @@ def _cut_short(given: Values, protocol: type[Kubernetes]) -> System:
 
 CUT_SHORT = scenario_of(
     "cut-short",
-    "The leader of the store dies with a write that it has not committed.",
-    _cut_short,
+    "The etcd leader crashes with an uncommitted write.",
+    _interrupted_write,
     (Parameter("control-planes", "stacked hosts", 5, least=1, most=7),),
-    stated.what_a_dead_leader_left_is_void,
+    article_properties.what_a_dead_leader_left_is_void,
 )
 
-ADDRESSES = asked(scenarios.ADDRESSES, stated.address_reused)
-ONE_CONTROL_PLANE = asked(scenarios.ONE_CONTROL_PLANE, liveness=(stated.a_replacement_runs,))
-NO_CONTROL_PLANE = asked(scenarios.NO_CONTROL_PLANE)
-RESTORE = asked(stores.RESTORE)
-INTRUDER = asked(stores.INTRUDER)
-TOPOLOGY = asked(scenarios.TOPOLOGY)
-STORE_ON_RAFT = asked(ON_RAFT, stated.every_message_passes_an_apiserver)
-WRITES = asked(stores.WRITES)
+ADDRESSES = _extend(scenarios.ADDRESSES, article_properties.address_reused)
+ONE_CONTROL_PLANE = _extend(scenarios.ONE_CONTROL_PLANE, liveness=(article_properties.a_replacement_runs,))
+NO_CONTROL_PLANE = _extend(scenarios.NO_CONTROL_PLANE)
+RESTORE = _extend(stores.RESTORE)
+INTRUDER = _extend(stores.INTRUDER)
+TOPOLOGY = _extend(scenarios.TOPOLOGY)
+STORE_ON_RAFT = _extend(ON_RAFT, article_properties.every_message_passes_an_apiserver)
+WRITES = _extend(stores.WRITES)

@@ -1,4 +1,4 @@
-"""Who sends messages to whom: gone through state by state, in small systems."""
+"""Find which components exchange messages, by enumerating all states of small clusters."""
 
 from collections.abc import Iterator
 from functools import cache
@@ -24,63 +24,66 @@ KINDS = {
     "balancer": "load balancer",
     "n": MEMBER,
 }
-"""The names of processes without the host or the number, and what the article calls them."""
+"""The article's name for each component, by process name without its host or number."""
 
 
 def kind_of(process: ProcessId) -> str:
-    """Return what the article calls a process; one that it does not have keeps its name."""
+    """Return the article's name for a process, or its own name if the article has none."""
     return KINDS.get(process.partition("-")[0].rstrip("0123456789"), process)
 
 
-def messages_in(scenario: Scenario, mutant: type | None, **given: int) -> Iterator[Message]:
-    """Yield what is in flight in every state that is reachable within the bounds.
+def messages_in(scenario: Scenario, mutant: type | None, **parameters: int) -> Iterator[Message]:
+    """Yield the in-flight messages of every state that is reachable within the bounds.
 
-    A mutant takes the place of the scenario's protocol, if it is one of that.
+    The mutant is applied only if it subclasses the scenario's protocol.
     """
     assert scenario.protocol is not None
-    is_of_it = mutant is not None and issubclass(mutant, scenario.protocol)
-    system = scenario.build(scenario.complete(given), mutant if is_of_it else None)
-    seen = {system.initial()}
-    waiting = list(seen)
-    while waiting:
-        world = waiting.pop()
-        yield from world.messages
-        for _, after, beyond in system.actions(world):
-            if not beyond and after not in seen:
-                seen.add(after)
-                waiting.append(after)
+    applies = mutant is not None and issubclass(mutant, scenario.protocol)
+    system = scenario.build(scenario.complete(parameters), mutant if applies else None)
+    visited = {system.initial()}
+    stack = list(visited)
+    while stack:
+        state = stack.pop()
+        yield from state.messages
+        for _, successor, exceeded_bounds in system.actions(state):
+            if not exceeded_bounds and successor not in visited:
+                visited.add(successor)
+                stack.append(successor)
 
 
 @cache
 def channels(mutant: type | None) -> tuple[tuple[str, str], ...]:
-    """Return who sends to whom: where a pod is placed, where a user asks, and in a store of members."""
+    """Return the (sender, receiver) pairs in pod scheduling, user requests and etcd replication."""
     messages = (
         *messages_in(NODE, mutant),
         *messages_in(DOOR, mutant, balancer=0),
         *messages_in(STORE_ON_RAFT, mutant, terms=1, crashes=0),
     )
-    return tuple(sorted({(kind_of(one.source), kind_of(one.destination)) for one in messages}))
+    return tuple(sorted({(kind_of(message.source), kind_of(message.destination)) for message in messages}))
 
 
 def _apiserver_or_members(mutant: type | None) -> str | None:
-    """Find a channel that neither begins nor ends at an apiserver, nor joins two members of the store."""
-    found = channels(mutant)
-    for one, other in found:
-        if APISERVER not in {one, other} and (one, other) != (MEMBER, MEMBER):
-            return say("{} sends messages to {}", one, other)
-    return None if (MEMBER, MEMBER) in found else say("no two members of etcd send messages to each other")
+    """Check that the only channel that bypasses the apiservers is between etcd members."""
+    pairs = channels(mutant)
+    for sender, receiver in pairs:
+        if APISERVER not in {sender, receiver} and (sender, receiver) != (MEMBER, MEMBER):
+            return say("{} sends messages to {}", sender, receiver)
+    return None if (MEMBER, MEMBER) in pairs else say("no two etcd members exchange messages")
 
 
 CHANNELS = Count(
     "channels",
-    "every message has a kube-apiserver at one end, or an etcd at both",
+    "every message is to or from a kube-apiserver, or between etcd members",
     "every message in every state of article-node, of article-door without a load balancer, and of "
     "article-on-raft with one term and no crash",
     _apiserver_or_members,
     Figures(
-        "Who sends messages to whom (to ask a kube-apiserver and to ask etcd is one step here)",
+        (
+            "Message senders and receivers (a kube-apiserver request and its etcd access are modelled as "
+            "one step)"
+        ),
         {"sender": lambda row: str(row["sender"]), "receiver": lambda row: str(row["receiver"])},
-        lambda mutant: [{"sender": one, "receiver": other} for one, other in channels(mutant)],
+        lambda mutant: [{"sender": sender, "receiver": receiver} for sender, receiver in channels(mutant)],
     ),
     rules=(Kubernetes, Raft),
 )

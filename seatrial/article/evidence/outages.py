@@ -1,8 +1,8 @@
-"""Clusters in which something is missing or lost: part of the control plane, the store, the way in."""
+"""Kubernetes scenarios in which a control-plane component, etcd or the load balancer has failed."""
 
 from attrs import evolve
 
-from seatrial.article.evidence import kubernetes_properties as stated
+from seatrial.article.evidence import kubernetes_properties as article_properties
 from seatrial.article.evidence.kubernetes_scenarios import Values, scenario_of, switch, without
 from seatrial.article.evidence.readings import HostNetwork
 from seatrial.core.parameter import Parameter
@@ -17,30 +17,29 @@ from seatrial.model.kubernetes.store.data import Data
 from seatrial.model.kubernetes.store.objects import Node, Pod, Role
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.topology import external
-from seatrial.properties.kubernetes import access, clusters, liveness, scenarios, traffic
-from seatrial.properties.kubernetes import reachability as reached
+from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, traffic
 from seatrial.properties.kubernetes.clusters import W1, A, address
 from seatrial.properties.kubernetes.parameters import SAID
 
-# A control plane with a part missing
+# Missing control-plane components
 
 
-def _lost_pod(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build one control-plane host, dead or alive, all of whose processes live but those switched off.
+def _lost_pod(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a single control-plane host, up or down, with some components disabled.
 
-    One replica is missing, a pod that was lost; another waits to be placed. To the workers an apiserver
-    that is down is as good as its host dead.
+    One replica has been lost and another is pending. To the workers, a failed apiserver is indistinguishable
+    from a failed host.
     """
-    whole = clusters.one_control_plane({**given, "down": not given["host"]})
-    controllers = (Role.REPLICA_SET,) if given["controllers"] else ()
+    base = clusters.one_control_plane({**values, "down": not values["host"]})
+    controllers = (Role.REPLICA_SET,) if values["controllers"] else ()
     spec = evolve(
-        whole,
+        base,
         components=(Role.SCHEDULER, *controllers),
-        replicas=whole.replicas + 1,
-        stored=(*whole.stored, Pod("p0")),
+        replicas=base.replicas + 1,
+        stored=(*base.stored, Pod("p0")),
     )
     system = cluster(spec, protocol)
-    if given["apiserver"]:
+    if values["apiserver"]:
         return system
     return evolve(system, initial_locals=tuple(map(_without_apiserver, system.initial_locals)))
 
@@ -56,10 +55,10 @@ def _without_apiserver(local: Local) -> Local:
 
 LOST_POD = scenario_of(
     "lost-pod",
-    "A pod was lost, one waits, and containers fail, while a part of the control plane is missing.",
+    "One pod is lost, one is pending and containers fail while part of the control plane is down.",
     _lost_pod,
     (
-        switch("host", "1: the control-plane host lives; 0: it is dead, with all that is on it"),
+        switch("host", "1: the control-plane host is up; 0: it is down with all its components"),
         switch("apiserver", "1: the apiserver is up"),
         switch("controllers", "1: there is a ReplicaSet controller"),
         Parameter("revisions", SAID["revisions"], 6),
@@ -67,27 +66,29 @@ LOST_POD = scenario_of(
         Parameter("containers", SAID["containers"], 1, least=1, most=3),
     ),
     *scenarios.RUNNING,
-    reached.container_restarted,
-    reached.static_pod_runs,
-    reached.pod_replaced,
-    reached.pod_bound,
+    reachability.container_restarted,
+    reachability.static_pod_runs,
+    reachability.pod_replaced,
+    reachability.pod_bound,
     liveness=(liveness.failed_containers_are_restarted,),
 )
 
-# All but the store is lost
+# Everything except etcd fails
 
 
-def _rebuilt(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build a cluster of which all but the store dies and returns; `kept` says whether that kept its data."""
-    kept = (Node(W1), Pod("p1", 2, W1, address(W1))) if given["kept"] else ()
-    if given["host-network"]:
+def _rebuilt(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a cluster in which everything except etcd crashes and restarts."""
+    stored = (Node(W1), Pod("p1", 2, W1, address(W1))) if values["kept"] else ()
+    if values["host-network"]:
         protocol = type(protocol.__name__, (HostNetwork, protocol), {})
     return cluster(
         Spec(
             topology=external(1, 1),
             components=(Role.SCHEDULER,),
-            workers=(Worker(W1, capacity=2, static=("static",), runs=(("p1", 2),) if given["kept"] else ()),),
-            stored=kept,
+            workers=(
+                Worker(W1, capacity=2, static=("static",), runs=(("p1", 2),) if values["kept"] else ()),
+            ),
+            stored=stored,
             mortal=("cp1", W1),
             budgets=Budgets(revisions=6, deaths=2, returns=2),
         ),
@@ -97,25 +98,25 @@ def _rebuilt(given: Values, protocol: type[Kubernetes]) -> System:
 
 REBUILT = scenario_of(
     "rebuilt",
-    "Every host but the store's dies and returns.",
+    "Every host except the etcd host crashes and restarts.",
     _rebuilt,
     (
-        switch("kept", "1: the store has what it had; 0: it is empty"),
-        switch("host-network", "1: every pod has hostNetwork, the address of its node", 0),
+        switch("kept", "1: etcd keeps its data; 0: it is empty"),
+        switch("host-network", "1: every pod uses hostNetwork and shares its node's address", 0),
     ),
     *scenarios.RUNNING,
-    stated.who_starts_again_knows_nothing,
-    stated.runs_again,
-    stated.a_key_has_one_value,
-    reached.static_pod_runs,
-    liveness=(stated.what_the_store_has_runs_again,),
+    article_properties.who_starts_again_knows_nothing,
+    article_properties.runs_again,
+    article_properties.a_key_has_one_value,
+    reachability.static_pod_runs,
+    liveness=(article_properties.what_the_store_has_runs_again,),
 )
 
-# The store is lost, too
+# etcd loses its data too
 
 
-def _from_backup(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build a cluster of which all is lost: its store is empty, nothing runs; perhaps there is a backup."""
+def _from_backup(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build a cluster with an empty etcd, no running pods and an optional backup."""
     spec = Spec(
         components=(Role.SCHEDULER,),
         workers=(Worker(W1),),
@@ -128,7 +129,7 @@ def _from_backup(given: Values, protocol: type[Kubernetes]) -> System:
         evolve(
             local,
             members=tuple(evolve(member, data=Data()) for member in local.members),
-            snapshot=local.members[0].data if given["backup"] else None,
+            snapshot=local.members[0].data if values["backup"] else None,
         )
         if isinstance(local, Store)
         else local
@@ -139,51 +140,48 @@ def _from_backup(given: Values, protocol: type[Kubernetes]) -> System:
 
 FROM_BACKUP = scenario_of(
     "from-backup",
-    "All that the store had is lost, and so is all that ran: an operator restores a backup.",
+    "An operator restores a backup after all etcd data and running pods are lost.",
     _from_backup,
     (switch("backup", "1: there is a backup"),),
     *scenarios.RUNNING,
-    reached.pod_runs,
+    reachability.pod_runs,
 )
 
-# The way to the apiservers: with a load balancer and without one, while one of them is dead
+# Apiserver failover, with and without a load balancer
 
 
-def _door(given: Values, protocol: type[Kubernetes]) -> System:
-    """Build two apiservers, one of them dead before anything is asked, and a user who knows one or both.
-
-    The user is patient: as long as anything can arrive, nobody gives up.
-    """
+def _failover(values: Values, protocol: type[Kubernetes]) -> System:
+    """Build two apiservers, one of which fails before the first request, and a user who retries."""
     topology = external(2, 1)
-    is_first = bool(given["first"])
+    is_first = bool(values["first"])
     spec = Spec(
         topology=topology,
         dead=frozenset({"cp1"}) if is_first else frozenset(),
         mortal=() if is_first else topology.control_hosts,
-        balancer=bool(given["balancer"]),
-        checks_health=bool(given["checks"]),
-        via=("cp1",) if given["addresses"] == 1 and not given["balancer"] else None,
+        balancer=bool(values["balancer"]),
+        checks_health=bool(values["checks"]),
+        via=("cp1",) if values["addresses"] == 1 and not values["balancer"] else None,
         plan=(A,) * 3,
         budgets=Budgets(revisions=1, give_ups=3, deaths=not is_first),
     )
     system = cluster(spec, protocol)
-    kinds = (_in_good_time(kind) for kind in system.kinds)
+    kinds = (_delay_give_up(kind) for kind in system.kinds)
     if not is_first:
-        kinds = (_once_one_is_dead(kind, spec.mortal) for kind in kinds)
+        kinds = (_submit_after_failure(kind, spec.mortal) for kind in kinds)
     system = evolve(system, kinds=tuple(kinds))
-    if given["balancer"] and not given["alive"]:
+    if values["balancer"] and not values["alive"]:
         return without(system, lambda process, _: process == BALANCER)
     return system
 
 
-def _in_good_time(kind: ActionKind) -> ActionKind:
-    """Let the user give up only when no request and no answer can arrive."""
+def _delay_give_up(kind: ActionKind) -> ActionKind:
+    """Let the user give up only when no request or response can be delivered."""
     urgent = kind.name in {"deliver", "admit", "turn-away"}
     return evolve(kind, urgent=urgent, patient=kind.name == "give-up")
 
 
-def _once_one_is_dead(kind: ActionKind, hosts: tuple[str, ...]) -> ActionKind:
-    """Let the user wait until one of the hosts has died."""
+def _submit_after_failure(kind: ActionKind, hosts: tuple[str, ...]) -> ActionKind:
+    """Enable the user's requests only after one of the hosts has failed."""
     if kind.name != "submit":
         return kind
     return evolve(
@@ -198,16 +196,16 @@ def _once_one_is_dead(kind: ActionKind, hosts: tuple[str, ...]) -> ActionKind:
 
 DOOR = scenario_of(
     "door",
-    "One of two apiservers is dead: is a user answered who asks again?",
-    _door,
+    "A user retries a request while one of two apiservers is down.",
+    _failover,
     (
-        switch("balancer", "1: there is a load balancer, and its address is all that the user knows"),
+        switch("balancer", "1: the user connects only through a load balancer"),
         switch("checks", "1: the load balancer checks the apiservers' health"),
         switch("alive", "1: the load balancer is alive"),
         Parameter(
             "addresses", "without a load balancer: how many addresses the user knows", 2, least=1, most=2
         ),
-        switch("first", "1: it is the first apiserver that is dead; 0: it may be either"),
+        switch("first", "1: the first apiserver is down; 0: either one may fail"),
     ),
     access.request_allowed,
     traffic.stuck_on_dead_apiserver,

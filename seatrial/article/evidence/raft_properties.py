@@ -1,6 +1,7 @@
-"""What the article says of a group that elects a leader and replicates a log, word by word, as properties.
+"""The article's statements about Raft, taken literally and expressed as properties.
 
-Some of these hold and some do not: that is what the claims ask.
+Some are false on purpose: their counterexamples refute a claim. Traces store the function names, in which to
+"stand" is to be a candidate.
 """
 
 from collections.abc import Iterator
@@ -23,12 +24,12 @@ def _leaders(servers: Servers) -> list[Server]:
     return [server for server in servers if server.leads()]
 
 
-# Who stands
+# Candidates
 
 
 @always(Shape.ALL, Server, cites="the article, election 1")
 def without_a_leader_all_are_candidates(servers: Servers) -> Finding:
-    """While no server leads, every server that is up is a candidate."""
+    """While there is no leader, every live server is a candidate."""
     followers = [server.id for server in servers if _role(server) is Role.FOLLOWER]
     if _leaders(servers) or not followers:
         return None
@@ -46,7 +47,7 @@ def a_candidate_stands_for_itself(server: Server) -> Finding:
 
 @each_step(Server, cites="§5.2, Figure 2")
 def whoever_starts_follows(before: Server, after: Server) -> Finding:
-    """A server that starts is a follower, whether there is a leader or not."""
+    """A server starts as a follower, whether or not there is a leader."""
     if before.volatile is not None or after.volatile is None or _role(after) is Role.FOLLOWER:
         return None
     return say("{} starts as a {}", after.id, _role(after))
@@ -54,13 +55,17 @@ def whoever_starts_follows(before: Server, after: Server) -> Finding:
 
 @always(Shape.ALL, Server, cites="the article, election 5; §5.2")
 def nobody_stands_beside_a_leader(servers: Servers) -> Finding:
-    """While a server leads, no other is a candidate."""
+    """While there is a leader, no other server is a candidate."""
     for leader in _leaders(servers)[:1]:
         for server in servers:
             if _role(server) is Role.CANDIDATE:
                 terms = server.durable.current_term, leader.durable.current_term
                 return say(
-                    "{} stands in term {}, while {} leads term {}", server.id, terms[0], leader.id, terms[1]
+                    "{} stands in term {}, while {} leads term {}",
+                    server.id,
+                    terms[0],
+                    leader.id,
+                    terms[1],
                 )
     return None
 
@@ -71,103 +76,109 @@ def nobody_stands_who_has_won(servers: Servers) -> Finding:
     for server in servers:
         if _role(server) is Role.CANDIDATE and len(server.running().votes_granted) >= majority(len(servers)):
             votes, term = ", ".join(sorted(server.running().votes_granted)), server.durable.current_term
-            return say("{} has the votes of {} in term {}, and stands on", server.id, votes, term)
+            return say("{} has the votes of {} in term {} but is still a candidate", server.id, votes, term)
     return None
 
 
-# Who votes for whom
+# Voting
 
 
 @always(Shape.ALL, Server, cites="the article, election 3")
 def votes_are_given_without_a_leader(servers: Servers) -> Finding:
-    """While a server leads, nobody has voted for another in a later term."""
+    """While there is a leader, no server has voted for another server in a later term."""
     for leader in _leaders(servers):
         for voter in servers:
-            chosen, term, led = (
+            vote, term, leader_term = (
                 voter.durable.voted_for,
                 voter.durable.current_term,
                 leader.durable.current_term,
             )
-            if term > led and chosen not in {None, voter.id}:
-                said = "{} has voted for {} in term {}, and {} leads term {}"
-                return say(said, voter.id, chosen, term, leader.id, led)
+            if term > leader_term and vote not in {None, voter.id}:
+                template = "{} has voted for {} in term {}, and {} leads term {}"
+                return say(template, voter.id, vote, term, leader.id, leader_term)
     return None
 
 
 @each_step(Server, cites="the article, election 3; dissertation §4.2.3")
 def nobody_in_a_lease_votes(before: Server, after: Server) -> Finding:
-    """A server that leads, or has just heard from its leader, votes for nobody else in a later term."""
-    was, now, chosen = before.durable.current_term, after.durable.current_term, after.durable.voted_for
-    if before.volatile is None or now <= was or chosen in {None, after.id}:
+    """A leader, or a server that recently heard from one, votes for no other server in a later term."""
+    old_term, new_term, vote = (
+        before.durable.current_term,
+        after.durable.current_term,
+        after.durable.voted_for,
+    )
+    if before.volatile is None or new_term <= old_term or vote in {None, after.id}:
         return None
     if before.leads():
-        return say("{} led term {}, and votes for {} in term {}", after.id, was, chosen, now)
+        return say("{} led term {}, and votes for {} in term {}", after.id, old_term, vote, new_term)
     if before.volatile.leader is None:
         return None
-    said = "{} had just heard from the leader of term {}, and votes for {} in term {}"
-    return say(said, after.id, was, chosen, now)
+    template = "{} had just heard from the leader of term {}, and votes for {} in term {}"
+    return say(template, after.id, old_term, vote, new_term)
 
 
 @always(Shape.ALL, Server, cites="the article, election 3")
 def without_a_leader_nobody_is_refused(servers: Servers) -> Finding:
-    """While no server leads, no candidate is refused a vote."""
+    """While there is no leader, no vote request is rejected."""
     for server in () if _leaders(servers) else servers:
         if server.volatile is not None and server.volatile.votes_refused:
-            refusing = min(server.volatile.votes_refused)
-            return say("no server leads, and {} has refused {} its vote", refusing, server.id)
+            voter = min(server.volatile.votes_refused)
+            return say("no server leads, and {} has refused {} its vote", voter, server.id)
     return None
 
 
 @always(Shape.ONE, Server, cites="the article, election 3")
 def nobody_votes_for_another(server: Server) -> Finding:
-    """No server votes for another than itself."""
-    chosen, term = server.durable.voted_for, server.durable.current_term
-    return None if chosen in {None, server.id} else say("{} votes for {} in term {}", server.id, chosen, term)
+    """Servers vote only for themselves."""
+    vote, term = server.durable.voted_for, server.durable.current_term
+    return None if vote in {None, server.id} else say("{} votes for {} in term {}", server.id, vote, term)
 
 
-def _how_far(server: Server) -> tuple[int, int]:
-    """Return how far a log is, as elections compare it: the term of its last entry, then its length."""
+def _log_rank(server: Server) -> tuple[int, int]:
+    """Return the key by which elections compare logs: the last entry's term, then the length."""
     log = server.durable.log
     return (log[-1].term if log else 0), len(log)
 
 
 def _open_elections(servers: Servers) -> Iterator[tuple[Server, int, Server]]:
-    """Yield each candidate with its term, and each voter.
+    """Yield (candidate, term, voter) for every candidate and server.
 
-    A term that has had a leader is left out: that may have changed logs since.
+    Terms that have had a leader are skipped, because it may have changed the logs since the vote.
     """
     for candidate in servers:
         term = candidate.durable.current_term
-        if _role(candidate) is Role.CANDIDATE and all(term not in one.history.elected for one in servers):
+        if _role(candidate) is Role.CANDIDATE and all(
+            term not in server.history.elected for server in servers
+        ):
             yield from ((candidate, term, voter) for voter in servers)
 
 
 @always(Shape.ALL, Server, cites="the article, election 3; §5.4.1")
 def nobody_votes_for_less_than_it_has(servers: Servers) -> Finding:
-    """No voter has a log that is more up to date than that of its candidate."""
+    """No server votes for a candidate whose log is less up to date than its own."""
     for candidate, term, voter in _open_elections(servers):
-        is_for_it = (voter.durable.current_term, voter.durable.voted_for) == (term, candidate.id)
-        if is_for_it and _how_far(voter) > _how_far(candidate):
-            said = "{} votes for {} in term {}, whose log is behind its own"
-            return say(said, voter.id, candidate.id, term)
+        has_voted = (voter.durable.current_term, voter.durable.voted_for) == (term, candidate.id)
+        if has_voted and _log_rank(voter) > _log_rank(candidate):
+            template = "{} votes for {} in term {}, whose log is behind its own"
+            return say(template, voter.id, candidate.id, term)
     return None
 
 
 @always(Shape.ALL, Server, cites="the article, election 3; Figure 2 (RequestVote)")
 def a_refusal_has_a_reason(servers: Servers) -> Finding:
-    """Whoever has refused a candidate has voted for another in that term, has gone on to a later one, or
-    has a log that is more up to date than the candidate's.
+    """A server rejects a candidate only if it has voted for another in that term, is in a later term, or has
+    a more up-to-date log.
     """
     for candidate, term, voter in _open_elections(servers):
-        is_free = voter.durable.current_term <= term and voter.durable.voted_for in {None, candidate.id}
+        may_vote = voter.durable.current_term <= term and voter.durable.voted_for in {None, candidate.id}
         has_refused = voter.id in candidate.running().votes_refused
-        if has_refused and is_free and _how_far(voter) <= _how_far(candidate):
-            said = "{} refuses {} its vote in term {}, and has no reason to"
-            return say(said, voter.id, candidate.id, term)
+        if has_refused and may_vote and _log_rank(voter) <= _log_rank(candidate):
+            template = "{} refuses {} its vote in term {}, and has no reason to"
+            return say(template, voter.id, candidate.id, term)
     return None
 
 
-# Who leads
+# Leaders
 
 
 @always(Shape.PAIR, Server, cites="the article, election 4")
@@ -181,39 +192,39 @@ def one_leader_at_a_time(a: Server, b: Server) -> Finding:
 
 @always(Shape.ALL, Server, cites="the article, election 4; §5.2")
 def a_leader_had_a_majority(servers: Servers) -> Finding:
-    """In the term that a server leads, a majority has voted for it, or has gone on to a later term."""
+    """For every leader, a majority has voted for it in its term or moved to a later term."""
     for leader in _leaders(servers):
         term = leader.durable.current_term
-        behind = [
+        supporters = [
             server.id
             for server in servers
             if server.durable.current_term > term
             or (server.durable.current_term == term and server.durable.voted_for == leader.id)
         ]
-        if not behind:
+        if not supporters:
             return say("{} leads term {} with no vote at all", leader.id, term)
-        if len(behind) < majority(len(servers)):
-            return say("{} leads term {} with the votes of {} only", leader.id, term, ", ".join(behind))
+        if len(supporters) < majority(len(servers)):
+            return say("{} leads term {} with the votes of {} only", leader.id, term, ", ".join(supporters))
     return None
 
 
 @each_step(Server, cites="§5.1, Figure 2 (all servers)")
 def a_leader_gives_way(before: Server, after: Server) -> Finding:
     """A leader that learns of a later term steps down."""
-    was, now = before.durable.current_term, after.durable.current_term
-    if not before.leads() or not after.leads() or now <= was:
+    old_term, new_term = before.durable.current_term, after.durable.current_term
+    if not before.leads() or not after.leads() or new_term <= old_term:
         return None
-    return say("{} led term {}, and leads on in term {}", after.id, was, now)
+    return say("{} led term {} and remains leader in term {}", after.id, old_term, new_term)
 
 
 def _elected_last(servers: Servers) -> Server | None:
-    """Return the server that was elected in the latest term of all in which one was."""
+    """Return the server elected in the highest term, if any."""
     elected = [server for server in servers if server.history.elected]
     return max(elected, key=lambda server: server.history.elected[-1], default=None)
 
 
 def leader_has_failed(servers: Servers) -> Lack:
-    """Say which server was elected last, if it is down."""
+    """Return a message if the most recently elected leader is down."""
     latest = _elected_last(servers)
     if latest is None or latest.volatile is not None:
         return None
@@ -222,44 +233,44 @@ def leader_has_failed(servers: Servers) -> Lack:
 
 @leads_to(Server, leader_has_failed, fairness=RANDOM, cites="the article, election 6; §5.6")
 def a_failed_leader_is_replaced(servers: Servers) -> Lack:
-    """When the leader has failed, a server is elected in a later term, and leads."""
+    """After the leader fails, a server eventually becomes leader in a later term."""
     latest = _elected_last(servers)
     return None if latest is None or latest.leads() else say("no server leads a later term")
 
 
-# What is in the log
+# Log replication
 
 
 @always(Shape.ALL, Server, cites="the article, replication 1-3; §5.3")
 def a_leader_has_what_is_of_its_term(servers: Servers) -> Finding:
     """A leader has every entry of its own term that any server has, at the same index."""
     for leader in _leaders(servers):
-        term, own = leader.durable.current_term, leader.durable.log
+        term, leader_log = leader.durable.current_term, leader.durable.log
         for server in servers:
             for index, entry in enumerate(server.durable.log):
-                if entry.term == term and own[index : index + 1] != (entry,):
-                    said = "{} has {}, and {}, which leads term {}, does not"
-                    return say(said, server.id, entry, leader.id, term)
+                if entry.term == term and leader_log[index : index + 1] != (entry,):
+                    template = "{} has {}, and {}, which leads term {}, does not"
+                    return say(template, server.id, entry, leader.id, term)
     return None
 
 
 @always(Shape.ALL, Server, cites="the article, replication 4")
 def committed_on_majority_of_followers(servers: Servers) -> Finding:
-    """What a leader has committed is on (N/2) + 1 servers besides itself."""
+    """Every entry that a leader commits is on (N/2) + 1 other servers."""
     needed = majority(len(servers))
     for leader in _leaders(servers):
         for committed in leader.history.committed:
-            place = committed.index - 1
+            offset = committed.index - 1
             holders = [
                 server.id
                 for server in servers
-                if server.id != leader.id and server.durable.log[place : place + 1] == (committed.entry,)
+                if server.id != leader.id and server.durable.log[offset : offset + 1] == (committed.entry,)
             ]
             if committed.term == leader.durable.current_term and len(holders) < needed:
-                said = "{} has committed {}, and of the followers {} {}: {}, not {}"
-                having = "have it" if len(holders) > 1 else "has it"
+                template = "{} has committed {}, and of the followers {} {}: {}, not {}"
+                verb = "have it" if len(holders) > 1 else "has it"
                 return say(
-                    said, leader.id, committed.entry, holders or "nobody", having, len(holders), needed
+                    template, leader.id, committed.entry, holders or "nobody", verb, len(holders), needed
                 )
     return None
 

@@ -1,11 +1,11 @@
-"""The groups that settle the claims on Raft: those of the catalogue, asked for more."""
+"""Raft scenarios that test the article's claims: built-in scenarios with additional properties."""
 
 from collections.abc import Mapping
 from typing import Any
 
 from attrs import evolve
 
-from seatrial.article.evidence import raft_properties as stated
+from seatrial.article.evidence import raft_properties as article_properties
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.property import Property, properties_in
@@ -32,39 +32,42 @@ from seatrial.properties.raft.parameters import (
 from seatrial.properties.raft.pre_vote import leader_unseated
 from seatrial.properties.raft.scenarios import PROPERTIES, RAFT, RETURN, returning
 
-STATED: tuple[Property, ...] = properties_in(stated)
+ARTICLE_PROPERTIES: tuple[Property, ...] = properties_in(article_properties)
 
 GROUP = evolve(
     RAFT,
     name="article-group",
-    sentence="A group of Raft servers, asked what the article says of it.",
-    properties=(*PROPERTIES, *STATED),
+    sentence="A Raft group checked against the article's statements.",
+    properties=(*PROPERTIES, *ARTICLE_PROPERTIES),
     hunts=(),
 )
 
 CONNECTED = evolve(
     PROGRESS,
     name="article-connected",
-    sentence="A group in which all that are up reach each other, and what they send arrives in time.",
+    sentence="A group in which all live servers can reach each other and messages arrive on time.",
     parameters=with_defaults(PROGRESS.parameters, entries=0, requests=0),
-    properties=(*PROGRESS.properties, *STATED),
-    liveness=(*PROGRESS.liveness, stated.a_failed_leader_is_replaced),
+    properties=(*PROGRESS.properties, *ARTICLE_PROPERTIES),
+    liveness=(*PROGRESS.liveness, article_properties.a_failed_leader_is_replaced),
 )
 
 CONNECTED_PREVOTE = evolve(
     CONNECTED,
     name="article-connected-prevote",
-    sentence="The same with PreVote and CheckQuorum: who gets no answer does not stand.",
+    sentence=(
+        "A connected group with PreVote and CheckQuorum: a server that gets no response does not become a "
+        "candidate."
+    ),
     build=building(PromptPreVote, timing=Timing.BROADCAST),
     protocol=PromptPreVote,
 )
 
 
-def led(correct: type[Raft]) -> Build:
-    """Return the function that builds a group that n1 leads when the run begins; any time-out may end."""
+def _with_initial_leader(default_protocol: type[Raft]) -> Build:
+    """Return a builder for a group whose initial leader is n1. Any timer may expire at any time."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        return with_leader(raft_group(bounds_of(parameters), protocol or correct), ServerId("n1"))
+        return with_leader(raft_group(bounds_of(parameters), protocol or default_protocol), ServerId("n1"))
 
     return build
 
@@ -72,33 +75,39 @@ def led(correct: type[Raft]) -> Build:
 LED = evolve(
     GROUP,
     name="article-group-led",
-    sentence="A group that has a leader when the run begins; time may run out whenever it likes.",
+    sentence="A group that starts with a leader. Timers may expire at any time.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=0, requests=0, losses=1, in_flight=2),
-    build=led(Raft),
+    build=_with_initial_leader(Raft),
     properties=(*GROUP.properties, leader_unseated),
 )
 
 LED_IN_LEASE = evolve(
     LED,
     name="article-check-quorum-led",
-    sentence="The same with CheckQuorum: who has just heard from its leader ignores who asks for its vote.",
-    build=led(CheckQuorum),
+    sentence=(
+        "A group that starts with a leader, with CheckQuorum: a server that recently heard from the leader "
+        "ignores vote requests."
+    ),
+    build=_with_initial_leader(CheckQuorum),
     protocol=CheckQuorum,
 )
 
 TIMELY = evolve(
     RETURN,
     name="article-heartbeats",
-    sentence="A group with a leader whose heartbeats arrive in time, except where a link is cut.",
+    sentence="A group with a leader whose heartbeats arrive on time unless a link is cut.",
     parameters=with_defaults(RETURN.parameters, cuts=0),
-    properties=(*RETURN.properties, *STATED),
+    properties=(*RETURN.properties, *ARTICLE_PROPERTIES),
     hunts=(),
 )
 
 TIMELY_PREVOTE = evolve(
     TIMELY,
     name="article-heartbeats-prevote",
-    sentence="The same with PreVote and CheckQuorum: whoever was cut off asks before it stands.",
+    sentence=(
+        "Timely heartbeats with PreVote and CheckQuorum: a partitioned server requests pre-votes before it "
+        "becomes a candidate."
+    ),
     build=returning(PreVote),
     protocol=PreVote,
     objection=object_to_opening(returning(PreVote), object_to_prevote),
@@ -106,18 +115,18 @@ TIMELY_PREVOTE = evolve(
 
 
 def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-    """Build a group in which some lose in a crash what was not on their disks yet.
+    """Build a group in which leaders or followers lose unsynced log entries when they crash.
 
-    Who leads when it crashes had counted its own log, and who does not had confirmed it.
+    This models a leader that counts its own copy, or a follower that acknowledges an entry, before fsync.
     """
-    given = dict(parameters)
-    loses = {True: given.pop("leader-loses"), False: given.pop("follower-loses")}
-    bounds = bounds_of(given)
-    system, hasty = raft_group(bounds, protocol or Raft), raft_group(bounds, AckBeforeFsync)
+    values = dict(parameters)
+    loses = {True: values.pop("leader-loses"), False: values.pop("follower-loses")}
+    bounds = bounds_of(values)
+    system, without_fsync = raft_group(bounds, protocol or Raft), raft_group(bounds, AckBeforeFsync)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         is_lost = isinstance(event, Crash) and isinstance(local, Server) and loses[local.leads()]
-        return (hasty if is_lost else system).react(process, local, event)
+        return (without_fsync if is_lost else system).react(process, local, event)
 
     return evolve(system, react=react)
 
@@ -125,11 +134,11 @@ def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> Sys
 UNSYNCED = evolve(
     GROUP,
     name="article-unsynced",
-    sentence="Servers crash, and some had counted or confirmed what was not on their disks yet.",
+    sentence="Servers crash after counting or acknowledging entries that are not yet on disk.",
     parameters=(
         *with_defaults(RAFT_PARAMETERS, requests=1, crashes=1),
-        Parameter("leader-loses", "1: who leads loses its log in a crash", 0, most=1),
-        Parameter("follower-loses", "1: who does not lead loses its log in a crash", 0, most=1),
+        Parameter("leader-loses", "1: a leader loses its log when it crashes", 0, most=1),
+        Parameter("follower-loses", "1: a non-leader loses its log when it crashes", 0, most=1),
     ),
     build=unsynced,
 )

@@ -1,4 +1,7 @@
-"""Rules that are no mistakes of the zoo: claims and questions ask what comes of them."""
+"""Protocol variants for what-if checks: literal readings of the article, and operator interventions.
+
+They are not part of the mutation test suite. Traces store this module's path, so it must not move.
+"""
 
 from collections.abc import Sequence
 
@@ -19,21 +22,21 @@ class MajorityOfFollowers(Raft):
 
 
 class HostNetwork:
-    """What is so where every pod has hostNetwork: its address is that of its node."""
+    """Every pod uses hostNetwork and shares its node's address."""
 
     def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:  # noqa: ARG002  # none is taken
         return (Address(node),)
 
 
 class WipedDisk(Raft):
-    """A member comes back under its old name with an empty disk."""
+    """A member restarts under its old name with an empty disk."""
 
     def survives_crash(self, durable: Durable) -> Durable:  # noqa: ARG002  # nothing does
         return Durable()
 
 
 class NewClusterOfOne(Kubernetes):
-    """A member that is left leads alone, with what it has."""
+    """A surviving member becomes leader on its own, with only its local data."""
 
     def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:  # noqa: ARG002  # nothing is compared
         return True

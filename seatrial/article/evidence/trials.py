@@ -1,4 +1,4 @@
-"""Trials in time that settle claims: what is measured, and which outcome speaks for a claim."""
+"""Election simulations as evidence, with predicates and formatters for their summary rows."""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -13,16 +13,16 @@ Rows = Sequence[Row]
 
 
 def crashes(
-    sentence: str,
+    description: str,
     holds: Callable[[Rows], bool],
-    measured: Callable[[Rows], str],
+    describe: Callable[[Rows], str],
     *timeouts: tuple[int, int],
     number: int = 200,
-    **more: Any,
+    **settings: Any,
 ) -> Trials:
-    """Let a leader crash, in so many trials with each span of time-outs, in milliseconds."""
-    spans = tuple((low * MS, high * MS) for low, high in timeouts)
-    return Trials(sentence, elections.STUDY, {"timeouts": spans, **more}, number, holds, measured)
+    """Return evidence that simulates `number` leader crashes for each timeout range, given in ms."""
+    ranges = tuple((low * MS, high * MS) for low, high in timeouts)
+    return Trials(description, elections.STUDY, {"timeouts": ranges, **settings}, number, holds, describe)
 
 
 def nobody_leads(rows: Rows) -> bool:
@@ -30,29 +30,30 @@ def nobody_leads(rows: Rows) -> bool:
 
 
 def randomness_decides(rows: Rows) -> bool:
-    without, *random = rows
-    return nobody_leads([without]) and not any(row["without_leader"] for row in random)
+    fixed, *randomized = rows
+    return nobody_leads([fixed]) and not any(row["without_leader"] for row in randomized)
 
 
 def with_leader(rows: Rows) -> str:
-    led = [(row["trials"] - row["without_leader"], row["trials"], row["timeouts"]) for row in rows]
+    counts = [(row["trials"] - row["without_leader"], row["trials"], row["timeouts"]) for row in rows]
     return say(
-        "a leader within 10 s in {}", joined(", ", (say("{} of {} trials with {} ms", *one) for one in led))
+        "a leader within 10 s in {}",
+        joined(", ", (say("{} of {} trials with {} ms", *count) for count in counts)),
     )
 
 
-def _won(row: Row) -> int:
-    """Return in how many trials of a row the server won whose timer ended first."""
+def _first_wins(row: Row) -> int:
+    """Return the number of trials won by the first server to time out."""
     return int(row["first_can_win_and_wins"] + row["first_is_behind_and_wins"])
 
 
 def first_wins_most(rows: Rows) -> bool:
-    return all(_won(row) > max(row["others_win"].values(), default=0) for row in rows)
+    return all(_first_wins(row) > max(row["others_win"].values(), default=0) for row in rows)
 
 
 def longest_log_wins_more(rows: Rows) -> bool:
-    """Return whether n2 does: of the servers that are left, its log is the longest."""
-    return all(row["others_win"].get("n2", 0) > _won(row) for row in rows)
+    """Return whether n2, the survivor with the longest log, beats the first server to time out."""
+    return all(row["others_win"].get("n2", 0) > _first_wins(row) for row in rows)
 
 
 def wins_where_it_can(rows: Rows) -> bool:
@@ -63,16 +64,16 @@ def never_wins_behind(rows: Rows) -> bool:
     return all(row["first_is_behind"] and not row["first_is_behind_and_wins"] for row in rows)
 
 
-def _share(wins: int, of: int) -> str:
-    return say("it won {} of {}, {} %", wins, of, f"{100 * wins / max(of, 1):.0f}")
+def _format_share(wins: int, total: int) -> str:
+    return say("it won {} of {}, {} %", wins, total, f"{100 * wins / max(total, 1):.0f}")
 
 
 def wins(rows: Rows) -> str:
-    """Say how often who was first won, and each other member where another was first."""
+    """Describe how often the first server to time out won, and how often each other server did."""
     (row,) = rows
-    others = (say("{}, where another was first, {}", *one) for one in row["others_win"].items())
-    return joined("; ", (_share(_won(row), row["trials"]), *others))
+    others = (say("{} won {} without timing out first", *count) for count in row["others_win"].items())
+    return joined("; ", (_format_share(_first_wins(row), row["trials"]), *others))
 
 
-def wins_of(which: str) -> Callable[[Rows], str]:
-    return lambda rows: _share(rows[0][f"{which}_and_wins"], rows[0][which])
+def wins_of(condition: str) -> Callable[[Rows], str]:
+    return lambda rows: _format_share(rows[0][f"{condition}_and_wins"], rows[0][condition])

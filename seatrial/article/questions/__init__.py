@@ -1,4 +1,4 @@
-"""The questions of people who run clusters, in the order in which they are listed; a file has those of a subject."""
+"""Cluster operators' questions in display order, with one module per topic."""
 
 import re
 from collections.abc import Sequence
@@ -12,46 +12,46 @@ from seatrial.locale import translated
 
 QUESTIONS: tuple[Question, ...] = stated_in((store, members, cluster), Question)
 
-NO_MATTER = frozenset(
+STOP_WORDS = frozenset(
     {"a", "an", "and", "are", "at", "by", "can", "did", "do", "does", "for", "how", "i", "in", "is", "it"} | {"my", "of", "on", "or", "the", "to", "was", "what", "why", "with"}
 )
-"""Words that say nothing of what is asked."""
+"""Words that keyword search ignores."""
 
 
 def find_question(words: Sequence[str], language: str = "en") -> Question:
-    """Return the question of that name or number, or the only one that has all the words, in either language.
+    """Find a question by name, number or keywords in English or `language`.
 
-    Raises WrongUsage if there is none, or more than one.
+    Raises WrongUsage unless exactly one question matches.
     """
-    by_id = {one.id: one for one in QUESTIONS}
-    asked = " ".join(words).casefold()
-    if asked in by_id:
-        return by_id[asked]
-    if asked.isdecimal():
-        if not 1 <= int(asked) <= len(QUESTIONS):
-            raise WrongUsage(f"there is no question {asked} (expected a number from 1 to {len(QUESTIONS)})")
-        return QUESTIONS[int(asked) - 1]
-    sought = [word for word in re.findall(r"[\w-]+", asked) if word not in NO_MATTER]
-    found = [one for one in QUESTIONS if sought and all(_has(_text(one, language), word) for word in sought)]
-    if len(found) == 1:
-        return found[0]
-    if found:
-        named = ", ".join(one.id for one in found)
-        raise WrongUsage(f"{len(found)} questions have {' and '.join(sought)} (expected one of {named})")
-    meant = get_close_matches(asked, by_id, n=1, cutoff=0.8)
-    more = f"; did you mean {meant[0]}?" if meant else f": `seatrial ask` lists all {len(QUESTIONS)}"
-    raise WrongUsage(f"there is no question on {asked!r}{more}")
+    by_id = {question.id: question for question in QUESTIONS}
+    query = " ".join(words).casefold()
+    if query in by_id:
+        return by_id[query]
+    if query.isdecimal():
+        if not 1 <= int(query) <= len(QUESTIONS):
+            raise WrongUsage(f"there is no question {query}. Choose a number from 1 to {len(QUESTIONS)}.")
+        return QUESTIONS[int(query) - 1]
+    keywords = [word for word in re.findall(r"[\w-]+", query) if word not in STOP_WORDS]
+    matches = [question for question in QUESTIONS if keywords and all(_matches(_search_text(question, language), word) for word in keywords)]
+    if len(matches) == 1:
+        return matches[0]
+    if matches:
+        names = ", ".join(question.id for question in matches)
+        raise WrongUsage(f"{len(matches)} questions match {' and '.join(keywords)}. Choose one of {names}.")
+    suggestions = get_close_matches(query, by_id, n=1, cutoff=0.8)
+    hint = f"; did you mean {suggestions[0]}?" if suggestions else f": `seatrial ask` lists all {len(QUESTIONS)}"
+    raise WrongUsage(f"no question matches {query!r}{hint}")
 
 
-def _has(text: str, word: str) -> bool:
-    """Return whether a text has a word, or one that begins with it; a short one only as it is."""
+def _matches(text: str, word: str) -> bool:
+    """Return whether a keyword is a prefix of a word in the text. Short keywords must match exactly."""
     if not word.isascii():  # Chinese has no spaces
         return word in text
     is_short = len(word) < 4
-    begun = re.escape(word if is_short else word.removesuffix("s"))
-    return re.search(rf"(?<![a-z0-9]){begun}{'(?![a-z0-9])' if is_short else ''}", text) is not None
+    prefix = re.escape(word if is_short else word.removesuffix("s"))
+    return re.search(rf"(?<![a-z0-9]){prefix}{'(?![a-z0-9])' if is_short else ''}", text) is not None
 
 
-def _text(question: Question, language: str) -> str:
-    """Return where words of a question are looked for: its name and its text in English and in the language."""
+def _search_text(question: Question, language: str) -> str:
+    """Return the searchable text of a question: its name, its English text and its translation."""
     return f"{question.id} {question.question} {translated(question.question, language)}".casefold()

@@ -1,11 +1,10 @@
-"""Questions on the cluster around etcd: what survives, what is replaced, and whom to trust."""
+"""Operators' questions about Kubernetes failures, recovery and credentials."""
 
 from seatrial.article.claim import always, never, some_run
 from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.mutants import control, node
-from seatrial.model.kubernetes.mutants import store as mistakes
-from seatrial.properties.kubernetes import access, liveness, pods, store, traffic
-from seatrial.properties.kubernetes import reachability as reached
+from seatrial.model.kubernetes.mutants import store as store_mutants
+from seatrial.properties.kubernetes import access, liveness, pods, reachability, store, traffic
 from seatrial.properties.kubernetes import scenarios as clusters
 from seatrial.properties.kubernetes.store_scenarios import INTRUDER, RESTORE
 
@@ -14,29 +13,29 @@ RESTORED_SNAPSHOT = Question(
     "I restored etcd from a snapshot. What is lost, and what must I restart?",
     short=(
         line(
-            "All that was written after the snapshot is lost, though it had been acknowledged.",
-            "Nothing that was acknowledged is lost.",
+            "Every write made after the snapshot is lost, even if it was acknowledged.",
+            "No acknowledged write is lost.",
             some_run(RESTORE, store.restore_loses_write),
             always(RESTORE, store.restore_is_exact),
         ),
         line(
-            "Stop every apiserver and whatever watches through it, kubelets, too, before you restore, and start them afterwards.",
+            "Before you restore, stop every apiserver and all clients that watch through it, including kubelets. Start them again afterwards.",
             "Nothing needs a restart.",
-            some_run(RESTORE, store.cache_misses_nothing, protocol=mistakes.RestoreUnderApiservers),
+            some_run(RESTORE, store.cache_misses_nothing, protocol=store_mutants.RestoreUnderApiservers),
             always(RESTORE, store.cache_misses_nothing),
         ),
     ),
     more=(
         line(
-            "The revision goes back: whoever runs on has seen later ones, and ignores what is new.",
-            "The revision does not go back.",
+            "The revision decreases, so a watcher that keeps running has already seen higher revisions and ignores new events.",
+            "The revision does not decrease.",
             some_run(RESTORE, store.revision_rewinds),
             always(RESTORE, store.nobody_waits_for_the_past),
         ),
     ),
     beyond=(
-        "what `etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted` does: the revision goes on from a later one, and whoever watches has to list anew. "
-        "Restore with it wherever Kubernetes uses the store."
+        "`etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted`, which advances the revision and forces watchers to list again. Use these options whenever "
+        "etcd backs Kubernetes."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/107457", "https://github.com/etcd-io/etcd/issues/16028"),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
@@ -44,27 +43,27 @@ RESTORED_SNAPSHOT = Question(
 
 LEAKED_CERTIFICATE = Question(
     "leaked-certificate",
-    "The certificate of a kubelet leaked. What can somebody do with it?",
+    "A kubelet's certificate leaked. What can somebody do with it?",
     short=(
         line(
-            "Report anything about the pods of that node, and be believed.",
-            "Nothing: every request with it is refused.",
+            "They can report any status for that node's pods, and it is accepted.",
+            "Nothing: every request that uses it is rejected.",
             some_run(INTRUDER, access.request_allowed),
         ),
         line(
-            "Changes to the pods of other nodes are refused, if the plug-in NodeRestriction is on.",
-            "Changes to the pods of other nodes are allowed, too.",
+            "Changes to other nodes' pods are rejected if the NodeRestriction plugin is enabled.",
+            "Changes to other nodes' pods are also allowed.",
             always(INTRUDER, access.unauthorised_is_refused),
             always(INTRUDER, access.address_of_own_node),
         ),
     ),
     documented=(
-        "with the certificate one also gets a token of every service account that has a pod on that node, and reads the secrets of these pods: if "
-        "one account is cluster-admin, so is the thief."
+        "the certificate also gives access to the secrets of that node's pods and to a token for each of their service accounts. If one account is cluster-admin, so is the "
+        "attacker."
     ),
     beyond=(
-        "what to do. Kubernetes cannot revoke a certificate, so replace the authority (CA) that signed it. Delete the pods of that node, which ends their tokens, and "
-        "change all secrets that they used. Before Kubernetes 1.34 the thief may also read the pods of other nodes."
+        "remediation. Kubernetes cannot revoke a certificate, so replace the CA that signed it. Delete that node's pods, which invalidates their tokens, and rotate all "
+        "secrets that they used. Before Kubernetes 1.34 the attacker can also read other nodes' pods."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/18982",),
     pages=(
@@ -75,75 +74,75 @@ LEAKED_CERTIFICATE = Question(
 
 OLD_CACHE = Question(
     "old-cache",
-    "The cache of an apiserver is old. What can go wrong?",
+    "An apiserver's cache is stale. What can go wrong?",
     short=(
         line(
-            "A kubelet that restarts and believes it can start a pod that has been moved: then the pod runs twice.",
-            "Nothing: no pod runs twice, even if a kubelet believes it.",
+            "A kubelet that restarts and trusts the cache can start a pod that has moved, so the pod runs twice.",
+            "Nothing: no pod runs twice, even if a kubelet trusts the cache.",
             some_run(clusters.STATEFUL, pods.at_most_one, protocol=node.TrustCacheAfterRestart),
         ),
         line(
-            "An update that names the resourceVersion on which it is based is safe: if that is old, it is refused.",
-            "Updates are at risk, too: one that is based on an old state overwrites a later one.",
+            "An update that specifies a resourceVersion is safe, because it is rejected if that version is stale.",
+            "Updates are also at risk: one based on stale state overwrites a later one.",
             always(clusters.LEADERS, store.no_update_is_lost, nodes=1, pods=1, revisions=5),
         ),
     ),
-    beyond="writes that name no resourceVersion: a patch, a deletion or an update without one is done, whatever has changed meanwhile.",
+    beyond="writes without a resourceVersion. Such a patch, deletion or update is applied regardless of concurrent changes.",
     sources=("https://github.com/kubernetes/kubernetes/issues/59848",),
     pages=("https://kubernetes.io/docs/reference/using-api/api-concepts/",),
 )
 
 NO_CONTROL_PLANE = Question(
     "no-control-plane",
-    "The whole control plane is gone. What goes on, and for how long is that fine?",
+    "The whole control plane is gone. What keeps working, and for how long is that fine?",
     short=(
         line(
-            "What runs goes on, and a container that fails is restarted by its kubelet.",
-            "What runs does not simply go on.",
+            "Running pods keep running, and the kubelet restarts failed containers.",
+            "Running pods do not always keep running.",
             always(clusters.NO_CONTROL_PLANE, pods.silence_stops_nothing),
             always(clusters.NO_CONTROL_PLANE, liveness.failed_containers_are_restarted),
         ),
         line(
-            "That is fine until you lose a pod or a node, or want to change something: no pod is replaced, and no new one is placed.",
+            "That is fine until you lose a pod or a node or need to make a change, because no pod is replaced or scheduled.",
             "Even lost pods are replaced.",
-            never(clusters.NO_CONTROL_PLANE, reached.pod_replaced),
-            never(clusters.NO_CONTROL_PLANE, reached.pod_bound),
+            never(clusters.NO_CONTROL_PLANE, reachability.pod_replaced),
+            never(clusters.NO_CONTROL_PLANE, reachability.pod_bound),
         ),
     ),
     more=(
         line(
-            "Services keep the addresses that they had, also of pods that have ended since.",
-            "Services lead to no pod that has ended.",
+            "Services keep their old endpoints, including those of pods that have since terminated.",
+            "Services never route to a terminated pod.",
             some_run(clusters.PROXY, traffic.dead_backend_kept),
         ),
     ),
-    beyond="time. Certificates and tokens expire, and nobody renews them: that sets the limit where nothing fails.",
+    beyond="time. Certificates and tokens expire without being renewed, which sets a limit even if nothing fails.",
 )
 
 STATEFUL_POD = Question(
     "stateful-pod",
-    "A node is dead, and the pod of a StatefulSet on it is not replaced. Why?",
+    "A node is dead, and its StatefulSet pod is not replaced. Why?",
     short=(
         line(
-            "Nobody can tell a dead node from one that is only cut off, and there the pod would run twice.",
+            "A dead node is indistinguishable from a partitioned one, and replacing a partitioned node's pod would run it twice.",
             "There is no reason: the pod would not run twice.",
             some_run(clusters.STATEFUL_SILENT, pods.at_most_one, protocol=control.EvictByForce),
         ),
         line(
-            "So it is replaced only when the node has returned, or when you say that the node is gone.",
+            "The pod is therefore replaced only when the node returns or you declare it gone.",
             "It is replaced after a while, even if the node does not return.",
-            never(clusters.STATEFUL_DEAD, reached.pod_replaced),
-            some_run(clusters.STATEFUL_DEAD, reached.pod_replaced, returns=1),
+            never(clusters.STATEFUL_DEAD, reachability.pod_replaced),
+            some_run(clusters.STATEFUL_DEAD, reachability.pod_replaced, returns=1),
         ),
         line(
-            "Before you say so, make sure that the node is really off: else the pod runs twice.",
-            "You can say so at any time: the pod does not run twice.",
+            "Make sure that the node is really off first, or the pod will run twice.",
+            "You can do so at any time: the pod does not run twice.",
             some_run(clusters.STATEFUL_SILENT, pods.at_most_one, protocol=control.EvictByForce),
         ),
     ),
     documented=(
-        "to say so, delete the Node object, or give the node the taint `node.kubernetes.io/out-of-service` (since Kubernetes 1.28); delete the pod by force only if "
-        "neither is possible."
+        "to declare a node gone, delete the Node object or add the taint `node.kubernetes.io/out-of-service` (since Kubernetes 1.28). Force-delete the pod only if neither "
+        "is possible."
     ),
     pages=(
         "https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/",
@@ -160,19 +159,19 @@ DEAD_APISERVER = Question(
     "One apiserver behind the load balancer died, and clients hang, though others are up. Why?",
     short=(
         line(
-            "One cause is a load balancer that does not check their health: it goes on sending requests to the dead one.",
-            "It is not for the load balancer: without health checks, too, a retry is answered.",
+            "One cause is a load balancer without health checks, which keeps sending requests to the dead apiserver.",
+            "The load balancer is not the cause: a retry succeeds even without health checks.",
             some_run(clusters.BALANCER_UNCHECKED, traffic.stuck_on_dead_apiserver),
             never(clusters.BALANCER_UNCHECKED, traffic.retry_succeeds),
         ),
         line(
-            "With health checks, whoever asks again is answered.",
+            "With health checks, a retry succeeds.",
             "Health checks do not help.",
             some_run(clusters.BALANCER, traffic.retry_succeeds),
             always(clusters.BALANCER, traffic.forwards_to_the_living),
         ),
     ),
-    beyond="another cause. A client with an old TCP connection to the dead apiserver may wait on it for about 15 minutes, until the system gives it up.",
+    beyond="stale TCP connections. A client connected to the dead apiserver may wait about 15 minutes, until the operating system drops the connection.",
     sources=("https://github.com/kubernetes/kubernetes/issues/44557", "https://github.com/kubernetes/kubernetes/issues/48638"),
 )
 
@@ -186,17 +185,17 @@ TWO_LEADERS = Question(
             always(clusters.SCHEDULERS, pods.bound_once, revisions=6),
         ),
         line(
-            "But together they can bind more pods to a node than it has room for: its kubelet refuses what is too much.",
-            "Nor do they bind more pods to a node than it has room for.",
-            some_run(clusters.SCHEDULERS, reached.node_overbooked),
+            "Together, however, they can bind more pods to a node than it has capacity for. Its kubelet rejects the excess.",
+            "Nor do they exceed a node's capacity.",
+            some_run(clusters.SCHEDULERS, reachability.node_overbooked),
         ),
     ),
-    documented="two controller managers may each make the same missing pods, or order the same disk from a cloud: nothing keeps two leaders from doing that twice.",
+    documented="two controller managers may both create the same missing pods or provision the same cloud disk. Nothing prevents such duplicates.",
     more=(
         line(
-            "It happens when one of them is slow, and does not notice that its lease has expired.",
-            "And it does not happen, if both elect the leader by a lease.",
-            some_run(clusters.LEADERS, reached.two_component_leaders),
+            "This happens when one of them is slow and does not notice that its lease has expired.",
+            "This cannot happen if both use a lease for leader election.",
+            some_run(clusters.LEADERS, reachability.two_component_leaders),
         ),
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/89466",),
@@ -205,20 +204,20 @@ TWO_LEADERS = Question(
 
 SILENT_NODES = Question(
     "silent-nodes",
-    "The control plane hears none of its nodes. Will it evict all pods?",
+    "The control plane hears from none of its nodes. Will it evict all pods?",
     short=(
         line(
-            "No: if every node is silent, it takes itself for the one that is cut off, and evicts nothing.",
-            "Yes: it evicts pods, although it may be cut off itself.",
+            "No. If every node is silent, the control plane assumes that it is itself partitioned and evicts nothing.",
+            "Yes. It evicts pods even though it may itself be partitioned.",
             always(clusters.ALL_SILENT, pods.nothing_is_evicted),
         ),
         line(
             "If a single node is silent, its pods are replaced elsewhere, though they may still run.",
             "Nor does it replace the pods of a single silent node while they run.",
-            some_run(clusters.SILENT_NODE, reached.evicted_pod_runs_on),
+            some_run(clusters.SILENT_NODE, reachability.evicted_pod_runs_on),
         ),
     ),
-    beyond="readiness. Kubernetes marks the pods of silent nodes as not ready, so services can lose all their addresses, though no pod is evicted.",
+    beyond="readiness. Kubernetes marks the pods of silent nodes as not ready, so Services can lose all their endpoints even though no pod is evicted.",
     sources=(
         "https://github.com/kubernetes/kubernetes/issues/24597",
         "https://github.com/kubernetes/kubernetes/issues/105617",
@@ -230,19 +229,18 @@ DEAD_BACKEND = Question(
     "A service still sends connections to a pod that is gone. Why?",
     short=(
         line(
-            "One cause is a kube-proxy that is cut off from the apiservers: it keeps the rules that it had.",
-            "It is not for a kube-proxy that is cut off.",
+            "One cause is a kube-proxy that cannot reach the apiservers and keeps its old rules.",
+            "A disconnected kube-proxy is not the cause.",
             some_run(clusters.PROXY, traffic.dead_backend_kept),
         ),
         line(
-            "Connected again, it drops them.",
-            "Even connected again, it may keep them for ever.",
+            "It drops them once it reconnects.",
+            "It may keep them forever, even after it reconnects.",
             always(clusters.PROXY, liveness.dead_backends_are_dropped, requests=1),
         ),
     ),
     beyond=(
-        "other causes. From the end of a pod to the new rules on all nodes it always takes some seconds. And a connection that the kernel tracks (conntrack) may "
-        "still go to the old address."
+        "other causes. After a pod terminates, new rules take a few seconds to reach all nodes. A connection tracked by the kernel (conntrack) may also keep using the old address."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/67875",),
 )
@@ -252,14 +250,14 @@ TOO_MANY_PODS = Question(
     "A ReplicaSet made more pods than it should have. Why?",
     short=(
         line(
-            "One cause is an old view of the pods: it did not see those that it had just made, no longer waited for them, and made others.",
-            "It is not for an old view of the pods.",
+            "One cause is a stale cache: the controller did not see the pods it had just created, stopped waiting for them and created more.",
+            "A stale cache is not the cause.",
             some_run(clusters.SILENT_NODE, pods.never_more_than_wanted, protocol=control.ForgetExpected),
         ),
         line(
-            "It deletes what is too much as soon as it sees it, and a waiting pod before one that runs.",
-            "And it may delete a pod that runs while another one waits.",
-            some_run(clusters.SURPLUS, reached.surplus_removed),
+            "It deletes surplus pods as soon as it sees them, pending pods before running ones.",
+            "It may also delete a running pod while another is pending.",
+            some_run(clusters.SURPLUS, reachability.surplus_removed),
             always(clusters.SURPLUS, pods.waiting_goes_before_running),
         ),
     ),
@@ -268,17 +266,17 @@ TOO_MANY_PODS = Question(
 
 FIRST_ENDPOINT = Question(
     "first-endpoint",
-    "The first member of etcd in the list of an apiserver is dead. Do the others suffice?",
+    "The first etcd member in an apiserver's endpoint list is dead. Do the others suffice?",
     short=(
         line(
-            "Yes: an apiserver that tries all of its list goes on.",
-            "No: the apiserver stops with the first of its list.",
+            "Yes. An apiserver that tries all its endpoints keeps working.",
+            "No. The apiserver fails when its first endpoint does.",
             always(clusters.TOPOLOGY, liveness.the_pod_runs, control_planes=1, members=3, dead="db1"),
         ),
         line(
-            "One that uses only the first, as kube-apiserver 1.13 did, can do nothing while that is dead.",
-            "Even one that uses only the first goes on.",
-            some_run(clusters.TOPOLOGY, liveness.the_pod_runs, protocol=mistakes.FirstEndpointOnly, control_planes=1, members=3, dead="db1"),
+            "One that uses only the first, as kube-apiserver 1.13 did, cannot work while that member is down.",
+            "Even one that uses only the first keeps working.",
+            some_run(clusters.TOPOLOGY, liveness.the_pod_runs, protocol=store_mutants.FirstEndpointOnly, control_planes=1, members=3, dead="db1"),
         ),
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/72102",),

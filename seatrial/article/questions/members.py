@@ -1,4 +1,4 @@
-"""Questions on members of etcd that come, go, fail and return."""
+"""Operators' questions about adding, removing and recovering etcd members."""
 
 from seatrial.article.claim import Figures, never, some_run
 from seatrial.article.evidence.readings import NewClusterOfOne, WipedDisk
@@ -17,20 +17,20 @@ from seatrial.properties.raft.scenarios import CHANGE, RAFT, RETURN, RETURN_PREV
 STEPS = (
     ("three members", 3, 3),
     ("the fourth is a learner", 3, 3),
-    ("the fourth has caught up, and is a voter", 4, 4),
+    ("the fourth has caught up and is a voter", 4, 4),
     ("the fifth is a learner", 4, 4),
-    ("the fifth has caught up, and is a voter", 5, 5),
+    ("the fifth has caught up and is a voter", 5, 5),
     ("or: the fourth is a voter before it has started", 4, 3),
-    ("or: both are, before either has started", 5, 3),
+    ("or: both are voters before either has started", 5, 3),
 )
 """Each step from three members to five, with the number of voters and how many of them are up."""
 
 
-def _way(_: type | None) -> tuple[Row, ...]:
+def _growth_rows(_: type | None) -> tuple[Row, ...]:
     return tuple({"step": step, "voters": voters, "needed": majority(voters), "spare": up - majority(voters)} for step, voters, up in STEPS)
 
 
-WAY = Figures(
+GROWTH_TABLE = Figures(
     "From three members to five: how many may fail at each step",
     {
         "step": lambda row: row["step"],
@@ -38,41 +38,41 @@ WAY = Figures(
         "must be up": lambda row: str(row["needed"]),
         "may fail": lambda row: str(row["spare"]),
     },
-    _way,
+    _growth_rows,
 )
 
 THREE_TO_FIVE = Question(
     "three-to-five-members",
-    "How do I go from three members of etcd to five? In which order, and what if one fails on the way?",
+    "How do I go from three etcd members to five? In which order, and what if one fails along the way?",
     short=(
         line(
-            "Add one as a learner, make it a voter when it has caught up, and only then add the next.",
-            "Do not do it one by one with learners: it does not help.",
+            "Add one member as a learner, promote it to voter when it has caught up, and only then add the next.",
+            "Adding learners one at a time does not help.",
             some_run(CHANGE, committed, servers=4, members=3, changes=0, learners=0, down=2),
             some_run(PROGRESS, committed, servers=4, down=1),
         ),
         line(
-            "In this order any one member may fail on the way, and writes go on.",
-            "Even in this order writes stop if a member fails on the way.",
+            "In this order, writes continue if any one member fails during the change.",
+            "Even in this order, writes stop if a member fails during the change.",
             some_run(CHANGE, committed, servers=4, members=3, changes=0, learners=0, down=2),
             some_run(PROGRESS, committed, servers=4, down=1),
         ),
     ),
     more=(
         line(
-            "A member that is added as a voter counts before it has started: if then one of the three fails, nobody can write.",
+            "A member added as a voter raises the quorum before it starts. If one of the original three then fails, writes stop.",
             "A voter that has not started does no harm, even if one of the three fails.",
             never(PROGRESS, committed, servers=4, down=2),
         ),
         line(
-            "Raft can change from any members to any others at once, with a majority of both sides up.",
+            "Raft can switch between any two configurations at once if a majority of each is up.",
             "Raft cannot change all members at once.",
             some_run(REPLACED, changed, target="n3,n4,n5"),
             never(REPLACED, changed, target="n3,n4,n5", dead="n4,n5"),
         ),
     ),
-    beyond="how long a new member takes to catch up. And etcd changes one member at a time, though its Raft library could do more.",
-    figures=(WAY,),
+    beyond="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
+    figures=(GROWTH_TABLE,),
 )
 
 SECOND_MEMBER = Question(
@@ -80,30 +80,30 @@ SECOND_MEMBER = Question(
     "I added a second member to my only one, and now nothing can be written. Why?",
     short=(
         line(
-            "From then on both are needed, and the second has not started yet.",
-            "It is not for the second member: one of two is enough.",
+            "A quorum now needs both members, and the second has not started yet.",
+            "The second member is not the cause: one of two is enough.",
             never(PROGRESS, committed, servers=2, down=1),
         ),
         line(
-            "Start it, and writes go on.",
+            "Start it, and writes resume.",
             "Even with both up, nothing can be written.",
             some_run(PROGRESS, committed, servers=2),
         ),
     ),
     more=(
         line(
-            "Do not stop at two: {} of two may fail, and {} of three.",
-            "By these rules a third member does not help: {} of two may fail, and {} of three.",
+            "Do not stop at two members: two tolerate {} failures, and three tolerate {}.",
+            "Under these rules a third member does not help: two tolerate {} failures, and three tolerate {}.",
             some_run(PROGRESS, committed, servers=3, down=1),
             filled=lambda: (tolerated(2), tolerated(3)),
         ),
         line(
-            "If the second cannot start, it cannot be removed either: that would have to be committed, too.",
+            "If the second member cannot start, it cannot be removed either, because the removal must be committed.",
             "If the second cannot start, simply remove it.",
             never(PROGRESS, committed, servers=2, down=1),
         ),
     ),
-    beyond="to get out of that, start the first one with `--force-new-cluster`. It keeps its data, and is a cluster of one again.",
+    beyond="to recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
     pages=("https://etcd.io/docs/latest/op-guide/runtime-configuration/",),
     sources=("https://github.com/etcd-io/etcd/issues/7820", "https://github.com/etcd-io/etcd/issues/3505"),
 )
@@ -113,8 +113,8 @@ DEAD_MEMBER = Question(
     "One of three members is dead for good, and etcd refuses to add another. Why?",
     short=(
         line(
-            "With another there would be four members, of which {} must be up, and until the new one has started only two are.",
-            "It has no reason to: with another there would be four members, of which {} must be up, and two are enough.",
+            "Adding one would make four members with a quorum of {}, and only two are up until the new one starts.",
+            "It has no reason to refuse: four members have a quorum of {}, and two are enough.",
             never(REPLACED_ONE, changed, target="n1,n2,n3,n4", dead="n3,n4"),
             filled=lambda: (majority(4),),
         ),
@@ -130,28 +130,28 @@ DEAD_MEMBER = Question(
 
 LOST_QUORUM = Question(
     "lost-quorum",
-    "Two of three members of etcd are gone for good, and there is no leader. What now?",
+    "Two of three etcd members are gone for good, and there is no leader. What now?",
     short=(
         line(
-            "Nobody can write, and the two cannot be removed either, as that would have to be committed, too.",
-            "The one that is left can still write.",
+            "Writes are impossible, and the two cannot be removed either, because the removal must be committed.",
+            "The surviving member can still commit writes.",
             never(PROGRESS, committed, servers=3, down=2),
             never(REPLACED_ONE, changed, target="n1,n2", dead="n2,n3"),
         ),
         line(
-            "Make a new cluster out of the member that is left: what that had not received is lost, though it may have been acknowledged.",
-            "Make a new cluster out of the member that is left: nothing that was acknowledged is lost.",
+            "Create a new cluster from the surviving member. Writes that it had not received are lost, even if they were acknowledged.",
+            "Create a new cluster from the surviving member. No acknowledged write is lost.",
             some_run(WRITES, acknowledged_survives, protocol=NewClusterOfOne),
         ),
         line(
             "Then add others, one at a time.",
-            "It can take in no others.",
+            "No members can be added to it.",
             some_run(REPLACED_ONE, changed, servers=2, members=1, target="n1,n2"),
         ),
     ),
     documented=(
-        "to do so, stop the apiservers, save a snapshot of the member that is left (`etcdctl snapshot save`), and restore it as a new cluster "
-        "(`etcdutl snapshot restore`); or start that member once with `--force-new-cluster`. With an older snapshot you lose more."
+        "to do so, stop the apiservers, save a snapshot of the surviving member (`etcdctl snapshot save`) and restore it as a new cluster (`etcdutl snapshot restore`), or "
+        "start that member once with `--force-new-cluster`. An older snapshot loses more data."
     ),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
 )
@@ -161,8 +161,8 @@ WIPED_DISK = Question(
     "The disk of one member was wiped. Can I just start it again?",
     short=(
         line(
-            "No: it has forgotten what it had confirmed, and an acknowledged write can be lost.",
-            "Yes: nothing is lost by that.",
+            "No. It has lost the entries that it confirmed, so an acknowledged write can be lost.",
+            "Yes. No data is lost.",
             some_run(RAFT, safety.leader_completeness, protocol=WipedDisk, terms=2, entries=1, requests=1, crashes=1),
         ),
         line(
@@ -174,7 +174,7 @@ WIPED_DISK = Question(
     ),
     more=(
         line(
-            "It has forgotten for whom it voted, too: so two elections can be won in one term.",
+            "It has also lost the record of its vote, so two elections can be won in one term.",
             "Its lost vote does no harm: no two elections are won in one term.",
             some_run(RAFT, safety.election_safety, protocol=WipedDisk, terms=1, entries=0, requests=0, in_flight=None, crashes=1),
         ),
@@ -187,12 +187,12 @@ RETURNING_MEMBER = Question(
     "A member was cut off for a while. It came back, and the leader changed. Why?",
     short=(
         line(
-            "While it was alone it stood for election again and again, and the leader gives way to the later term that it brings.",
-            "It is not for the member that came back: no leader gives way to it.",
+            "While isolated, it kept starting elections. When it returns with a higher term, the leader steps down.",
+            "The returning member is not the cause: it never makes a leader step down.",
             some_run(RETURN, pre_vote.leader_unseated),
         ),
         line(
-            "With PreVote, the default of etcd since 3.5, this does not happen.",
+            "PreVote, the default since etcd 3.5, prevents this.",
             "PreVote does not prevent it.",
             never(RETURN_PREVOTE, pre_vote.leader_unseated),
         ),

@@ -1,4 +1,4 @@
-"""Questions on the members of etcd: where to put them, how many there should be, and what a write or a read means."""
+"""Operators' questions about etcd placement, cluster size, and read and write guarantees."""
 
 from itertools import count
 
@@ -10,8 +10,7 @@ from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.topology import external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes import liveness as kubernetes
-from seatrial.properties.kubernetes import reachability as reached
-from seatrial.properties.kubernetes import store
+from seatrial.properties.kubernetes import reachability, store
 from seatrial.properties.kubernetes.scenarios import TOPOLOGY
 from seatrial.properties.kubernetes.store_scenarios import DEPOSED, RETRY
 from seatrial.properties.lemmas import quorum, topology
@@ -20,37 +19,37 @@ from seatrial.properties.raft import reachability as raft
 from seatrial.properties.raft.liveness_scenarios import PARTIAL, PARTIAL_PREVOTE
 from seatrial.properties.raft.operations import PARTED, PARTED_CHECK_QUORUM
 
-committed, waits = raft.entry_committed, liveness.what_a_leader_takes_is_committed
+committed, eventually_committed = raft.entry_committed, liveness.what_a_leader_takes_is_committed
 
 TWO_DATACENTRES = Question(
     "two-datacentres",
-    "Five members of etcd are in two datacentres, three and two, and the link between them is cut. Who can write? And if the three then lose one?",
+    "Five etcd members are split three and two across two datacentres, and the link between them is cut. Who can write? What if the three then lose one?",
     short=(
         line(
             "The side with three can write, wherever the leader was.",
             "Not even the side with three can always write.",
             some_run(PARTED, committed, split="3+2", clients=1),
-            always(PARTED, waits, split="3+2", clients=1),
+            always(PARTED, eventually_committed, split="3+2", clients=1),
             some_run(PARTED, committed, split="2+3", clients=2),
-            always(PARTED, waits, split="2+3", clients=2),
+            always(PARTED, eventually_committed, split="2+3", clients=2),
         ),
         line(
             "The side with two cannot.",
-            "The side with two can write, too: the two sides may store different things.",
+            "The side with two can also write, so the two sides may diverge.",
             never(PARTED, committed, split="3+2", clients=2),
             never(PARTED, committed, split="2+3", clients=1),
         ),
         line(
-            "If one of the three then dies, nobody can write until it returns or the link does.",
-            "If one of the three then dies, there is still a side that can write.",
+            "If one of the three then fails, neither side can write until that member or the link recovers.",
+            "If one of the three then fails, one side can still write.",
             never(PARTED, committed, split="3+2", clients=1, dead="n3"),
             never(PARTED, committed, split="3+2", clients=2, dead="n3"),
         ),
     ),
     more=(
         line(
-            "An old leader on the side with two still takes writes for about one election time-out, acknowledges none, and steps down (CheckQuorum).",
-            "An old leader on the side with two leads on.",
+            "An old leader on the side with two accepts writes for about one election timeout, acknowledges none, and steps down (CheckQuorum).",
+            "An old leader on the side with two remains leader.",
             some_run(PARTED_CHECK_QUORUM, raft.leader_gives_up, split="2+3", clients=1),
             never(PARTED_CHECK_QUORUM, committed, split="2+3", clients=1),
         ),
@@ -60,19 +59,22 @@ TWO_DATACENTRES = Question(
 
 THREE_DATACENTRES = Question(
     "three-datacentres",
-    "A cluster is stretched over two or three datacentres, and one fails. Does etcd go on, and what does an arbiter bring?",
+    "A cluster is stretched over two or three datacentres, and one fails. Does etcd keep working, and does an arbiter help?",
     short=(
         line(
             "With two datacentres, the loss of the larger one stops all writes, however many members there are.",
-            "With two datacentres, writes go on even if the larger one is lost.",
+            "With two datacentres, writes continue even if the larger one is lost.",
             never(PARTED, committed, split="3+2", dead="n1,n2,n3", clients=2),
             quorum.majorities_intersect,
         ),
         line(
-            "One member in a third place, an arbiter, lets writes go on after the loss of any one place, if no place has half of the members or more: 2+2+1, say, not 3+1+1.",
-            "One member in a third place does not let writes go on after the loss of any one place, not even with 2+2+1.",
+            (
+                "An arbiter, a single member at a third site, lets writes continue after the loss of any one site, provided that every site has fewer than half of the members: "
+                "for example 2+2+1, but not 3+1+1."
+            ),
+            "A member at a third site does not let writes continue after the loss of any one site, even with 2+2+1.",
             some_run(PARTED, committed, split="2+3", dead="n1,n2", clients=2),
-            always(PARTED, waits, split="2+3", dead="n1,n2", clients=2),
+            always(PARTED, eventually_committed, split="2+3", dead="n1,n2", clients=2),
             some_run(PARTED, committed, split="4+1", dead="n5", clients=1),
             never(PARTED, committed, split="3+2", dead="n1,n2,n3", clients=2),
             never(PARTED, committed, servers=4, split="2+2", dead="n1,n2", clients=2),
@@ -80,22 +82,22 @@ THREE_DATACENTRES = Question(
     ),
     more=(
         line(
-            "If all links between the three places are cut at once, nobody can write.",
-            "Even if all links between the three places are cut, somebody can write.",
+            "If all links between the three sites are cut at once, no site can write.",
+            "Even if all links between the three sites are cut, one site can write.",
             *(never(PARTED, committed, split="2+2+1", clients=part) for part in (1, 2, 3)),
         ),
         line(
-            "If only the link between the two large ones is cut, they can depose each other's leader through the arbiter, again and again.",
-            "If only the link between the two large ones is cut, one leader stays.",
+            "If only the link between the two large sites is cut, they can repeatedly depose each other's leader through the arbiter.",
+            "If only the link between the two large sites is cut, leadership is stable.",
             some_run(PARTIAL, liveness.a_leader_stays),
         ),
         line(
-            "With PreVote and CheckQuorum, as etcd runs by default since 3.5, one leader stays.",
+            "With PreVote and CheckQuorum, the default since etcd 3.5, leadership is stable.",
             "PreVote and CheckQuorum do not help there.",
             always(PARTIAL_PREVOTE, liveness.a_leader_stays),
         ),
     ),
-    beyond="how long messages take between places. A leader waits for the nearest majority, so distance makes every write slower.",
+    beyond="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
 )
 
 TIMED_OUT_WRITE = Question(
@@ -103,27 +105,27 @@ TIMED_OUT_WRITE = Question(
     "A write timed out. Did it happen? Can I retry it?",
     short=(
         line(
-            "Nobody can tell from the time-out: the write may have happened, and it may be lost.",
-            "The time-out tells whether the write has happened.",
+            "A timeout leaves the outcome unknown: the write may have been applied or lost.",
+            "The timeout shows whether the write was applied.",
             some_run(RETRY, store.unknown_write_applied),
             some_run(RETRY, store.unacknowledged_write_lost),
         ),
         line(
-            "To create an object with a name that you have chosen, ask again: it is never made twice.",
-            "Do not simply ask again: an object may be created twice.",
+            "You can safely retry creating an object with a fixed name: it is never created twice.",
+            "Do not simply retry: the object may be created twice.",
             always(RETRY, store.created_once),
         ),
     ),
     more=(
         line(
-            "If the answer is then that it exists already, it may be your own first request that made it.",
-            "A retry is never refused because the first request was done.",
+            "If the retry reports that the object already exists, your first request may have created it.",
+            "A retry is never rejected because the first request succeeded.",
             some_run(RETRY, store.retry_finds_it_done),
         ),
     ),
     beyond=(
-        "objects with `generateName`: a retry makes a second one, under another name. Nor writes without a condition, as a plain put of etcd: repeated late, one may "
-        "overwrite what others wrote meanwhile, so write with the revision that you have read."
+        "objects with `generateName`, for which a retry creates a second object under another name, and unconditional writes such as a plain etcd put. A late retry of those "
+        "can overwrite other clients' changes, so make the write conditional on the revision that you read."
     ),
 )
 
@@ -132,13 +134,13 @@ DEPOSED_LEADER = Question(
     "A leader was deposed and does not know it yet. Can it serve a read?",
     short=(
         line(
-            "Yes, if the read is serializable: then it answers with what it has, without a write that its successor has acknowledged.",
-            "No: nobody gets an old answer from it.",
+            "Yes, if the read is serializable. It responds from local data, which may lack a write that its successor has acknowledged.",
+            "No. It never returns stale data.",
             some_run(DEPOSED, store.deposed_leader_answers),
         ),
         line(
-            "A linearizable read, the default, never shows this: it waits for a majority, which the old leader cannot reach.",
-            "A linearizable read can show it, too.",
+            "A linearizable read, the default, is never stale: it waits for a majority, which the old leader cannot reach.",
+            "A linearizable read can also be stale.",
             always(DEPOSED, store.quorum_read_is_current),
         ),
     ),
@@ -146,33 +148,30 @@ DEPOSED_LEADER = Question(
 )
 
 
-def _for_two() -> tuple[object, ...]:
-    """Return how many apiservers, members and stacked hosts bear any two failures."""
+def _sizes_for_two_failures() -> tuple[object, ...]:
+    """Return the numbers of apiservers, etcd members and stacked hosts needed to tolerate two failures."""
     members = next(number for number in count(1) if tolerated(number) >= 2)
     apiservers = next(number for number in count(1) if external(number, members).tolerated >= 2)
     return apiservers, members, next(number for number in count(1) if stacked(number).tolerated >= 2)
 
 
-PLACEMENTS = (
-    "How many hosts it takes to tolerate as many failures, and how long the control plane is down in a year if each host is up with probability 99/100, whatever the "
-    "others do (last, 3 + 3)"
-)
+PLACEMENTS = "Hosts needed for each level of fault tolerance, and annual control-plane downtime if each host is up independently with probability 99/100 (last row: 3 + 3)"
 
 TWO_FAILURES = Question(
     "two-failures",
-    "How many apiservers and members of etcd do I need to bear two failures? What does a fourth member bring?",
+    "How many apiservers and etcd members do I need to tolerate two failures? Does a fourth member help?",
     short=(
         line(
-            "You need {} apiservers and {} members of etcd, or {} hosts with both.",
-            "By these rules, {} apiservers and {} members, or {} hosts with both, do not bear every two failures.",
+            "You need {} apiservers and {} etcd members, or {} hosts that run both.",
+            "Under these rules, {} apiservers and {} members, or {} hosts that run both, do not tolerate every pair of failures.",
             topology.external_costs_half_as_much_again,
             *(always(TOPOLOGY, kubernetes.the_pod_runs, control_planes=3, members=5, dead=dead) for dead in ("cp1,cp2", "cp1,db1", "db1,db2")),
-            filled=_for_two,
+            filled=_sizes_for_two_failures,
         ),
         line(
-            "A fourth member brings nothing: {} of three may fail, and {} of four, while each write then waits for {} disks instead of {}.",
-            "With a fourth member another one may fail: {} of three, and {} of four; each write waits for {} disks instead of {}.",
-            never(TOPOLOGY, reached.pod_runs, control_planes=3, members=4, dead="db1,db2"),
+            "A fourth member does not help: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
+            "A fourth member tolerates one more failure: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
+            never(TOPOLOGY, reachability.pod_runs, control_planes=3, members=4, dead="db1,db2"),
             filled=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
         ),
     ),

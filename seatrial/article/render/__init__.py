@@ -1,1 +1,1 @@
-"""Claims and studies as text, pages and plots."""
+"""Render claims, answers and studies as text, Markdown, JSON and SVG charts."""

@@ -1,4 +1,4 @@
-"""The answer to a question, in Markdown and as JSON: first what is so, then the evidence."""
+"""Render the answer to an operator's question, followed by its evidence, as Markdown or JSON."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -16,127 +16,136 @@ from seatrial.core.rule import sentence_of
 from seatrial.locale import LANGUAGES
 
 INTRODUCTION = (
-    "Each answer is made from what is run when you ask: a search that exhausts a small cluster or finds the "
-    "shortest run, a lemma that is proved for every number of members, or a computed table. If a rule of the "
-    "model changes, so does the answer. What a search says, it says within its bounds."
+    "Each answer is computed on demand from evidence: a search that exhausts a small cluster's states or "
+    "finds a shortest trace, a lemma proved for any number of members, or a calculated table. If a rule of "
+    "the model changes, so does the answer. Search results are valid only within their bounds."
 )
 
 
-def questions_page(answered: Sequence[Answered], tell: Speaker) -> str:
+def questions_page(results: Sequence[Answered], formatter: Speaker) -> str:
     """Return the page of all questions with their answers."""
-    lines = [f"# {tell('Questions of people who run clusters')}\n\n{tell(INTRODUCTION)}\n"]
+    lines = [f"# {formatter('Questions from cluster operators')}\n\n{formatter(INTRODUCTION)}\n"]
     lines += [
-        f"{place}. [{tell(one.question.question)}](#{one.question.id})"
-        for place, one in enumerate(answered, start=1)
+        f"{number}. [{formatter(result.question.question)}](#{result.question.id})"
+        for number, result in enumerate(results, start=1)
     ]
-    for one in answered:
-        name, page = one.question.id, answer_page(one, tell, is_long=False)
-        lines += [f"\n## {name}\n", page, f"`{asking(name, tell)}`"]
+    for result in results:
+        name, page = result.question.id, answer_page(result, formatter, is_long=False)
+        lines += [f"\n## {name}\n", page, f"`{asking(name, formatter)}`"]
     return "\n".join([*lines, ""])
 
 
-def asking(name: str, tell: Speaker) -> str:
+def asking(name: str, formatter: Speaker) -> str:
     """Return the command that asks a question."""
-    return f"seatrial ask {name}{'' if tell.language == 'en' else f' --lang {tell.language}'}"
+    return f"seatrial ask {name}{'' if formatter.language == 'en' else f' --lang {formatter.language}'}"
 
 
-def answer_page(answered: Answered, tell: Speaker, *, is_long: bool = True) -> str:
-    """Return a question with its answer, all evidence with its command, and how to see the run that shows it.
+def answer_page(result: Answered, formatter: Speaker, *, is_long: bool = True) -> str:
+    """Return a question with its answer, its evidence and the commands that reproduce it.
 
-    If it `is_long`, that run is told step by step.
+    With `is_long`, also list the steps of the trace.
     """
-    return "\n".join(_answer(answered, tell, is_long=is_long)).rstrip("\n") + "\n"
+    return "\n".join(_answer_lines(result, formatter, is_long=is_long)).rstrip("\n") + "\n"
 
 
-def _answer(answered: Answered, tell: Speaker, *, is_long: bool) -> Iterator[str]:
-    question = answered.question
-    yield f"> {tell(question.question)}\n"
-    yield f"**{in_short(answered, tell)}**\n"
-    if answered.more:
-        yield f"{sentences(answered.more, tell)}\n"
+def _answer_lines(result: Answered, formatter: Speaker, *, is_long: bool) -> Iterator[str]:
+    question = result.question
+    yield f"> {formatter(question.question)}\n"
+    yield f"**{in_short(result, formatter)}**\n"
+    if result.more:
+        yield f"{sentences(result.more, formatter)}\n"
     if question.beyond:
-        yield tell("Not in the model: {}", question.beyond) + "\n"
-    yield tell("{}:", "Evidence") + "\n"
-    for answer in answered.answers:
-        command = command_of(answer)
-        said = tell("{} ({})", _found(answer, tell), f"*{tell.evidence(answer)}*")
-        yield f"- {said}\\\n  `{command}`" if command else f"- {said}"
+        yield formatter("Not in the model: {}", question.beyond) + "\n"
+    yield formatter("{}:", "Evidence") + "\n"
+    for item in result.answers:
+        command = command_of(item)
+        text = formatter("{} ({})", _outcome(item, formatter), f"*{formatter.evidence(item)}*")
+        yield f"- {text}\\\n  `{command}`" if command else f"- {text}"
     yield ""
-    for figures in question.figures:
-        yield from table_lines(figures, None, tell)
-    if answered.trace is not None:
-        yield from run_lines(answered.trace, tell) if is_long else ()
-        yield tell("To watch it: {}", f"`{asking(question.id, tell)} --format html -o run.html`") + "\n"
-    for answer in answered.answers:
-        if answer.trace is not None and answer.trace is answered.trace:
-            yield tell("To choose each step yourself: {}", f"`{playing(answer)}`") + "\n"
-    for said, addresses in (("Official pages: {}", question.pages), ("Asked in {}", question.sources)):
-        if addresses:
-            yield tell(said, ", ".join(f"<{address}>" for address in addresses)) + "\n"
+    for table in question.figures:
+        yield from table_lines(table, None, formatter)
+    if result.trace is not None:
+        yield from run_lines(result.trace, formatter) if is_long else ()
+        yield (
+            formatter(
+                "To view the trace: {}", f"`{asking(question.id, formatter)} --format html -o run.html`"
+            )
+            + "\n"
+        )
+    for item in result.answers:
+        if item.trace is not None and item.trace is result.trace:
+            yield formatter("To explore it interactively: {}", f"`{playing(item)}`") + "\n"
+    for text, urls in (("Official documentation: {}", question.pages), ("Asked in {}", question.sources)):
+        if urls:
+            yield formatter(text, ", ".join(f"<{url}>" for url in urls)) + "\n"
 
 
-def _found(answer: Answer, tell: Speaker) -> str:
-    """Return what was found; where the evidence brings a mutant, first what is so only with that."""
-    if not isinstance(answer.evidence, Search) or answer.evidence.protocol is None:
-        return tell.found(answer)
-    return tell("If this is so: {} {}", sentence_of(answer.evidence.protocol), tell.found(answer))
+def _outcome(item: Answer, formatter: Speaker) -> str:
+    """Format a result, preceded by the description of the evidence's own mutant if it has one."""
+    if not isinstance(item.evidence, Search) or item.evidence.protocol is None:
+        return formatter.found(item)
+    return formatter("Assumption: {} {}", sentence_of(item.evidence.protocol), formatter.found(item))
 
 
-def in_short(answered: Answered, tell: Speaker) -> str:
-    """Return the short answer, with what it needs from the documentation."""
-    documented = answered.question.documented
-    said = sentences(answered.short, tell)
-    return said if documented is None else _joined((said, tell("Not in the model: {}", documented)), tell)
+def in_short(result: Answered, formatter: Speaker) -> str:
+    """Return the short answer, including any facts taken from the documentation."""
+    documented = result.question.documented
+    text = sentences(result.short, formatter)
+    return (
+        text
+        if documented is None
+        else _join_sentences((text, formatter("Not in the model: {}", documented)), formatter)
+    )
 
 
-def _joined(said: Iterable[str], tell: Speaker) -> str:
-    """Return sentences one after the other; Chinese has no space between them."""
-    return ("" if tell.language.startswith("zh") else " ").join(said)
+def _join_sentences(texts: Iterable[str], formatter: Speaker) -> str:
+    """Join sentences, without spaces in Chinese."""
+    return ("" if formatter.language.startswith("zh") else " ").join(texts)
 
 
-def sentences(told: Sequence[Told], tell: Speaker) -> str:
-    """Return what the lines of an answer say."""
-    return _joined((tell(one.sentence) for one in told), tell)
+def sentences(lines: Sequence[Told], formatter: Speaker) -> str:
+    """Translate and join the sentences of an answer."""
+    return _join_sentences((formatter(line.sentence) for line in lines), formatter)
 
 
-def caption(answered: Answered) -> Caption:
-    """Return the question and its short answer, for the head of the page of its run."""
-    english, chinese = (in_short(answered, Speaker(language)).replace("`", "") for language in LANGUAGES)
-    return Caption(both(answered.question.question), answer=Said(english, chinese))
+def caption(result: Answered) -> Caption:
+    """Return the question and its short answer as the caption of a trace's HTML page."""
+    english, chinese = (in_short(result, Speaker(language)).replace("`", "") for language in LANGUAGES)
+    return Caption(both(result.question.question), answer=Said(english, chinese))
 
 
-def command_of(answer: Answer) -> str | None:
-    """Return the command that makes a piece of evidence again; None for what is computed here only."""
-    match answer.evidence:
+def command_of(item: Answer) -> str | None:
+    """Return the command that reproduces a search or lemma, or None for other evidence."""
+    match item.evidence:
         case Search() as search:
-            assert answer.case is not None, "a search has a case"
-            case = answer.case
+            assert item.case is not None, "a search has a case"
+            case = item.case
             return search_command(case.scenario, case.name, case.parameters, case.mutant, search.stated.name)
         case Lemma() as lemma:
             return f"seatrial prove {lemma.name}"
     return None
 
 
-def playing(answer: Answer) -> str:
-    """Return the command that opens the page on which the scenario of a search is played."""
-    assert answer.case is not None, "a search has a case"
-    case = answer.case
+def playing(item: Answer) -> str:
+    """Return the ``seatrial play`` command for a search's scenario."""
+    assert item.case is not None, "a search has a case"
+    case = item.case
     mutant = () if case.mutant is None else ("--mutant", case.mutant)
     return " ".join(
         ("seatrial play", case.name, *mutant, *options_of(case.scenario, case.parameters, case.mutant))
     )
 
 
-def answered_json(answered: Answered, tell: Speaker) -> Json:
-    """Return a question with its answer as one JSON object, with the run that shows it."""
+def answered_json(result: Answered, formatter: Speaker) -> Json:
+    """Return a question with its answer and trace as a JSON object."""
     return {
-        "id": answered.question.id,
-        "question": tell(answered.question.question),
-        "verdict": "unsettled" if answered.is_open else "answered",
-        "answer": in_short(answered, tell),
-        "more": sentences(answered.more, tell),
+        "id": result.question.id,
+        "question": formatter(result.question.question),
+        "verdict": "unsettled" if result.is_open else "answered",
+        "answer": in_short(result, formatter),
+        "more": sentences(result.more, formatter),
         "evidence": [
-            {**answer_json(answer, tell), "command": command_of(answer)} for answer in answered.answers
+            {**answer_json(item, formatter), "command": command_of(item)} for item in result.answers
         ],
-        "trace": answered.trace and answered.trace.as_json(),
+        "trace": result.trace and result.trace.as_json(),
     }

@@ -9,8 +9,12 @@ from seatrial.article.studies.clock import MS
 from seatrial.article.studies.study import Conducted, Measured, Row
 from seatrial.core.text import say
 
-PANELS = {"randomness": "How much randomness", "scale": "How long the shortest time-out", None: "As asked"}
-"""The titles of the paper's panels, by their names in a row; rows that are in neither have their own."""
+PANELS = {
+    "randomness": "Varying the randomness",
+    "scale": "Varying the minimum timeout",
+    None: "Custom timeouts",
+}
+"""Panel titles by name. Rows that are in neither of the paper's panels get a separate one."""
 
 DOWNTIME = Axis(
     "time without a leader, ms", (5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000), is_log=True
@@ -18,13 +22,13 @@ DOWNTIME = Axis(
 SHARE = Axis("share of trials, %", range(0, 101, 20))
 
 
-def election_chart(conducted: Conducted) -> Chart:
+def election_chart(result: Conducted) -> Chart:
     """Return the paper's Figure 16: the cumulative distribution of the time without a leader."""
     panels = []
     for name, title in PANELS.items():
-        curves = [_distribution(row) for row in conducted.rows if name in (row.summary["panels"] or [None])]
+        curves = [_distribution(row) for row in result.rows if name in (row.summary["panels"] or [None])]
         if curves:
-            panels.append(Panel(title, DOWNTIME, SHARE, curves, "time-outs, ms"))
+            panels.append(Panel(title, DOWNTIME, SHARE, curves, "timeouts, ms"))
     return Chart("Time without a leader after a crash", panels)
 
 
@@ -32,10 +36,10 @@ def _distribution(row: Measured) -> Curve:
     times = sorted(trial.downtime / MS for trial in row.observed if trial.downtime is not None)
     points = [(times[0] if times else 0.0, 0.0)]
     points += [(time, 100 * count / len(row.observed)) for count, time in enumerate(times, start=1)]
-    if len(times) < len(row.observed):  # the other trials have no leader until they end
+    if len(times) < len(row.observed):  # the other trials ended without a leader
         points.append((DOWNTIME.ticks[-1], points[-1][1]))
     median = row.summary["median_ms"]
-    description = "not half of them" if median is None else say("half within {}", f"{median:,.0f}")
+    description = "median above the time limit" if median is None else say("median {}", f"{median:,.0f}")
     return Curve(row.summary["timeouts"], points, description, is_stepped=True)
 
 
@@ -45,12 +49,15 @@ def practice_chart(up: Fraction) -> Chart:
         _columns("stacked", practice.groups(up), "masters", "downtime_hours"),
         _columns("external", _smallest_placements(up), "external_hosts", "external_downtime_hours"),
     ]
-    waits = [_columns(f"if {law}", practice.waits(up), "masters", law) for law in ("exponential", "uniform")]
+    waits = [
+        _columns(f"if {distribution}", practice.waits(up), "masters", distribution)
+        for distribution in ("exponential", "uniform")
+    ]
     return Chart(
         "Availability and write latency by cluster size",
         [
             fitted_panel(_assumption(up), "hosts", "hours of downtime a year", downtimes, log_y=True),
-            fitted_panel("Write latency", "masters", "mean response times of a follower", waits),
+            fitted_panel("Write latency", "control-plane nodes", "mean response times of a follower", waits),
         ],
     )
 
@@ -59,7 +66,7 @@ def _cost_chart(up: Fraction) -> Chart:
     days = [*(digit * 10**power for power in range(5) for digit in (1, 2, 5)), 10**5]
     curves = [
         _curve(
-            say("masters: {}", size),
+            say("cluster size: {}", size),
             ((price, practice.cost(size, Fraction(price, practice.DAYS), up)) for price in days),
         )
         for size in (1, 3, 5, 7)

@@ -1,4 +1,4 @@
-"""Claims as a page in Markdown, to hand to a class; on a screen it is the same page, laid out."""
+"""Render claims as Markdown, for a class handout or for display in a terminal."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -15,104 +15,112 @@ from seatrial.checker.trace.file import Trace
 LABEL = re.compile("^([^:：]+)([:：])")
 
 INTRODUCTION = (
-    "The article [Kubernetes 的架構與組件](https://ithelp.ithome.com.tw/articles/10345505) (in Chinese,"
-    " iThome 2024) explains Kubernetes and Raft to beginners. Here is what it says, in our own "
-    "words, and what came of running it: a search of all states of a small cluster, a proof for "
-    "every number of members, a count, or simulated elections. ✓ speaks for a statement and ✗ "
-    "against it; the verdict is computed from that. A search speaks for what is within its "
-    "bounds."
+    "The article [Kubernetes 的架構與組件](https://ithelp.ithome.com.tw/articles/10345505) (in Chinese, "
+    "iThome 2024) explains Kubernetes and Raft to beginners. This page paraphrases its claims and tests each one "
+    "by an exhaustive search of a small cluster, a proof for any number of members, a calculation, or "
+    "simulated elections. Verdicts are computed from the evidence: ✓ supports a claim and ✗ contradicts "
+    "it. Search results are valid only within their bounds."
 )
 
 
-def claims_page(settled: Sequence[Settled], tell: Speaker) -> str:
-    """Return the page: all claims in short, then each at length, section by section."""
-    lines = [f"# {tell('The article, settled')}\n\n{tell(INTRODUCTION)}\n", overview(settled, tell)]
-    told = {one.claim.id: one for one in settled}
+def claims_page(results: Sequence[Settled], formatter: Speaker) -> str:
+    """Return an overview of all claims, followed by their details grouped by section."""
+    lines = [
+        f"# {formatter('Fact-checking the article')}\n\n{formatter(INTRODUCTION)}\n",
+        overview(results, formatter),
+    ]
+    by_id = {result.claim.id: result for result in results}
     for title, claims in SECTIONS.items():
-        here = [told[claim.id] for claim in claims if claim.id in told]
-        lines += [f"## {tell(title)}\n"] if here else []
-        for one in here:
+        section = [by_id[claim.id] for claim in claims if claim.id in by_id]
+        lines += [f"## {formatter(title)}\n"] if section else []
+        for result in section:
             command = (
-                f"seatrial claims {one.claim.id}{'' if tell.language == 'en' else f' --lang {tell.language}'}"
+                "seatrial claims "
+                f"{result.claim.id}{'' if formatter.language == 'en' else f' --lang {formatter.language}'}"
             )
-            lines.append(f"### {one.claim.id}\n\n{claim_page(one, tell)}\n`{command}`\n")
+            lines.append(f"### {result.claim.id}\n\n{claim_page(result, formatter)}\n`{command}`\n")
     return "\n".join(lines)
 
 
-def overview(settled: Sequence[Settled], tell: Speaker) -> str:
-    """Return of each claim the statement, the verdict, and one sentence why."""
-    lines = [f"**{tell.counts(settled)}**\n"]
-    for one in settled:
-        name, verdict = f"[{one.claim.id}](#{one.claim.id})", f"**{tell.verdict(one)}**"
-        lines.append(f"- {tell('{} ({}): {}', name, verdict, one.claim.statement)}\\\n  {tell.reason(one)}")
+def overview(results: Sequence[Settled], formatter: Speaker) -> str:
+    """Return each claim's statement, verdict and reason."""
+    lines = [f"**{formatter.counts(results)}**\n"]
+    for result in results:
+        name, verdict = f"[{result.claim.id}](#{result.claim.id})", f"**{formatter.verdict(result)}**"
+        lines.append(
+            f"- {formatter('{} ({}): {}', name, verdict, result.claim.statement)}\\\n  "
+            f"{formatter.reason(result)}"
+        )
     return "\n".join([*lines, ""])
 
 
-def claim_page(settled: Settled, tell: Speaker) -> str:
-    """Return one claim at length: why, what is so instead, all its evidence, and the run that shows it."""
-    return "\n".join(_claim(settled, tell)).rstrip("\n") + "\n"
+def claim_page(result: Settled, formatter: Speaker) -> str:
+    """Return one claim in detail, with its reason, correction, evidence and trace."""
+    return "\n".join(_claim_lines(result, formatter)).rstrip("\n") + "\n"
 
 
 def on_screen(page: str) -> str:
-    """Return a page as lines for a terminal."""
+    """Render Markdown for a terminal."""
     width = min(columns() or WIDTH, WIDTH)
-    return "\n".join(drawn(Markdown("\n".join(_broken(line, width) for line in page.splitlines())), width))
+    return "\n".join(
+        drawn(Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
+    )
 
 
-def _broken(line: str, width: int) -> str:
-    """Return a line of Markdown with its breaks, if it is Chinese: else it would break at spaces only."""
+def _wrap_chinese(line: str, width: int) -> str:
+    """Insert hard breaks into a line of Chinese Markdown, because Rich wraps only at spaces."""
     if line.startswith(("|", "#")) or not re.search(HAN, line):
         return line
-    head = re.match(r" *(?:> |- |\d+\. )?", line)
-    assert head is not None, "a head may be empty"
-    rest = head[0] if head[0] == "> " else " " * len(head[0])
-    # Rich puts up to four columns before a line of a list.
-    return head[0] + f"\\\n{rest}".join(folded(line[head.end() :], width - 4))
+    prefix = re.match(r" *(?:> |- |\d+\. )?", line)
+    assert prefix is not None, "the pattern matches the empty string"
+    indent = prefix[0] if prefix[0] == "> " else " " * len(prefix[0])
+    # Rich indents list items by up to four columns.
+    return prefix[0] + f"\\\n{indent}".join(folded(line[prefix.end() :], width - 4))
 
 
-def _claim(settled: Settled, tell: Speaker) -> Iterator[str]:
-    claim, verdict = settled.claim, tell.verdict(settled)
-    if settled.mutant is not None:
-        verdict = tell("{}, with the mutant {}", verdict, settled.mutant.__qualname__)
-    yield f"> {tell(claim.statement)}\n"
-    # The stop stands outside the stars: before a Chinese character it would keep them from being read.
-    yield tell("**{}**. {}", f"{verdict[0].upper()}{verdict[1:]}", tell.reason(settled)) + "\n"
-    correct = tell.correct(settled)
-    if correct:
-        yield LABEL.sub(r"**\1**\2", correct) + "\n"
-    groups = settled.as_said, settled.under_condition, settled.as_corrected
+def _claim_lines(result: Settled, formatter: Speaker) -> Iterator[str]:
+    claim, verdict = result.claim, formatter.verdict(result)
+    if result.mutant is not None:
+        verdict = formatter("{}, with the mutant {}", verdict, result.mutant.__qualname__)
+    yield f"> {formatter(claim.statement)}\n"
+    # Keep the full stop outside the asterisks: Markdown ignores ** between punctuation and Chinese text.
+    yield formatter("**{}**. {}", f"{verdict[0].upper()}{verdict[1:]}", formatter.reason(result)) + "\n"
+    correction = formatter.correct(result)
+    if correction:
+        yield LABEL.sub(r"**\1**\2", correction) + "\n"
+    groups = result.as_said, result.under_condition, result.as_corrected
     for title, group in zip(GROUPS, groups, strict=True):
         if group:
-            yield tell("{}:", title) + "\n"
-            for answer in group:
-                said = tell("{} ({})", tell.found(answer), f"*{tell.evidence(answer)}*")
-                yield f"- {MARKS[answer.speaks]} {said}"
+            yield formatter("{}:", title) + "\n"
+            for item in group:
+                text = formatter("{} ({})", formatter.found(item), f"*{formatter.evidence(item)}*")
+                yield f"- {MARKS[item.speaks]} {text}"
             yield ""
-    for answer in settled.answers:
-        if isinstance(answer.evidence, Count) and answer.evidence.figures is not None:
-            yield from table_lines(answer.evidence.figures, answer.mutant, tell)
-    if settled.trace is not None:
-        yield from run_lines(settled.trace, tell)
+    for item in result.answers:
+        if isinstance(item.evidence, Count) and item.evidence.figures is not None:
+            yield from table_lines(item.evidence.figures, item.mutant, formatter)
+    if result.trace is not None:
+        yield from run_lines(result.trace, formatter)
 
 
-def run_lines(trace: Trace, tell: Speaker) -> Iterator[str]:
-    """Yield a run, step by step."""
-    steps = tell.steps(len(trace.steps)) if trace.steps else tell("0 steps (the initial state)")
-    yield tell("The run, {}, {}: {}.", trace.id, steps, trace.finding) + "\n"
+def run_lines(trace: Trace, formatter: Speaker) -> Iterator[str]:
+    """Yield a trace as a numbered Markdown list."""
+    steps = formatter.steps(len(trace.steps)) if trace.steps else formatter("0 steps (the initial state)")
+    yield formatter("Trace {}, {}: {}.", trace.id, steps, trace.finding) + "\n"
     for number, step in enumerate(trace.steps, start=1):
-        yield f"{number}. {tell(step.sentence)}"
+        yield f"{number}. {formatter(step.sentence)}"
         if trace.loop == number < len(trace.steps):
-            yield f"\n    ↻ {tell('the following steps repeat forever')}\n"
+            yield f"\n    ↻ {formatter('the following steps repeat forever')}\n"
     if trace.steps:
         yield ""
 
 
-def table_lines(figures: Figures, mutant: type | None, tell: Speaker) -> Iterator[str]:
-    """Yield a table of figures, by the rules of the mutant, if there is one."""
-    yield tell("{}:", tell(figures.title).rstrip(".。")) + "\n"
-    columns = tell.columns(figures.columns)
+def table_lines(table: Figures, mutant: type | None, formatter: Speaker) -> Iterator[str]:
+    """Yield a Markdown table, computed with the mutant if one is given."""
+    yield formatter("{}:", formatter(table.title).rstrip(".。")) + "\n"
+    columns = formatter.columns(table.columns)
     yield "| " + " | ".join(columns) + " |"
     yield "|" + "---|" * len(columns)
-    for row in figures.rows(mutant):
+    for row in table.rows(mutant):
         yield "| " + " | ".join(cell(row).replace("|", "\\|") for cell in columns.values()) + " |"
     yield ""

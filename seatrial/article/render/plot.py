@@ -1,8 +1,8 @@
 """Line and step charts as SVG, on linear or logarithmic axes.
 
-Colours follow the reader's light or dark theme, curves differ by their dashes as well as by colour, and the
-picture tells its title and a description to who cannot see it. Why not a library: matplotlib brings eight
-others, and letters as outlines; of the light ones, pygal has no steps, leather no logarithmic axis.
+Colours follow the reader's light or dark theme, curves differ in dash pattern as well as colour, and each
+chart has a title and description for screen readers. No plotting library fits: matplotlib adds eight
+dependencies and draws text as outlines, pygal has no step charts, and leather has no logarithmic axes.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -11,16 +11,16 @@ from math import ceil, floor, log10
 
 from attrs import frozen
 
-WIDTH, LEFT, RIGHT, HEAD, TOP, BOTTOM, ROOM = 800, 72, 624, 44, 40, 280, 332
-"""Pixels: the picture's width and the title's height; in a panel, the edges of its plot, and its height."""
+WIDTH, LEFT, RIGHT, TITLE_HEIGHT, TOP, BOTTOM, PANEL_HEIGHT = 800, 72, 624, 44, 40, 280, 332
+"""Layout in pixels. LEFT, RIGHT, TOP and BOTTOM are the edges of the plot area within a panel."""
 
-NAMED = 'role="img" aria-labelledby="title description"'
+ARIA = 'role="img" aria-labelledby="title description"'
 
-NEAR = 0.4
-"""Pixels within which two points are one."""
+MIN_DISTANCE = 0.4
+"""Points closer than this many pixels are merged."""
 
 COLOURS = (
-    # on a light page, on a dark one, and the dashes
+    # (light theme, dark theme, dash pattern)
     ("#0b62a8", "#6cb6ff", "none"),
     ("#c2410c", "#ff9a66", "7 3"),
     ("#0f7a4f", "#4fd1a1", "2 2.5"),
@@ -50,7 +50,7 @@ class Axis:
     is_log: bool = False
 
     def pixel(self, value: float, start: int, end: int) -> float:
-        """Return the position of a value, to a tenth of a pixel; one below the first tick is drawn there."""
+        """Return the position of a value to a tenth of a pixel, clamped to the first tick."""
         values = self.ticks[0], self.ticks[-1], max(value, self.ticks[0])
         low, high, scaled = map(log10, values) if self.is_log else values
         return round(start + (end - start) * (scaled - low) / (high - low), 1)
@@ -79,7 +79,7 @@ class Panel:
 
 @frozen
 class Chart:
-    """Panels, one below the other."""
+    """A vertical stack of panels."""
 
     title: str
     panels: Sequence[Panel]
@@ -101,16 +101,16 @@ def _fitted_axis(label: str, values: Sequence[float], *, is_log: bool) -> Axis:
         high = max(ceil(max(powers)), low + 1)
         stride = ceil((high - low) / 10)
         return Axis(label, [10.0**power for power in range(low, high + stride, stride)], is_log=True)
-    least = max(values) / 10
+    min_step = max(values) / 10
     if all(isinstance(value, int) for value in values):
-        least = max(least, 1)
-    unit = 10.0 ** floor(log10(least))
-    step = next(digit * unit for digit in (1, 2, 5, 10) if digit * unit >= least)
+        min_step = max(min_step, 1)
+    unit = 10.0 ** floor(log10(min_step))
+    step = next(digit * unit for digit in (1, 2, 5, 10) if digit * unit >= min_step)
     return Axis(label, [index * step for index in range(ceil(max(values) / step) + 1)])
 
 
 def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
-    """Return a chart as the text of an SVG file; the same bytes every time."""
+    """Return a chart as SVG text. The output is deterministic."""
 
     def markup(text: str) -> str:
         return escape(translate(text))
@@ -125,9 +125,9 @@ def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
         "".join(f".c{index}{{stroke:{COLOURS[index % len(COLOURS)][theme]}}}" for index in range(len(labels)))
         for theme in (0, 1)
     )
-    height = HEAD + ROOM * len(chart.panels)
+    height = TITLE_HEIGHT + PANEL_HEIGHT * len(chart.panels)
     lines = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" {NAMED}>',
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" {ARIA}>',
         f'<title id="title">{markup(chart.title)}</title>',
         f'<desc id="description">{description}</desc>',
         f"<style>{STYLE}{light}@media(prefers-color-scheme:dark){{{DARK_STYLE}{dark}}}</style>",
@@ -136,7 +136,7 @@ def draw(chart: Chart, translate: Callable[[str], str] = str) -> str:
     ]
     for index, panel in enumerate(chart.panels):
         lines += [
-            f'<g transform="translate(0 {HEAD + ROOM * index})">',
+            f'<g transform="translate(0 {TITLE_HEIGHT + PANEL_HEIGHT * index})">',
             *_panel(panel, labels, markup),
             "</g>",
         ]
@@ -159,9 +159,9 @@ def _panel(panel: Panel, labels: Sequence[str], markup: Callable[[str], str]) ->
     yield _text(RIGHT + 20, TOP + 4, markup(panel.legend))
     for index, curve in enumerate(panel.curves):
         number, height = labels.index(curve.label), TOP + 24 + 20 * index
-        look = f'class="curve c{number}" stroke-dasharray="{COLOURS[number % len(COLOURS)][2]}"'
-        yield f'<path {look} d="{_path(curve, panel)}"><title>{markup(curve.label)}</title></path>'
-        yield f'<path {look} d="M{RIGHT + 20} {height}h28"/>'
+        style = f'class="curve c{number}" stroke-dasharray="{COLOURS[number % len(COLOURS)][2]}"'
+        yield f'<path {style} d="{_path(curve, panel)}"><title>{markup(curve.label)}</title></path>'
+        yield f'<path {style} d="M{RIGHT + 20} {height}h28"/>'
         yield _text(RIGHT + 56, height + 4, markup(curve.label))
 
 
@@ -170,11 +170,11 @@ def _path(curve: Curve, panel: Panel) -> str:
     last, *rest = ((panel.x.pixel(x, LEFT, RIGHT), panel.y.pixel(y, BOTTOM, TOP)) for x, y in curve.points)
     path = f"M{last[0]:g} {last[1]:g}"
     for number, (x, y) in enumerate(rest, start=1):
-        if number == len(rest) or abs(x - last[0]) >= NEAR or abs(y - last[1]) >= NEAR:
+        if number == len(rest) or abs(x - last[0]) >= MIN_DISTANCE or abs(y - last[1]) >= MIN_DISTANCE:
             path += f"H{x:g}V{y:g}" if curve.is_stepped else f"L{x:g} {y:g}"
             last = x, y
     return path
 
 
-def _text(x: float, y: float, said: str, kind: str = "") -> str:
-    return f'<text x="{x:g}" y="{y:g}" class="{kind}">{said}</text>'
+def _text(x: float, y: float, content: str, kind: str = "") -> str:
+    return f'<text x="{x:g}" y="{y:g}" class="{kind}">{content}</text>'

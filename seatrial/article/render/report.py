@@ -1,4 +1,4 @@
-"""Claims as JSON."""
+"""Render claims and their evidence as JSON."""
 
 from collections.abc import Sequence
 
@@ -8,97 +8,103 @@ from seatrial.article.settle import Answer, Court, Settled, Standing
 from seatrial.core.encoding import Json
 
 
-def claims_json(settled: Sequence[Settled], tell: Speaker) -> Json:
+def claims_json(results: Sequence[Settled], formatter: Speaker) -> Json:
     """Return claims as one JSON object."""
     return {
         "claims": [
             {
-                "id": one.claim.id,
-                "statement": tell(one.claim.statement),
-                "verdict": one.standing.value,
-                "reason": tell.reason(one),
+                "id": result.claim.id,
+                "statement": formatter(result.claim.statement),
+                "verdict": result.standing.value,
+                "reason": formatter.reason(result),
                 "evidence": {
-                    "as_said": [answer_json(answer, tell) for answer in one.as_said],
-                    "under_condition": [answer_json(answer, tell) for answer in one.under_condition],
-                    "as_corrected": [answer_json(answer, tell) for answer in one.as_corrected],
+                    "as_said": [answer_json(item, formatter) for item in result.as_said],
+                    "under_condition": [answer_json(item, formatter) for item in result.under_condition],
+                    "as_corrected": [answer_json(item, formatter) for item in result.as_corrected],
                 },
             }
-            for one in settled
+            for result in results
         ]
     }
 
 
-def claim_json(settled: Settled, tell: Speaker) -> Json:
-    """Return one claim as one JSON object, with the run that shows it, and the correct statement.
+def claim_json(result: Settled, formatter: Speaker) -> Json:
+    """Return one claim as a JSON object, with its trace and correction.
 
-    That is of the correct rules, whatever mutant was asked for; null where the claim is not settled by them.
+    The correction always describes the unmutated protocol. It is null if the claim is unsettled without a
+    mutant.
     """
-    is_open = settled.mutant is None and settled.standing is Standing.UNSETTLED
+    is_unsettled = result.mutant is None and result.standing is Standing.UNSETTLED
     return {
-        **claims_json([settled], tell),
-        "verdict": settled.standing.value,
-        "correct": None if is_open else tell(settled.claim.correct or settled.claim.why),
-        "trace": settled.trace and settled.trace.as_json(),
+        **claims_json([result], formatter),
+        "verdict": result.standing.value,
+        "correct": None if is_unsettled else formatter(result.claim.correct or result.claim.why),
+        "trace": result.trace and result.trace.as_json(),
     }
 
 
-def correction_json(settled: Settled) -> Json:
-    """Return whether the claim's correct statement holds in this run, and by which rules.
+def correction_json(result: Settled) -> Json:
+    """Return whether the claim's correction holds, and whether for the mutated or unmutated rules.
 
-    ``correct_holds`` is null if that is open, or rests on evidence that the mutant was not applied to.
+    ``correct_holds`` is null if the evidence is inconclusive, or the mutant was not applied to all of it.
     """
     holds, rules = None, None
-    if not settled.interrupted:
-        baseline = settled if settled.mutant is None else Court().settle(settled.claim)
+    if not result.interrupted:
+        baseline = result if result.mutant is None else Court().settle(result.claim)
         is_true = baseline.standing is Standing.TRUE
-        support = (*settled.as_corrected, *(settled.as_said if is_true else settled.under_condition))
-        if any(answer.speaks is False for answer in support):
+        support = (*result.as_corrected, *(result.as_said if is_true else result.under_condition))
+        if any(item.speaks is False for item in support):
             holds = False
-        elif all(answer.speaks is not None for answer in (*support, *settled.as_said)):
-            holds = is_true or not all(answer.speaks for answer in settled.as_said)
+        elif all(item.speaks is not None for item in (*support, *result.as_said)):
+            holds = is_true or not all(item.speaks for item in result.as_said)
         if holds:
-            is_partial = any(answer.unmoved for answer in support)
+            is_partial = any(item.unmoved for item in support)
             holds, rules = (None, "the right rules") if is_partial else (True, "these rules")
     return {"correct_holds": holds, "correct_by": rules}
 
 
-def answer_json(answer: Answer, tell: Speaker) -> Json:
-    asked_about = answer.evidence.stated if isinstance(answer.evidence, Search) else answer.evidence
-    told: dict[str, Json] = {
-        "asked": tell(asked_about.sentence),
-        "finding": answer.finding and tell(answer.finding),
-        "found": tell.found(answer),
-        "speaks": {True: "for", False: "against", None: "open"}[answer.speaks],
-        "unmoved": answer.unmoved,
+def answer_json(item: Answer, formatter: Speaker) -> Json:
+    subject = item.evidence.stated if isinstance(item.evidence, Search) else item.evidence
+    common: dict[str, Json] = {
+        "asked": formatter(subject.sentence),
+        "finding": item.finding and formatter(item.finding),
+        "found": formatter.found(item),
+        "speaks": {True: "for", False: "against", None: "open"}[item.speaks],
+        "unmoved": item.unmoved,
     }
-    evidence, mutant = answer.evidence, answer.mutant
-    named = mutant and f"{mutant.__module__}:{mutant.__qualname__}"
+    evidence, mutant = item.evidence, item.mutant
+    mutant_path = mutant and f"{mutant.__module__}:{mutant.__qualname__}"
     match evidence:
         case Search():
-            assert answer.case is not None, "a search has a case"
-            assert answer.result is not None, "and a result"
+            assert item.case is not None, "a search has a case"
+            assert item.result is not None, "a search has a result"
             return {
                 "kind": "search",
-                **told,
+                **common,
                 "property": evidence.stated.name,
-                "scenario": answer.case.name,
-                "parameters": answer.case.scenario.shown(answer.case.parameters),
-                "mutant": named,
-                "verdict": answer.result.verdict.value,
-                "states": answer.result.states,
-                "trace": answer.trace and answer.trace.id,
-                "steps": answer.trace and len(answer.trace.actions),
+                "scenario": item.case.name,
+                "parameters": item.case.scenario.shown(item.case.parameters),
+                "mutant": mutant_path,
+                "verdict": item.result.verdict.value,
+                "states": item.result.states,
+                "trace": item.trace and item.trace.id,
+                "steps": item.trace and len(item.trace.actions),
             }
         case Trials():
-            asked = {"study": evidence.study.name, "trials": evidence.number, "seed": 0, "mutant": named}
-            return {"kind": "trials", **told, **asked}
+            study = {
+                "study": evidence.study.name,
+                "trials": evidence.number,
+                "seed": 0,
+                "mutant": mutant_path,
+            }
+            return {"kind": "trials", **common, **study}
         case Count():
             return {
                 "kind": "count",
-                **told,
+                **common,
                 "count": evidence.name,
-                "bounds": tell(evidence.bounds),
-                "mutant": named,
+                "bounds": formatter(evidence.bounds),
+                "mutant": mutant_path,
             }
-    outcome = answer.proof and answer.proof.outcome.value
-    return {"kind": "lemma", **told, "lemma": evidence.name, "outcome": outcome}
+    outcome = item.proof and item.proof.outcome.value
+    return {"kind": "lemma", **common, "lemma": evidence.name, "outcome": outcome}

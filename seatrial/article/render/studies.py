@@ -1,4 +1,4 @@
-"""What was measured in time, and what is worth it, as tables for a terminal."""
+"""Render simulation results and cluster-sizing tables for a terminal."""
 
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
@@ -12,39 +12,43 @@ from seatrial.article.studies.study import Columns, Conducted, Row
 from seatrial.checker.render.text.lines import drawn, paragraph
 
 WIDTH = 120
-"""A table that is folded cannot be read: wider than other pages."""
+"""Wider than other output, because wrapped tables are unreadable."""
 
 
-def render_study(conducted: Conducted, tell: Speaker) -> str:
-    """Return what came of a study: its table, what the columns mean, and what is assumed."""
-    study = conducted.study
-    mutant = "" if conducted.mutant is None else tell(", with the mutant {}", conducted.mutant.__name__)
+def render_study(result: Conducted, formatter: Speaker) -> str:
+    """Return a study's table, followed by its column notes and assumptions."""
+    study = result.study
+    mutant = "" if result.mutant is None else formatter(", with the mutant {}", result.mutant.__name__)
     lines = [
-        *paragraph(tell(study.sentence), "", ""),
+        *paragraph(formatter(study.sentence), "", ""),
         *paragraph(
-            tell("Up to {} trials a row, seed {}{}.", f"{conducted.trials:,}", conducted.seed, mutant), "", ""
+            formatter("Up to {} trials per row, seed {}{}.", f"{result.trials:,}", result.seed, mutant),
+            "",
+            "",
         ),
         "",
-        *table(tell.columns(study.columns), conducted.summaries),
+        *table(formatter.columns(study.columns), result.summaries),
         "",
-        *(line for note in study.notes for line in paragraph(tell(note), "", "  ")),
+        *(line for note in study.notes for line in paragraph(formatter(note), "", "  ")),
         "",
-        tell("What is assumed:"),
-        *(line for said in study.assumptions for line in paragraph(tell(said), "  ", "    ")),
-        *(["", tell("Where this departs from the source:")] if study.departures else []),
-        *(line for said in study.departures for line in paragraph(tell(said), "  ", "    ")),
+        formatter("Assumptions:"),
+        *(line for text in study.assumptions for line in paragraph(formatter(text), "  ", "    ")),
+        *(["", formatter("Differences from the paper:")] if study.departures else []),
+        *(line for text in study.departures for line in paragraph(formatter(text), "  ", "    ")),
     ]
     return "\n".join(lines)
 
 
-def render_practice(up: Fraction, measured: Conducted, tell: Speaker) -> str:
-    """Return all ledgers for the probability that a host is up, and the measured write latency."""
-    lines = paragraph(tell("Each host is up with probability {}. All tables but the last are exact.", up), "")
-    for ledger in LEDGERS.values():
-        lines += ["", *paragraph(tell(ledger.sentence), "", ""), ""]
-        lines += table(tell.columns(ledger.columns), ledger.rows(up))
-        lines += paragraph(tell("Assumed: {}", tell(ledger.assumption)), "  ", "    ")
-    return "\n".join([*lines, "", render_study(measured, tell)])
+def render_practice(up: Fraction, measured: Conducted, formatter: Speaker) -> str:
+    """Return the sizing tables for host availability `up`, and the measured write latency."""
+    lines = paragraph(
+        formatter("Each host is up with probability {}. All tables but the last are exact.", up), ""
+    )
+    for sizing in LEDGERS.values():
+        lines += ["", *paragraph(formatter(sizing.sentence), "", ""), ""]
+        lines += table(formatter.columns(sizing.columns), sizing.rows(up))
+        lines += paragraph(formatter("Assumption: {}", formatter(sizing.assumption)), "  ", "    ")
+    return "\n".join([*lines, "", render_study(measured, formatter)])
 
 
 def table(columns: Columns, rows: Iterable[Row]) -> Iterator[str]:
@@ -53,5 +57,5 @@ def table(columns: Columns, rows: Iterable[Row]) -> Iterator[str]:
     for heading in columns:
         grid.add_column(heading, justify="right", no_wrap=True)
     for row in rows:
-        grid.add_row(*(words(row) for words in columns.values()))
+        grid.add_row(*(format_cell(row) for format_cell in columns.values()))
     yield from filter(None, drawn(grid, WIDTH))

@@ -1,4 +1,4 @@
-"""What is said of claims, in the language of the page: verdicts, reasons, and what came of each evidence."""
+"""Format the verdicts, reasons and evidence of claims in the reader's language."""
 
 from collections.abc import Iterable, Sequence
 
@@ -13,7 +13,7 @@ from seatrial.locale import LANGUAGES, translated
 
 MARKS = {True: "✓", False: "✗", None: "?"}
 
-GROUPS = ("As said", "Under the condition", "Also checked")
+GROUPS = ("As written", "Under the condition", "Also checked")
 """The headings of a claim's evidence."""
 
 VERDICTS = {
@@ -23,120 +23,121 @@ VERDICTS = {
     Standing.UNSETTLED: "UNSETTLED",
 }
 
-GENERAL = {
-    Standing.TRUE: "Nothing that was run speaks against it",
-    Standing.FALSE: "What was run speaks against it",
-    Standing.ONLY_IF: "It fails as said, and holds under the condition",
-    Standing.UNSETTLED: "The evidence is incomplete, or contradicts the correct statement, too",
+GENERIC_REASONS = {
+    Standing.TRUE: "All the evidence supports it",
+    Standing.FALSE: "The evidence contradicts it",
+    Standing.ONLY_IF: "It fails as written but holds under the condition",
+    Standing.UNSETTLED: "The evidence is incomplete or contradicts the correction",
 }
-"""Why a verdict is what it is, where the claim has no reason of its own for it."""
+"""Fallback explanations for when a claim's own reason does not apply."""
 
 
 @frozen
 class Speaker:
-    """Says sentences in a language, by its tag; as far as it has translations."""
+    """Formats text in the given language, falling back to English if there is no translation."""
 
     language: str = LANGUAGES[0]
 
     def __call__(self, template: str, *arguments: object) -> str:
-        """Fill a template, as `seatrial.core.text.say` does."""
-        filled = (self(one) if isinstance(one, str) else one for one in arguments)
-        said = say(template, *filled) if arguments else template
-        return translated(said, self.language) or said
+        """Fill in a template and translate it."""
+        values = (self(argument) if isinstance(argument, str) else argument for argument in arguments)
+        text = say(template, *values) if arguments else template
+        return translated(text, self.language) or text
 
     def listed(self, parts: Iterable[str]) -> str:
-        """Return parts with commas between them."""
+        """Translate items and join them with commas."""
         return self(joined(", ", map(self, parts)))
 
     def columns(self, columns: Columns) -> Columns:
-        """Return the columns of a table, their headings and cells in this language."""
+        """Return table columns with translated headings and cells."""
         return {self(heading): lambda row, cell=cell: self(cell(row)) for heading, cell in columns.items()}  # type: ignore[misc]
 
     def steps(self, count: int) -> str:
         return self("{} step" if count == 1 else "{} steps", count)
 
-    def verdict(self, settled: Settled) -> str:
-        return self(VERDICTS[settled.standing])
+    def verdict(self, result: Settled) -> str:
+        return self(VERDICTS[result.standing])
 
-    def reason(self, settled: Settled) -> str:
-        """Return the sentence that says why: the claim's own by the correct rules, or a general one.
+    def reason(self, result: Settled) -> str:
+        """Explain the verdict.
 
-        With a mutant, it tells what was found.
+        The claim's own reason describes the correct protocol, so a mutated or unsettled claim gets a generic
+        reason and the message of the decisive evidence.
         """
-        standing, found = settled.standing, settled.finding
-        if settled.claim.why and settled.mutant is None and standing is not Standing.UNSETTLED:
-            return self(settled.claim.why)
-        if found is None or standing is Standing.TRUE:
-            return self("{}.", GENERAL[standing])
-        return self("{}: {}.", GENERAL[standing], found)
+        status, message = result.standing, result.finding
+        if result.claim.why and result.mutant is None and status is not Standing.UNSETTLED:
+            return self(result.claim.why)
+        if message is None or status is Standing.TRUE:
+            return self("{}.", GENERIC_REASONS[status])
+        return self("{}: {}.", GENERIC_REASONS[status], message)
 
-    def correct(self, settled: Settled) -> str | None:
-        """Return more than the reason, if there is more to say; with a mutant, what is true without it."""
-        claim = settled.claim
-        if settled.mutant is not None:
-            return self("By the correct rules: {}", claim.correct or claim.why)
-        if settled.standing is Standing.UNSETTLED:
-            return self("What is true was not settled here.")
+    def correct(self, result: Settled) -> str | None:
+        """Return the claim's correction, if any. With a mutant, describe the unmutated protocol."""
+        claim = result.claim
+        if result.mutant is not None:
+            return self("Without the mutant: {}", claim.correct or claim.why)
+        if result.standing is Standing.UNSETTLED:
+            return self("This run could not establish the correct statement.")
         return claim.correct and self("More precisely: {}", claim.correct)
 
-    def counts(self, settled: Sequence[Settled]) -> str:
-        """Return how many claims came out how, as a sentence."""
-        standings = [one.standing for one in settled]
-        numbers = (standings.count(one) for one in (Standing.TRUE, Standing.ONLY_IF, Standing.FALSE))
-        said = self(
-            "{} statements: {} true, {} true only under a condition, {} false", len(settled), *numbers
+    def counts(self, results: Sequence[Settled]) -> str:
+        """Summarize the number of claims with each verdict."""
+        statuses = [result.standing for result in results]
+        numbers = (statuses.count(status) for status in (Standing.TRUE, Standing.ONLY_IF, Standing.FALSE))
+        text = self(
+            "{} statements: {} true, {} true only under a condition, {} false", len(results), *numbers
         )
-        unsettled = [one.claim.id for one in settled if one.standing is Standing.UNSETTLED]
+        unsettled = [result.claim.id for result in results if result.standing is Standing.UNSETTLED]
         if unsettled:
-            said = self("{}, {} UNSETTLED: {}", said, len(unsettled), self.listed(unsettled))
-        return self("{}.", said)
+            text = self("{}, {} UNSETTLED: {}", text, len(unsettled), self.listed(unsettled))
+        return self("{}.", text)
 
-    def found(self, answer: Answer) -> str:
-        """Return what was found out: what always, never or possibly is so, or whatever speaks against it."""
-        evidence, finding = answer.evidence, answer.finding or ""
+    def found(self, item: Answer) -> str:
+        """Describe a result: the statement that was established, or the counterexample."""
+        evidence, message = item.evidence, item.finding or ""
         if isinstance(evidence, Search):
-            if answer.trace is not None:
-                return self("Possible: {}", finding)
-            head = "Never: {}" if evidence.stated.is_witness else "Always: {}"
-            head, said = head if answer.speaks is not None else "Open: {}", evidence.stated.sentence
+            if item.trace is not None:
+                return self("Possible: {}", message)
+            template = "Never: {}" if evidence.stated.is_witness else "Always: {}"
+            template, text = (
+                template if item.speaks is not None else "Undecided: {}",
+                evidence.stated.sentence,
+            )
         else:
-            head, said = "{}", evidence.sentence if answer.speaks else finding
-        return self(head, self(said).rstrip(".。"))
+            template, text = "{}", evidence.sentence if item.speaks else message
+        return self(template, self(text).rstrip(".。"))
 
-    def evidence(self, answer: Answer) -> str:
-        """Return where it was found: the property and the scenario, the lemma, or what was gone through.
-
-        Where a mutant was asked for that this has nothing to do with, it says so.
-        """
-        match answer.evidence:
+    def evidence(self, item: Answer) -> str:
+        """Describe how a result was obtained, including whether a mutant was applied."""
+        match item.evidence:
             case Search():
-                said = self._search(answer.evidence, answer)
+                text = self._search(item.evidence, item)
             case Lemma():
-                said = self("lemma {}", answer.evidence.name)
+                text = self("lemma {}", item.evidence.name)
             case Count():
-                said = self(answer.evidence.bounds)
-            case _ if answer.conducted is None:
-                said = self("no trial could be made")
+                text = self(item.evidence.bounds)
+            case _ if item.conducted is None:
+                text = self("no trial could be run")
             case _:
-                said = self("{} trials, seed 0", answer.conducted.trials)
-                said = self("{}; {}", said, answer.finding or "") if answer.speaks else said
-        if answer.mutant is not None:
-            # One of the evidence's own is named as --mutant takes it.
-            own = isinstance(answer.evidence, Search) and answer.evidence.protocol
-            name = answer.case.mutant if own and answer.case else answer.mutant.__qualname__
-            said = self("{}, with the mutant {}", said, name)
-        return self("{} (not asked of the mutant)", said) if answer.unmoved else said
+                text = self("{} trials, seed 0", item.conducted.trials)
+                text = self("{}; {}", text, item.finding or "") if item.speaks else text
+        if item.mutant is not None:
+            # Show the evidence's own mutant in the form that --mutant accepts.
+            own_protocol = isinstance(item.evidence, Search) and item.evidence.protocol
+            name = item.case.mutant if own_protocol and item.case else item.mutant.__qualname__
+            text = self("{}, with the mutant {}", text, name)
+        return self("{} (mutant not applied)", text) if item.unmoved else text
 
-    def _search(self, search: Search, answer: Answer) -> str:
-        assert answer.case is not None, "a search has a case"
-        assert answer.result is not None, "and a result"
-        scenario, values = answer.case.name, answer.case.scenario.shown(answer.case.parameters)
+    def _search(self, search: Search, item: Answer) -> str:
+        assert item.case is not None, "a search has a case"
+        assert item.result is not None, "a search has a result"
+        scenario, values = item.case.name, item.case.scenario.shown(item.case.parameters)
         if search.given:
-            given = (
+            parameters = (
                 self("{} {}", name, "none" if values[name] is None else values[name]) for name in search.given
             )
-            scenario = self("{} ({})", scenario, self.listed(given))
-        if answer.trace is None:
-            return self("{} in {}: {} states", search.stated.name, scenario, f"{answer.result.states:,}")
-        steps = self.steps(len(answer.trace.actions))
-        return self("{} in {}: {}, {}", search.stated.name, scenario, answer.trace.id, steps)
+            scenario = self("{} ({})", scenario, self.listed(parameters))
+        if item.trace is None:
+            return self("{} in {}: {} states", search.stated.name, scenario, f"{item.result.states:,}")
+        steps = self.steps(len(item.trace.actions))
+        return self("{} in {}: {}, {}", search.stated.name, scenario, item.trace.id, steps)

@@ -1,1 +1,1 @@
-"""What is measured in time or computed exactly, for the claims of the article."""
+"""Timed simulations of Raft, and exact calculations of availability and cost."""

@@ -1,13 +1,11 @@
-"""Runs in time: a clock outside of a system says when an action is due, and the system whether it happens.
+"""Discrete-event simulation of an untimed model.
 
-The system is as the other engines have it: every step is one of its actions, taken by `System.step`, so a
-run in time is a run, and replays without a clock. Of each step that was taken, a clock says what is due
-because of it, and after how long; the time is drawn here, from a seed, in whole microseconds. What is due at
-the same time happens in the order in which it became due.
+After each step, a `Clock` callback schedules further actions, and the model decides whether they are enabled
+when they fall due. Every step goes through `System.step`, so a timed trace also replays without a clock.
+Delays are whole microseconds from a seeded generator. Simultaneous actions run in scheduling order.
 
-The queue is the standard library's heap. A library of discrete events (SimPy) would bring processes that
-wait, as coroutines; here nothing waits: who reacts how is the model's, and a timer that is set anew is an
-entry that is out of date.
+A heap is enough for the queue. SimPy's coroutine processes would add nothing, because all behaviour is in the
+model, and resetting a timer just leaves a stale entry to skip.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
@@ -27,17 +25,16 @@ MS = 1_000
 SECOND = 1_000_000
 
 Span: TypeAlias = tuple[int, int]
-"""The shortest time and the longest; each whole number of microseconds between them is as likely."""
+"""Inclusive bounds of a uniformly distributed delay, in microseconds."""
 
 
 @frozen
 class Due:
-    """An action that is due after a span of time, from the step that it is due to.
+    """An action to run after a random delay, counted from the step that scheduled it.
 
-    One with a `name` takes the place of what was due by that name, as a timer that is set anew; with no
-    `wait`, it only takes that away. Where the action is not enabled when its time has come, `otherwise`
-    happens in its place, if that is enabled; else nothing does. With probability `failure_rate`, the action
-    is not even tried.
+    An action with a `name` replaces the pending action of that name, like resetting a timer; with no `delay`
+    it only cancels it. If the action is disabled when due, or fails with probability `failure_rate`, then
+    `fallback` runs instead, provided that it is enabled.
     """
 
     action: Action
@@ -48,18 +45,18 @@ class Due:
 
 
 Clock: TypeAlias = Callable[[ProcessId, Local, Event, Outcome], Iterable[Due]]
-"""What is due as a process, in a local state, has taken an event with this outcome."""
+"""Returns the actions to schedule after a process in a given local state handles an event."""
 
 Moments: TypeAlias = Sequence[tuple[int, Action, World]]
-"""The actions of a run, each with the time at which it was taken, and the state after it."""
+"""The (time, action, resulting global state) of each step of a trial."""
 
 
 @frozen
 class Experiment:
-    """One row of a study: a system under a clock, what is due at first, and what is observed of a run.
+    """One row of a study: a system, its clock, an initial schedule and a measurement function.
 
-    A run ends when it `is_over`, when nothing is due any more, or at the time `until`. No more `trials` are
-    made than that, if it is a number. `facts` are what the row says before anything is measured.
+    A trial ends when `is_over` returns true, when nothing is scheduled, or at time `until`. `trials` caps the
+    number of trials. `metadata` is copied into the summary row.
     """
 
     name: str
@@ -74,78 +71,80 @@ class Experiment:
 
 
 class Scheduler:
-    """Makes the runs of an experiment, and remembers what is due after which step of a process."""
+    """Runs the trials of an experiment, memoizing the clock's result for each local step."""
 
     def __init__(self, experiment: Experiment) -> None:
         self.experiment = experiment
         self._system = experiment.system
-        self._places = {process: place for place, process in enumerate(self._system.processes)}
-        self._due: dict[Any, tuple[Local, tuple[Due, ...]]] = {}
+        self._indices = {process: index for index, process in enumerate(self._system.processes)}
+        self._cache: dict[Any, tuple[Local, tuple[Due, ...]]] = {}
 
-    def run(self, chance: Random) -> Moments:
-        """Make one run, with what is left to chance drawn from this."""
+    def run(self, rng: Random) -> Moments:
+        """Run one trial, drawing delays and failures from `rng`."""
         queue: list[tuple[int, int, Due]] = []
         timers: dict[Hashable, int] = {}
         numbers = count()
-        moments: list[tuple[int, Action, World]] = []
-        world, now, random = self._system.initial(), 0, chance.random
-        due: Iterable[Due] = self.experiment.opening
+        trace: list[tuple[int, Action, World]] = []
+        state, now, random = self._system.initial(), 0, rng.random
+        scheduled: Iterable[Due] = self.experiment.opening
         while True:
-            for one in due:
+            for entry in scheduled:
                 number = next(numbers)
-                if one.name is not None:
-                    timers[one.name] = number
-                if one.wait is not None:
-                    low, high = one.wait
-                    wait = low if low == high else low + int(random() * (high - low + 1))
-                    heappush(queue, (now + wait, number, one))
+                if entry.name is not None:
+                    timers[entry.name] = number
+                if entry.wait is not None:
+                    low, high = entry.wait
+                    delay = low if low == high else low + int(random() * (high - low + 1))
+                    heappush(queue, (now + delay, number, entry))
             if not queue or queue[0][0] > self.experiment.until:
-                return moments
-            time, number, one = heappop(queue)
-            due = ()
-            if one.name is not None and timers[one.name] != number:
-                continue  # it was set anew since
-            taken = self._take(world, one, fails=one.failure_rate > 0 and random() < one.failure_rate)
-            if taken is not None:
-                action, after = taken
-                now, due = time, self._due_after(world, action)
-                world = after
-                moments.append((now, action, world))
-                if self.experiment.is_over(world):
-                    return moments
+                return trace
+            time, number, entry = heappop(queue)
+            scheduled = ()
+            if entry.name is not None and timers[entry.name] != number:
+                continue  # the timer has since been reset
+            transition = self._execute(
+                state, entry, fails=entry.failure_rate > 0 and random() < entry.failure_rate
+            )
+            if transition is not None:
+                action, successor = transition
+                now, scheduled = time, self._schedule_after(state, action)
+                state = successor
+                trace.append((now, action, state))
+                if self.experiment.is_over(state):
+                    return trace
 
-    def _take(self, world: World, due: Due, *, fails: bool) -> tuple[Action, World] | None:
-        """Take what is due in a state, or what happens otherwise; neither need be enabled."""
-        for action in (due.otherwise,) if fails else (due.action, due.otherwise):
-            stepped = action and self._system.step(world, action)
-            if action and stepped:
-                after, beyond = stepped
-                if beyond:
-                    said = f"{self.experiment.name}: {action} leads beyond the bound on {beyond[0]}"
-                    raise ValueError(said)
-                return action, after
+    def _execute(self, state: World, scheduled: Due, *, fails: bool) -> tuple[Action, World] | None:
+        """Return the action or its fallback with the successor state, or None if neither is enabled."""
+        for action in (scheduled.otherwise,) if fails else (scheduled.action, scheduled.otherwise):
+            result = action and self._system.step(state, action)
+            if action and result:
+                successor, exceeded_bounds = result
+                if exceeded_bounds:
+                    message = f"{self.experiment.name}: {action} exceeds the bound on {exceeded_bounds[0]}"
+                    raise ValueError(message)
+                return action, successor
         return None
 
-    def _due_after(self, world: World, action: Action) -> Iterable[Due]:
-        """Yield what is due as each process of an action has taken its event."""
-        local_states = list(world.locals)
+    def _schedule_after(self, state: World, action: Action) -> Iterable[Due]:
+        """Yield the actions that the clock schedules in response to an action."""
+        local_states = list(state.locals)
         for process, event in action.parts:
-            place = self._places[process]
-            step = process, local_states[place], event
-            known = self._due.get(step)
-            if known is None:
+            index = self._indices[process]
+            step = process, local_states[index], event
+            cached = self._cache.get(step)
+            if cached is None:
                 reaction = self._system.reaction(*step)
                 assert reaction is not None, "the action was taken"
                 outcome = reaction[0]
-                known = outcome.local, tuple(self.experiment.clock(*step, outcome))
-                self._due[step] = known
-            local_states[place], due = known
-            yield from due
+                cached = outcome.local, tuple(self.experiment.clock(*step, outcome))
+                self._cache[step] = cached
+            local_states[index], scheduled = cached
+            yield from scheduled
 
 
 def chance_of(seed: int, experiment: Experiment, trial: int) -> Random:
-    """Return what a trial's times are drawn from: its own, whichever others are made.
+    """Return a generator for one trial, independent of which other trials run.
 
-    Only `Random.random` is used, which Python promises to be the same in every version.
+    Callers use only `Random.random`, whose sequence is stable across Python versions.
     """
-    return Random(f"{seed} {experiment.name} {trial}")  # noqa: S311  # nothing is kept secret
+    return Random(f"{seed} {experiment.name} {trial}")  # noqa: S311  # not used for security

@@ -31,13 +31,13 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     time of a message). Times are in microseconds.
     """
     if len(settings["timeouts"]) != 1:
-        raise ValueError("--what heartbeats takes one range of time-outs. Give --timeouts only once.")
+        raise ValueError("--what heartbeats takes one range of timeouts. Give --timeouts only once.")
     (timeouts,), transit = settings["timeouts"], settings["request"]
     for interval in settings["every"]:
         if not transit < interval < timeouts[0]:
             raise ValueError(
                 f"invalid --every: {interval / MS:g}. Choose an interval longer than --request "
-                f"({transit / MS:g} ms) and shorter than the shortest time-out ({timeouts[0] / MS:g} ms)."
+                f"({transit / MS:g} ms) and shorter than the shortest timeout ({timeouts[0] / MS:g} ms)."
             )
     group = led_group(settings["servers"], protocol, logs_differ=False)
     clock = RaftClock(group.system, timeouts, (transit, transit), (transit, transit))
@@ -55,11 +55,11 @@ class Faults:
     interval: int
 
     def experiments(self) -> Iterator[Experiment]:
-        """Yield one experiment per fault. A fault's name seeds its trials: to reword it changes results."""
+        """Yield one experiment per fault. A fault's name seeds its trials: rewording it changes results."""
         yield self._random_losses("nothing", Fraction(0))
         duration = ROUNDS * self.interval
-        all_wait = (1 - self._expires_within(duration)) ** len(self.group.followers)
-        yield self._experiment("none is sent", (), duration, 1 - all_wait)
+        no_timeout = (1 - self._expires_within(duration)) ** len(self.group.followers)
+        yield self._experiment("none is sent", (), duration, 1 - no_timeout)
         yield self._one_follower("1 is lost", lost=1)
         yield self._one_follower("2 in a row are lost", lost=2)
         shortest = self.clock.timeouts[0]
@@ -71,8 +71,8 @@ class Faults:
     def _random_losses(self, fault: str, rate: Fraction) -> Experiment:
         wait = (self.interval, self.interval)
         beats = [self.clock.beat(self.group.leader, peer, wait) for peer in self.group.followers]
-        all_wait = self._never_expires(rate) ** len(self.group.followers)
-        experiment = self._experiment(fault, beats, ROUNDS * self.interval, 1 - all_wait)
+        no_timeout = self._never_expires(rate) ** len(self.group.followers)
+        experiment = self._experiment(fault, beats, ROUNDS * self.interval, 1 - no_timeout)
         return evolve(experiment, clock=evolve(self.clock, heartbeat=self.interval, loss_rate=rate))
 
     def _one_follower(self, fault: str, *, delay: int = 0, lost: int = 0) -> Experiment:
@@ -142,18 +142,18 @@ class Faults:
         return reaction[0].sends[0]
 
 
-def _timed_out(moments: Moments) -> bool:
-    return any(isinstance(action.parts[-1][1], ElectionTimeout) for _, action, _ in moments)
+def _timed_out(trace: Moments) -> bool:
+    return any(isinstance(action.parts[-1][1], ElectionTimeout) for _, action, _ in trace)
 
 
-def _has_candidate(world: World) -> bool:
-    return any(server.volatile.role is Role.CANDIDATE for server in world.locals[:-1])
+def _has_candidate(state: World) -> bool:
+    return any(server.volatile.role is Role.CANDIDATE for server in state.locals[:-1])
 
 
-def summary(experiment: Experiment, observed: Sequence[bool]) -> Row:
+def summary(experiment: Experiment, trials: Sequence[bool]) -> Row:
     """Count the trials in which a follower started an election."""
-    stood = sum(observed)
-    return {**experiment.facts, "trials": len(observed), "stood": stood, "share": stood / len(observed)}
+    elections = sum(trials)
+    return {**experiment.facts, "trials": len(trials), "stood": elections, "share": elections / len(trials)}
 
 
 STUDY = Study(
@@ -166,7 +166,7 @@ STUDY = Study(
         "request": 3 * MS,
     },
     assumptions=(
-        "Every message takes the same time. A time-out is drawn uniformly whenever a timer is set.",
+        "Every message takes the same time. A timeout is drawn uniformly whenever a timer is set.",
         "Single losses and delays affect one follower. A loss rate applies to each message independently.",
     ),
     notes=(

@@ -1,7 +1,7 @@
-"""A group that has a leader: where trials in time begin.
+"""Build the initial state for timed simulations: a Raft group with an elected leader.
 
-Everything here is a step of the model: n1 is elected, it is asked to store values, and it sends them to so
-many of the others that their logs are as long as they shall be.
+The state is reached by real model steps. n1 is elected, accepts client requests, and replicates each entry to
+just enough followers to give their logs the required lengths.
 """
 
 from functools import cache
@@ -17,103 +17,102 @@ from seatrial.model.raft.opening import with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 
-MANY = 10**9
-"""A bound that no run in time comes to."""
+UNBOUNDED = 10**9
+"""A bound that no simulation reaches."""
 
-LEAST, MOST = 3, 7
-"""How many servers a group can have here: one of two cannot replace its leader, the model has up to 7."""
+MIN_SERVERS, MAX_SERVERS = 3, 7
+"""A group of two cannot replace its leader, and the model supports at most seven servers."""
 
 
 @frozen
 class LedGroup:
-    """A group led by its first server, with the rules that it follows."""
+    """A Raft group whose first server is the leader, and its protocol instance."""
 
     system: System
     rules: Raft
 
     @property
     def leader(self) -> ServerId:
-        """The server that leads at first."""
+        """The initial leader."""
         return self.rules.servers[0]
 
     @property
     def followers(self) -> tuple[ServerId, ...]:
-        """The others, those with longer logs first."""
+        """The other servers, longest log first."""
         return self.rules.servers[1:]
 
-    def server(self, world: World, server: ServerId) -> Server:
-        """Return a server in a state of the group."""
-        found: Server = world.locals[self.rules.servers.index(server)]
-        return found
+    def server(self, state: World, server: ServerId) -> Server:
+        """Return a server's local state."""
+        local: Server = state.locals[self.rules.servers.index(server)]
+        return local
 
-    def can_win(self, world: World, candidate: ServerId) -> bool:
-        """Return whether a candidate's log is good enough for a quorum of those that are up (§5.4.1).
+    def can_win(self, state: World, candidate: ServerId) -> bool:
+        """Return whether a candidate's log is up to date enough for a quorum of live servers (§5.4.1).
 
-        That is as the right rules have it, whatever a mutant says.
+        This uses the correct Raft rules even if the group runs a mutant.
         """
-        log = self.server(world, candidate).durable.log
+        log = self.server(state, candidate).durable.log
         last = len(log), log[-1].term if log else 0
-        voters = [one for one in world.locals if isinstance(one, Server) and one.volatile is not None]
-        ready = sum(Raft.log_is_up_to_date(self.rules, *last, voter.durable.log) for voter in voters)
-        return ready >= Raft.vote_quorum(self.rules)
+        voters = [local for local in state.locals if isinstance(local, Server) and local.volatile is not None]
+        votes = sum(Raft.log_is_up_to_date(self.rules, *last, voter.durable.log) for voter in voters)
+        return votes >= Raft.vote_quorum(self.rules)
 
 
 @cache
 def led_group(servers: int, protocol: type, *, logs_differ: bool) -> LedGroup:
-    """Return a group whose logs are empty, or each one entry shorter than that of the server before.
+    """Return a group whose logs are empty or, with `logs_differ`, each one entry shorter than the last.
 
-    Raises ValueError for a protocol by which such a group cannot come about, and for a number of servers
-    that trials cannot have.
+    Raises ValueError if the size is unsupported or the protocol cannot reach such a state.
     """
-    if not LEAST <= servers <= MOST:
-        raise ValueError(f"invalid --servers: {servers} (expected an integer from {LEAST} to {MOST})")
+    if not MIN_SERVERS <= servers <= MAX_SERVERS:
+        raise ValueError(f"invalid --servers: {servers}. Use an integer from {MIN_SERVERS} to {MAX_SERVERS}.")
     entries = servers - 1 if logs_differ else 0
     bounds = RaftBounds(
         servers=servers,
-        terms=MANY,
+        terms=UNBOUNDED,
         entries=entries + 1,
         requests=entries + 1,
         crashes=1,
-        losses=MANY,
+        losses=UNBOUNDED,
         copies=None,
         heartbeats=True,
     )
     rules: Raft = protocol(servers_of(bounds), bounds.batch)
     leader = rules.servers[0]
-    system = _led(group_under(rules, bounds), leader)
-    world = system.initial()
+    system = _elect(group_under(rules, bounds), leader)
+    state = system.initial()
     for number in range(1, entries + 1):
-        world = _taken(system, world, ClientRequest, leader)
+        state = _apply(system, state, ClientRequest, leader)
         for peer in rules.servers[1 : servers - number]:
-            world = _taken(system, world, SendAppendEntries, leader, peer)
-            world = _delivered(system, world)
-    return LedGroup(evolve(system, initial_locals=world.locals), rules)
+            state = _apply(system, state, SendAppendEntries, leader, peer)
+            state = _deliver_all(system, state)
+    return LedGroup(evolve(system, initial_locals=state.locals), rules)
 
 
-def _led(system: System, leader: ServerId) -> System:
-    """Return a group that is led at first; who is mistaken about its rules may never come to that."""
+def _elect(system: System, leader: ServerId) -> System:
+    """Return the system with `leader` elected. Raises ValueError if a mutant prevents that."""
     try:
-        led = with_leader(system, leader)
+        elected = with_leader(system, leader)
     except (AssertionError, RuntimeError, StopIteration) as error:
-        raise ValueError(say("by these rules {} cannot be made the leader at first", leader)) from error
-    if not led.initial_locals[0].leads():
-        raise ValueError(say("by these rules {} is not elected, though it has every vote", leader))
-    return led
+        raise ValueError(say("this protocol cannot elect {} as the initial leader", leader)) from error
+    if not elected.initial_locals[0].leads():
+        raise ValueError(say("this protocol does not elect {} even with every vote", leader))
+    return elected
 
 
-def _taken(
-    system: System, world: World, event: type[Event], server: ServerId, peer: ServerId | None = None
+def _apply(
+    system: System, state: World, event_type: type[Event], server: ServerId, peer: ServerId | None = None
 ) -> World:
-    """Take the first enabled action that is an event of this class at this server, for this peer."""
-    for action, after, _ in system.actions(world):
-        process, what = action.parts[-1]
-        if process == server and isinstance(what, event) and getattr(what, "peer", peer) == peer:
-            return after
-    raise ValueError(say("by these rules {} does not take {} when it should", server, event.__name__))
+    """Apply the first enabled action that matches the event type, server and peer."""
+    for action, successor, _ in system.actions(state):
+        process, event = action.parts[-1]
+        if process == server and isinstance(event, event_type) and getattr(event, "peer", peer) == peer:
+            return successor
+    raise ValueError(say("this protocol does not let {} handle {} during setup", server, event_type.__name__))
 
 
-def _delivered(system: System, world: World) -> World:
-    """Deliver what is in flight, and what is answered, until nothing is."""
-    while world.messages:
-        world = next(after for action, after, _ in system.actions(world) if action.kind == "deliver")
-    return world
+def _deliver_all(system: System, state: World) -> World:
+    """Deliver messages, including responses, until none is in flight."""
+    while state.messages:
+        state = next(successor for action, successor, _ in system.actions(state) if action.kind == "deliver")
+    return state

@@ -1,9 +1,8 @@
-"""How many masters are worth it: availability, cost and write latency, exact, under stated assumptions.
+"""Exact availability, cost and write latency for each control-plane size.
 
-Which number is *best* is no fact of Raft. It follows from an objective: here, that hosts cost money and so
-does each hour in which the cluster cannot be managed. For every price of such an hour one size is cheapest,
-and between which prices a size is so is computed (`prices`), from the availability that the model's own
-quorums give (`seatrial.properties.lemmas.availability.available`).
+The best size depends on an objective, not on Raft alone. Here it minimizes the cost of the hosts plus the
+cost of downtime. Availability comes from the model's own quorum rule (see
+`seatrial.properties.lemmas.availability`). Throughout, `up` is the probability that a host is up.
 """
 
 from collections.abc import Callable
@@ -18,14 +17,14 @@ from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.lemmas.availability import available
 
 LARGEST = 9
-"""The largest group that the tables have."""
+"""The largest size in the tables."""
 
 DAYS, YEAR = 365, 365 * 24
-"""Days in a year, and hours."""
+"""Days and hours per year."""
 
 
 def availability(topology: Topology, up: Fraction) -> Fraction:
-    """Return the probability that a topology is manageable: a quorum of its store, and an apiserver."""
+    """Return the probability that an etcd quorum and at least one apiserver are up."""
     store: Fraction = available(topology.members, up)
     if topology.control_hosts == topology.member_hosts:
         return store
@@ -33,16 +32,16 @@ def availability(topology: Topology, up: Fraction) -> Fraction:
 
 
 def downtime(topology: Topology, up: Fraction) -> Fraction:
-    """Return the hours of a year in which a topology is not manageable, on average."""
+    """Return the expected control-plane downtime in hours per year."""
     return YEAR * (1 - availability(topology, up))
 
 
 def groups(up: Fraction) -> tuple[Row, ...]:
-    """Return a row for each number of masters: what it bears, and what it saves against the best smaller."""
+    """Return each size's fault tolerance, downtime, and gain over the best smaller size."""
     down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, LARGEST + 1)}
     rows = []
     for hosts, hours in down.items():
-        smaller = min(range(1, hosts), key=lambda one: down[one], default=None)
+        smaller = min(range(1, hosts), key=lambda size: down[size], default=None)
         saved = None if smaller is None else (down[smaller] - hours) / (hosts - smaller)
         rows.append(
             {
@@ -59,104 +58,108 @@ def groups(up: Fraction) -> tuple[Row, ...]:
 
 
 def placements(up: Fraction) -> tuple[Row, ...]:
-    """Return a row for each tolerance: stacked, and with the store on hosts of its own, and 3 + 3."""
-    equal = [(stacked(2 * bears + 1), external(bears + 1, 2 * bears + 1)) for bears in range(5)]
+    """Compare stacked and external topologies at each fault tolerance, then with 3 + 3 hosts."""
+    equal = [(stacked(2 * failures + 1), external(failures + 1, 2 * failures + 1)) for failures in range(5)]
     return tuple(
         {
-            "tolerated": there.tolerated,
-            "stacked_hosts": len(here.hosts),
-            "external_control_planes": there.control_planes,
-            "external_members": there.members,
-            "external_hosts": len(there.hosts),
-            "times_the_hosts": Fraction(len(there.hosts), len(here.hosts)),
-            "stacked_downtime_hours": downtime(here, up),
-            "external_downtime_hours": downtime(there, up),
+            "tolerated": separate.tolerated,
+            "stacked_hosts": len(colocated.hosts),
+            "external_control_planes": separate.control_planes,
+            "external_members": separate.members,
+            "external_hosts": len(separate.hosts),
+            "times_the_hosts": Fraction(len(separate.hosts), len(colocated.hosts)),
+            "stacked_downtime_hours": downtime(colocated, up),
+            "external_downtime_hours": downtime(separate, up),
         }
-        for here, there in (*equal, (stacked(3), external(3, 3)))
+        for colocated, separate in (*equal, (stacked(3), external(3, 3)))
     )
 
 
 def cost(hosts: int, price: Fraction, up: Fraction) -> Fraction:
-    """Return what a group costs in a year, in hosts: these, and its hours of downtime at a price.
+    """Return the annual cost of hosts and downtime, where an hour of downtime costs `price`.
 
-    A price of an hour is in host-years: what a host costs in a year.
+    Costs are in host-years: the cost of running one host for a year.
     """
     return hosts + price * downtime(stacked(hosts), up)
 
 
 def cheapest(price: Fraction, up: Fraction) -> int:
-    """Return the size that costs least; the smaller one of two that cost the same."""
+    """Return the cheapest size, preferring the smaller in a tie."""
     return min(range(1, LARGEST + 1), key=lambda hosts: (cost(hosts, price, up), hosts))
 
 
 def prices(up: Fraction) -> tuple[Row, ...]:
-    """Return between which prices of an hour of downtime each size is the cheapest, those that ever are.
+    """Return the range of downtime prices for which each size is cheapest, omitting empty ranges.
 
-    What a size costs is a line over the price (`cost`); the cheapest are the lower envelope of these lines.
+    `cost` is linear in the price, so this is the lower envelope of one line per size.
     """
     down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, LARGEST + 1)}
     rows, size, price = [], 1, Fraction(0)
     while True:
-        meets = {
+        crossovers = {
             larger: (larger - size) / (down[size] - down[larger])
             for larger in range(size + 1, LARGEST + 1)
             if down[larger] < down[size]
         }
-        upper = min(meets.values(), default=None)
+        upper = min(crossovers.values(), default=None)
         rows.append({"masters": size, "from_host_years": price, "to_host_years": upper})
         if upper is None:
             return tuple(rows)
-        size, price = max(larger for larger, meeting in meets.items() if meeting == upper), upper
+        size, price = max(larger for larger, crossover in crossovers.items() if crossover == upper), upper
 
 
 def waits(up: Fraction) -> tuple[Row, ...]:  # noqa: ARG001  # no host is down here
-    """Return how long a write waits for its quorum, in mean answers of a follower."""
+    """Return each size's mean wait for a quorum, in units of a follower's mean response time."""
     return tuple(
         {
-            "masters": masters,
-            "quorum": majority(masters),
-            "waits_for": majority(masters) - 1,
-            "followers": masters - 1,
-            "messages": 2 * (masters - 1),
-            "exponential": exponential_wait(masters),
-            "uniform": uniform_wait(masters),
+            "masters": members,
+            "quorum": majority(members),
+            "waits_for": majority(members) - 1,
+            "followers": members - 1,
+            "messages": 2 * (members - 1),
+            "exponential": exponential_wait(members),
+            "uniform": uniform_wait(members),
         }
-        for masters in range(1, LARGEST + 1)
+        for members in range(1, LARGEST + 1)
     )
 
 
-def exponential_wait(masters: int) -> Fraction:
-    """Return the mean of the last answer that a quorum needs, if answers are exponential with mean 1.
+def exponential_wait(members: int) -> Fraction:
+    """Return the mean wait for a quorum if response times are exponential with mean 1.
 
-    The first of n answers comes after 1/n on average; what is left is as at the beginning, with n - 1.
+    The first of n responses takes 1/n on average. The distribution is memoryless, so the next takes 1/(n -
+    1), and so on.
     """
-    followers = masters - 1
-    answered = range(majority(masters) - 1)
-    return sum((Fraction(1, followers - already) for already in answered), start=Fraction(0))
+    followers = members - 1
+    responses = range(majority(members) - 1)
+    return sum((Fraction(1, followers - received) for received in responses), start=Fraction(0))
 
 
-def uniform_wait(masters: int) -> Fraction:
-    """Return the same for answers that are uniform from 0 to 2: n answers cut that into n + 1 equal parts."""
-    return Fraction(2 * (majority(masters) - 1), masters)
+def uniform_wait(members: int) -> Fraction:
+    """Return the mean wait for a quorum if response times are uniform on [0, 2].
+
+    On average, n responses divide that interval into n + 1 equal parts.
+    """
+    return Fraction(2 * (majority(members) - 1), members)
 
 
-def _said(number: Fraction) -> str:
-    """Say a number with three digits, or more if it is larger."""
+def _format_number(number: Fraction) -> str:
+    """Format a number to three significant digits, or as an integer from 1,000 up."""
     return f"{round(number):,}" if number >= 1000 else f"{float(number):.3g}"
 
 
 def _hours(hours: Fraction) -> str:
-    for unit, long in (("h", Fraction(1)), ("min", Fraction(1, 60)), ("s", Fraction(1, 3600))):
-        if hours >= long:
-            return f"{_said(hours / long)} {unit}"
-    return f"{_said(hours * 3600 * 1000)} ms"
+    for unit, length in (("h", Fraction(1)), ("min", Fraction(1, 60)), ("s", Fraction(1, 3600))):
+        if hours >= length:
+            return f"{_format_number(hours / length)} {unit}"
+    return f"{_format_number(hours * 3600 * 1000)} ms"
 
 
 def price_said(years: Fraction) -> str:
-    """Say a price of an hour that is in host-years; one of less than a year in host-days."""
+    """Format a price in host-years, or in host-days if it is less than one host-year."""
     if years >= 1:
-        return say("{} host-years", _said(years))
-    return say("{} host-day" if DAYS * years == 1 else "{} host-days", _said(DAYS * years))
+        return say("{} host-years", _format_number(years))
+    return say("{} host-day" if DAYS * years == 1 else "{} host-days", _format_number(DAYS * years))
 
 
 def _column(name: str) -> Callable[[Row], str]:
@@ -175,12 +178,12 @@ def _saved(row: Row) -> str:
     saved, smaller = row["saved_hours_a_host"], row["best_smaller"]
     if saved is None:
         return "-"
-    return say("{}, against {}", _hours(saved) if saved > 0 else "nothing", smaller)
+    return say("{}, compared with {}", _hours(saved) if saved > 0 else "nothing", smaller)
 
 
 @frozen
 class Ledger:
-    """A table of exact numbers that follow from the probability that a host is up."""
+    """A table of exact values, computed from the probability that a host is up."""
 
     sentence: str
     assumption: str
@@ -190,55 +193,59 @@ class Ledger:
 
 LEDGERS = {
     "groups": Ledger(
-        "How long masters are without a quorum in a year, and how much of that each further host saves.",
+        "Annual time without a quorum, and the downtime saved by each additional host.",
         "Hosts fail independently of each other; a year has 365 days.",
         groups,
         {
-            "masters": _column("masters"),
+            "control-plane nodes": _column("masters"),
             "quorum": _column("quorum"),
             "tolerated": _column("tolerated"),
             "unavailable": lambda row: f"{float(1 - row['availability']):.2e}",
-            "down a year": _time("downtime_hours"),
-            "saved by each further host": _saved,
+            "downtime/year": _time("downtime_hours"),
+            "saved per extra host": _saved,
         },
     ),
     "placements": Ledger(
-        "How many hosts stacked and external topologies need to tolerate as many failures; last, 3 + 3.",
-        "A host costs the same, whatever runs on it.",
+        "Hosts that stacked and external topologies need for equal fault tolerance (last row: 3 + 3).",
+        "All hosts cost the same.",
         placements,
         {
             "tolerated": _column("tolerated"),
             "stacked": _column("stacked_hosts"),
             "external": lambda row: f"{row['external_control_planes']} + {row['external_members']}",
             "hosts": _column("external_hosts"),
-            "times as many": lambda row: f"{float(row['times_the_hosts']):.2f}",
-            "stacked, down a year": _time("stacked_downtime_hours"),
-            "external, down a year": _time("external_downtime_hours"),
+            "host ratio": lambda row: f"{float(row['times_the_hosts']):.2f}",
+            "stacked, downtime/year": _time("stacked_downtime_hours"),
+            "external, downtime/year": _time("external_downtime_hours"),
         },
     ),
     "prices": Ledger(
-        "Which number of masters is the cheapest, depending on what an hour without a quorum costs.",
-        "The cost is that of the hosts plus that of the hours without a quorum. A host-day is what one host "
-        "costs in a day, a host-year what it costs in a year.",
+        "The cheapest number of control-plane nodes, by the cost of an hour without a quorum.",
+        (
+            "Total cost is host cost plus downtime cost. A host-day is the cost of one host for a day, and "
+            "a host-year its cost for a year."
+        ),
         prices,
         {
-            "masters": _column("masters"),
+            "control-plane nodes": _column("masters"),
             "cheapest from": lambda row: price_said(row["from_host_years"]),
             "up to": lambda row: price_said(row["to_host_years"]) if row["to_host_years"] else "any price",
         },
     ),
     "waits": Ledger(
-        "How long a write waits for its quorum; 1 is the mean time that a follower takes to answer.",
-        "The times of the answers are independent, and exponentially distributed, or uniformly from 0 to "
-        "twice the mean. The leader's own disk is no slower than the last answer that it needs.",
+        "Mean wait for a write quorum, in units of a follower's mean response time.",
+        (
+            "Response times are independent, and either exponential or uniform from 0 to twice the mean. "
+            "The leader's own disk is no slower than the last response that it needs."
+        ),
         waits,
         {
-            "masters": _column("masters"),
+            "control-plane nodes": _column("masters"),
             "waits for": lambda row: f"{row['waits_for']}/{row['followers']}",
-            "messages a write": _column("messages"),
+            "messages per write": _column("messages"),
             "if exponential": _number("exponential"),
             "if uniform": _number("uniform"),
         },
     ),
 }
-"""The tables that ``seatrial practice`` prints, by the names that they have in JSON."""
+"""The tables that ``seatrial practice`` prints, by JSON key."""

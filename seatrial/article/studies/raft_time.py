@@ -1,7 +1,6 @@
-"""What takes time in Raft: election time-outs, heartbeats, and messages on their way (§5.2, §5.6, §9.3).
+"""Timing for the Raft model: election timeouts, heartbeats and message delays (§5.2, §5.6, §9.3).
 
-Which event sets a server's timer anew is said here; what the event does is the model's. A timer that ends
-is the model's time-out, a message that is due its delivery, or its loss if its destination is down.
+This module decides when timers are reset and messages arrive. The model defines the effect of each event.
 """
 
 from collections.abc import Iterator
@@ -23,12 +22,16 @@ THIRD = (1, 3)
 
 @frozen
 class RaftClock:
-    """The time that things take in a group: `system` is one whose messages can be lost.
+    """Schedules the timers and message deliveries of a Raft group.
 
-    `timeouts` is the span of an election time-out of the first server, and each server's is `apart` longer
-    than that of the one before; `request` how long a request is on its way, `answer` how long its answer,
-    with what the receiver writes before it answers. With `heartbeat`, each heartbeat is repeated after that
-    interval. Each message is lost with probability `loss_rate`.
+    Attributes:
+        system: The group. It must allow message loss.
+        timeouts: The first server's election timeout range.
+        request: The transit time of a request.
+        response: The transit time of a response, including the responder's disk write.
+        apart: The offset between successive servers' timeouts.
+        heartbeat: The interval at which heartbeats repeat, or None for no repetition.
+        loss_rate: The probability that a message is lost.
     """
 
     system: System
@@ -43,11 +46,11 @@ class RaftClock:
 
     @_static.default
     def _by_last_event(self) -> dict[tuple[ProcessId, Event], Action]:
-        """Return the actions that are about no message, by the last of their events: that of the server."""
+        """Index the non-message actions by their last event, which is the server's."""
         return {action.parts[-1]: action for kind in self.system.kinds for action in kind.static}
 
     def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:  # noqa: ARG002  # a clock's signature
-        """Yield what is due as a server has taken an event."""
+        """Yield the actions to schedule after a server handles an event."""
         if not isinstance(before, Server):
             return
         server: Server = outcome.local
@@ -57,7 +60,7 @@ class RaftClock:
             yield self.beat(server.id, event.peer, (self.heartbeat, self.heartbeat))
 
     def transit(self, message: Message) -> Due:
-        """Return the delivery of a message; where nobody is there to receive it, it is lost."""
+        """Schedule the delivery of a message. It is lost if the receiver is down."""
         is_request = isinstance(message.payload, RequestVote | AppendEntries)
         return Due(
             self.about("deliver", message),
@@ -67,40 +70,39 @@ class RaftClock:
         )
 
     def beat(self, leader: ServerId, peer: ServerId, wait: Span) -> Due:
-        """Return a heartbeat from a leader to a peer."""
+        """Schedule a heartbeat from the leader to a peer."""
         return Due(self.action(leader, SendHeartbeat(peer)), wait, name=("heartbeat", leader, peer))
 
     def action(self, process: ProcessId, event: Event) -> Action:
-        """Return the action that is this event at this process."""
+        """Return the action in which a process handles an event."""
         return self._static[process, event]
 
     def about(self, kind: str, message: Message) -> Action:
-        """Return the action of a kind that is about a message."""
-        about = next(one.about for one in self.system.kinds if one.name == kind)
-        action = about and about(message)
-        assert action is not None, f"{kind} is about every message"
+        """Return the action of the given kind, such as "deliver" or "lose", for a message."""
+        make_action = next(candidate.about for candidate in self.system.kinds if candidate.name == kind)
+        action = make_action and make_action(message)
+        assert action is not None, f"{kind} applies to every message"
         return action
 
     def _election_timer(
         self, server: Server, before: Server, event: Event, outcome: Outcome
     ) -> Iterator[Due]:
-        time_out = self.action(server.id, ElectionTimeout())
+        timeout = self.action(server.id, ElectionTimeout())
         if isinstance(event, Crash) or (server.leads() and not before.leads()):
-            yield Due(time_out, None, name=("election", server.id))
+            yield Due(timeout, None, name=("election", server.id))
         elif sets_timer(server, before, event, outcome):
-            yield Due(time_out, self.timeouts_of(server.id), name=("election", server.id))
+            yield Due(timeout, self.timeouts_of(server.id), name=("election", server.id))
 
     def timeouts_of(self, server: ServerId) -> Span:
-        """Return the span of a server's election time-out."""
-        longer = self.apart * self.system.processes.index(server)
-        return self.timeouts[0] + longer, self.timeouts[1] + longer
+        """Return a server's election timeout range."""
+        offset = self.apart * self.system.processes.index(server)
+        return self.timeouts[0] + offset, self.timeouts[1] + offset
 
 
 def sets_timer(server: Server, before: Server, event: Event, outcome: Outcome) -> bool:
-    """Return whether a server sets its election timer anew, after an event that it has taken (Figure 2).
+    """Return whether an event resets a server's election timer (Figure 2).
 
-    It does when it stands, when it hears from the leader of its term, when it gives its vote, and when it
-    leads no more.
+    It does when the server starts an election, hears from the current leader, grants a vote or steps down.
     """
     if isinstance(event, ElectionTimeout):
         return True
@@ -111,44 +113,44 @@ def sets_timer(server: Server, before: Server, event: Event, outcome: Outcome) -
     payload = event.message.payload
     if isinstance(payload, AppendEntries):
         return payload.term == server.durable.current_term
-    answers = (sent.payload for sent in outcome.sends)
-    return any(isinstance(answer, RequestVoteResponse) and answer.vote_granted for answer in answers)
+    responses = (sent.payload for sent in outcome.sends)
+    return any(isinstance(response, RequestVoteResponse) and response.vote_granted for response in responses)
 
 
 def spans_of(broadcast: int, request: int, peers: int, vary: tuple[int, int] = THIRD) -> tuple[Span, Span]:
-    """Return how long requests and answers take, each within the fraction `vary` of its mean.
+    """Return the request and response time ranges, each within the fraction `vary` of its mean.
 
-    The broadcast time is the paper's (§5.6): on average it takes so long until *all* so many peers have
-    answered what was sent to them in parallel. One answer takes less; how long, is found by halving.
+    `broadcast` is the mean time until *all* peers respond to parallel requests (§5.6). The mean response time
+    that produces it is found by bisection.
     """
-    way, least, most = around(request, vary), 0, broadcast
-    while least < most:
-        answer = (least + most + 1) // 2
-        if slowest(way, around(answer, vary), peers) <= broadcast:
-            least = answer
+    request_range, low, high = around(request, vary), 0, broadcast
+    while low < high:
+        response = (low + high + 1) // 2
+        if slowest(request_range, around(response, vary), peers) <= broadcast:
+            low = response
         else:
-            most = answer - 1
-    return way, around(least, vary)
+            high = response - 1
+    return request_range, around(low, vary)
 
 
 def around(mean: int, vary: tuple[int, int] = THIRD) -> Span:
-    """Return the span of a time that is within the fraction `vary` of its mean."""
+    """Return the range within the fraction `vary` of a mean."""
     deviation = mean * vary[0] // vary[1]
     return mean - deviation, mean + deviation
 
 
-def slowest(one: Span, other: Span, of: int) -> Fraction:
-    """Return the mean of the largest of so many sums of two times, each uniform in its span: exact.
+def slowest(first: Span, second: Span, n: int) -> Fraction:
+    """Return the exact expected maximum of n sums of two uniformly distributed times.
 
-    It is the integral of 1 - Fⁿ, where F, the distribution of a sum, is a square, a line, and a square
-    again; times are taken for continuous.
+    This is the integral of 1 - Fⁿ, where F is the CDF of one sum: quadratic, then linear, then quadratic.
+    Time is treated as continuous.
     """
-    narrow, wide = sorted((one[1] - one[0], other[1] - other[0]))
-    begin, end = one[0] + other[0], one[1] + other[1]
+    narrow, wide = sorted((first[1] - first[0], second[1] - second[0]))
+    begin, end = first[0] + second[0], first[1] + second[1]
     if wide == 0:
         return Fraction(begin)
-    share = Fraction(narrow, 2 * wide)  # of the sums, on either side of the line
-    below = narrow * share**of / (2 * of + 1)
-    within = Fraction(wide, of + 1) * ((1 - share) ** (of + 1) - share ** (of + 1))
-    above = sum(comb(of, k) * (-share) ** k * Fraction(narrow, 2 * k + 1) for k in range(of + 1))
+    share = Fraction(narrow, 2 * wide)  # probability mass of each quadratic part
+    below = narrow * share**n / (2 * n + 1)
+    within = Fraction(wide, n + 1) * ((1 - share) ** (n + 1) - share ** (n + 1))
+    above = sum(comb(n, k) * (-share) ** k * Fraction(narrow, 2 * k + 1) for k in range(n + 1))
     return end - (below + within + above)

@@ -1,7 +1,7 @@
-"""A study, from settings and a seed to a table: trials in time of each experiment, and what they say.
+"""Run a study, a set of timed experiments, and summarize each experiment as a table row.
 
-Every trial draws from a chance of its own, made of the seed, the row and its number: so the same seed gives
-the same table, whichever rows are asked for, and the first trials of many are those of few.
+Each trial's random generator is derived from the seed, the row name and the trial number. A trial's result
+therefore does not depend on which other rows, or how many trials, are run.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -17,20 +17,22 @@ from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
 
 Row = Mapping[str, Any]
-"""What a study says of one of its rows."""
+"""The values of one table row, by name."""
 
 Columns = Mapping[str, Callable[[Row], str]]
-"""The headings of a table, and how each column words what a row says."""
+"""Cell formatters by column heading."""
 
 
 @frozen
 class Study:
-    """A named table of experiments on Raft; `rows` makes them of settings, `summary` says what came of one.
+    """A named set of timed experiments on Raft.
 
-    The `defaults` are all the settings that there are. `rows` is given them and a protocol: Raft, or a
-    mutant of it. It raises ValueError, with a sentence, for settings that make no sense together, and for a
-    mutant by which trials cannot begin. A study that is printed has more: `assumptions`, `departures` from
-    the source that it repeats, and the `notes` that explain the `columns`, are sentences.
+    `rows` builds the experiments from the settings and a protocol (Raft or a mutant). It raises ValueError if
+    the settings are inconsistent or the mutant prevents setup. `defaults` lists every setting, and `summary`
+    reduces an experiment's observations to a row.
+
+    The other fields are for display: `notes` explain the columns, and `departures` list differences from the
+    published experiment.
     """
 
     name: str
@@ -46,7 +48,7 @@ class Study:
 
 @frozen
 class Measured:
-    """What came of an experiment: what was observed in each trial, in order, and the summary of it."""
+    """An experiment's observations in trial order, and their summary."""
 
     experiment: Experiment
     observed: tuple[Any, ...]
@@ -55,7 +57,7 @@ class Measured:
 
 @frozen
 class Conducted:
-    """A study that was conducted; with a mutant of Raft, if that is not None."""
+    """The results of a study and the inputs that produced them."""
 
     study: Study
     settings: Mapping[str, Any]
@@ -69,7 +71,7 @@ class Conducted:
         return tuple(row.summary for row in self.rows)
 
     def as_json(self) -> Json:
-        """Return the table as one JSON object, with what it takes to make it again."""
+        """Return the table as a JSON object, with the inputs needed to reproduce it."""
         return {
             "study": self.study.name,
             "settings": dict(self.settings),
@@ -87,31 +89,31 @@ def conduct(
     settings: Mapping[str, Any],
     trials: int,
     seed: int = 0,
-    tell: Callable[[Progress], None] = lambda _: None,
+    on_progress: Callable[[Progress], None] = lambda _: None,
     *,
     mutant: type | None = None,
 ) -> Conducted:
-    """Make the trials of each experiment; settings that are not given are the study's defaults.
+    """Run every experiment of a study, using its defaults for missing settings.
 
-    Raises WrongUsage for settings that make no sense, and for a mutant that is none of Raft, or by which
-    trials cannot begin, or that leads a run beyond its bounds.
+    Raises WrongUsage if the settings are invalid, or if the mutant is not a Raft subclass, prevents setup or
+    exceeds the model's bounds.
     """
     settings = {**study.defaults, **settings}
     if mutant is not None and not issubclass(mutant, Raft):
         base = f"{Raft.__module__}.{Raft.__name__}"
-        raise WrongUsage(f"{mutant.__name__} is no mutant of {study.name} (expected a subclass of {base})")
+        raise WrongUsage(f"{mutant.__name__} does not apply to {study.name}. Use a subclass of {base}.")
     try:
         experiments = study.rows(settings, mutant or Raft)
-        counts = [min(trials, one.trials or trials) for one in experiments]
-        began, done, steps, rows = monotonic(), 0, 0, list[Measured]()
+        counts = [min(trials, experiment.trials or trials) for experiment in experiments]
+        start, done, steps, rows = monotonic(), 0, 0, list[Measured]()
         for experiment, count in zip(experiments, counts, strict=True):
-            scheduler, observed = Scheduler(experiment), list[Any]()
+            scheduler, observations = Scheduler(experiment), list[Any]()
             for trial in range(count):
-                moments = scheduler.run(chance_of(seed, experiment, trial))
-                observed.append(experiment.observe(moments))
-                done, steps = done + 1, steps + len(moments)
-                tell(Progress(done, steps, 0, sum(counts), monotonic() - began))
-            rows.append(Measured(experiment, tuple(observed), study.summary(experiment, observed)))
+                trace = scheduler.run(chance_of(seed, experiment, trial))
+                observations.append(experiment.observe(trace))
+                done, steps = done + 1, steps + len(trace)
+                on_progress(Progress(done, steps, 0, sum(counts), monotonic() - start))
+            rows.append(Measured(experiment, tuple(observations), study.summary(experiment, observations)))
     except ValueError as error:
         raise WrongUsage(str(error)) from error
     return Conducted(study, settings, trials, seed, tuple(rows), mutant)

@@ -20,19 +20,19 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     return tuple(_experiment(servers, settings["answer"], protocol) for servers in settings["servers"])
 
 
-def _experiment(servers: int, answer: Span, protocol: type) -> Experiment:
+def _experiment(servers: int, round_trip: Span, protocol: type) -> Experiment:
     group = led_group(servers, protocol, logs_differ=False)
-    clock = RaftClock(group.system, (SECOND, SECOND), request=(0, 0), answer=answer)
+    clock = RaftClock(group.system, (SECOND, SECOND), request=(0, 0), answer=round_trip)
     events = (ClientRequest(Value("v1")), *map(SendAppendEntries, group.followers))
-    expected = _mean_order_statistic(majority(servers) - 1, servers - 1, answer)
+    expected = _mean_order_statistic(majority(servers) - 1, servers - 1, round_trip)
     return Experiment(
         name=f"{servers} servers",
         system=group.system,
         clock=clock,
         opening=tuple(Due(clock.action(group.leader, event), (0, 0)) for event in events),
-        is_over=lambda world: bool(world.locals[0].volatile.commit_index),
-        until=answer[1],
-        observe=lambda moments: moments[-1][0],
+        is_over=lambda state: bool(state.locals[0].volatile.commit_index),
+        until=round_trip[1],
+        observe=lambda trace: trace[-1][0],
         facts={"masters": servers, "expected_ms": float(expected / MS)},
     )
 
@@ -48,13 +48,13 @@ def _mean_order_statistic(k: int, n: int, span: Span) -> Fraction:
     return low - 1 + Fraction(fewer, width**n)
 
 
-def summary(experiment: Experiment, observed: Sequence[int]) -> Row:
+def summary(experiment: Experiment, latencies: Sequence[int]) -> Row:
     """Return the mean latency and its standard error."""
     return {
         **experiment.facts,
-        "trials": len(observed),
-        "mean_ms": fmean(observed) / MS,
-        "error_ms": pstdev(observed) / sqrt(len(observed)) / MS,
+        "trials": len(latencies),
+        "mean_ms": fmean(latencies) / MS,
+        "error_ms": pstdev(latencies) / sqrt(len(latencies)) / MS,
     }
 
 
@@ -62,12 +62,12 @@ STUDY = Study(
     name="writes",
     sentence="How long a write takes to commit, measured on the model (§5.3).",
     defaults={"servers": (3, 4, 5, 6, 7), "answer": (0, 20 * MS)},
-    assumptions=("A follower's answer arrives 0 to 20 ms after the write is sent, uniformly distributed.",),
+    assumptions=("A follower's response arrives 0 to 20 ms after the write is sent, uniformly distributed.",),
     notes=("measured: the mean of the trials and its standard error, in ms.",),
     rows=rows,
     summary=summary,
     columns={
-        "masters": lambda row: str(row["masters"]),
+        "control-plane nodes": lambda row: str(row["masters"]),
         "measured": lambda row: f"{row['mean_ms']:.2f} ± {row['error_ms']:.2f}",
         "exact value": lambda row: f"{row['expected_ms']:.2f}",
     },

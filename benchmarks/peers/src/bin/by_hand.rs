@@ -1,7 +1,7 @@
-//! A yardstick: a checker written by hand for Ongaro.tla alone, breadth first, without symmetry.
+//! A performance baseline: a breadth-first checker specialized to Ongaro.tla, without symmetry reduction.
 //!
-//! It knows what a general checker cannot: how wide each field is, that there is one value and at most
-//! one message in flight, and about how many states there are. States are compared whole, not by hash.
+//! It exploits facts that a general checker cannot: field widths, a single value, at most one message in
+//! flight, and the approximate number of states. It compares full states, not hashes.
 
 const SERVERS: u32 = 3;
 const TERMS: u32 = 2;
@@ -51,8 +51,8 @@ const APPEND: Word = Word(2 << 30);
 const APPENDED: Word = Word(3 << 30);
 const NOTHING: Word = Word(0);
 
-fn item(row: Field, place: u32) -> Field {
-    (row.0 + 2 * place, 2)
+fn item(row: Field, position: u32) -> Field {
+    (row.0 + 2 * position, 2)
 }
 
 impl Word {
@@ -67,7 +67,7 @@ impl Word {
         self.get(ROLE) == LEADER
     }
     fn len(self) -> u32 {
-        (0..ENTRIES).filter(|&place| self.get(item(LOG, place)) != 0).count() as u32
+        (0..ENTRIES).filter(|&position| self.get(item(LOG, position)) != 0).count() as u32
     }
     fn prefix(self, len: u32) -> u32 {
         self.get((LOG.0, 2 * len))
@@ -82,7 +82,7 @@ impl Word {
     }
 }
 
-/// What the receiver becomes, and what is then in flight: some steps leave the message to be read again.
+/// Returns the receiver's next state and the message then in flight, which may be the same message.
 fn receive(server: Word, message: Word) -> Option<(Word, Word)> {
     let (from, term, index) = (message.get(FROM), server.get(TERM), message.get(INDEX));
     if message.get(TERM) > term {
@@ -119,7 +119,7 @@ fn receive(server: Word, message: Word) -> Option<(Word, Word)> {
     })
 }
 
-/// A step changes one server at most, so `step` gets its number, what it becomes and what is in flight.
+/// Calls `step` for each transition with the affected server's id, its next state and the message in flight.
 fn each_step(state: &State, mut step: impl FnMut(u32, Word, Word)) {
     let message = state[NETWORK];
     for (me, &server) in (0..SERVERS).zip(state) {
@@ -164,7 +164,7 @@ fn each_step(state: &State, mut step: impl FnMut(u32, Word, Word)) {
     }
 }
 
-/// The five properties of a state. The sixth is of a step, so `main` checks it.
+/// Checks the five invariants. `main` checks the transition property.
 fn check(state: &State) -> Result<(), &'static str> {
     let must = |name, holds: bool| holds.then_some(()).ok_or(name);
     for (id, a) in state[..NETWORK].iter().enumerate() {
@@ -182,10 +182,10 @@ fn check(state: &State) -> Result<(), &'static str> {
     Ok(())
 }
 
-fn fail(property: &str, last: State, parent: usize, found: &[(State, u32)]) -> ! {
+fn fail(property: &str, last: State, parent: usize, states: &[(State, u32)]) -> ! {
     eprintln!("Violated: {property}. The trace, last state first:\n{last:08x?}");
-    let trace = std::iter::successors(Some(parent), |&at| (at > 0).then(|| found[at].1 as usize));
-    trace.for_each(|at| eprintln!("{:08x?}", found[at].0));
+    let trace = std::iter::successors(Some(parent), |&at| (at > 0).then(|| states[at].1 as usize));
+    trace.for_each(|at| eprintln!("{:08x?}", states[at].0));
     std::process::exit(1)
 }
 
@@ -198,9 +198,9 @@ fn main() {
     let mut first = [Word(0).set(TERM, 1).set(VOTED, NOBODY).restart(); NETWORK + 1];
     first[NETWORK] = NOTHING;
     check(&first).expect("violated in the first state");
-    // Each state with its parent's place, in the order found, which makes this the queue too.
-    let mut found: Vec<(State, u32)> = Vec::with_capacity(SLOTS / 2);
-    // A slot has a place in `found` and, above it, bits of the hash that spare most visits there.
+    // Each state with its parent's index, in discovery order. This also serves as the queue.
+    let mut states: Vec<(State, u32)> = Vec::with_capacity(SLOTS / 2);
+    // A slot holds an index into `states`. Its high bits hold part of the hash, to skip most comparisons.
     // Empty is not 0, because memory that is first read and then written faults twice.
     const EMPTY: u32 = u32::MAX;
     let mut table = vec![EMPTY; SLOTS];
@@ -212,19 +212,19 @@ fn main() {
         'batch: for (state, parent, hash) in batch.drain(..) {
             let (mut slot, tag) = (hash as usize % SLOTS, hash & !(SLOTS as u32 - 1));
             while table[slot] != EMPTY {
-                let place = (table[slot] ^ tag) as usize;
-                if place < SLOTS && found[place].0 == state {
+                let position = (table[slot] ^ tag) as usize;
+                if position < SLOTS && states[position].0 == state {
                     continue 'batch;
                 }
                 slot = (slot + 1) % SLOTS;
             }
-            check(&state).unwrap_or_else(|property| fail(property, state, parent as usize, &found));
-            assert!(found.len() < SLOTS / 8 * 7, "the table is too small");
-            table[slot] = tag | found.len() as u32;
-            found.push((state, parent));
+            check(&state).unwrap_or_else(|property| fail(property, state, parent as usize, &states));
+            assert!(states.len() < SLOTS / 8 * 7, "the table is too small");
+            table[slot] = tag | states.len() as u32;
+            states.push((state, parent));
         }
-        while at < found.len() && batch.len() < BATCH {
-            let state = found[at].0;
+        while at < states.len() && batch.len() < BATCH {
+            let state = states[at].0;
             each_step(
                 &state,
                 #[inline(always)]
@@ -239,7 +239,7 @@ fn main() {
                     next[NETWORK] = message;
                     let still_leads = before.leads() && after.leads() && before.get(TERM) == after.get(TERM);
                     if still_leads && after.prefix(before.len()) != before.get(LOG) {
-                        fail("leader append only", next, at, &found);
+                        fail("leader append only", next, at, &states);
                     }
                     batch.push((next, at as u32, hash(&next)));
                 },
@@ -247,5 +247,5 @@ fn main() {
             at += 1;
         }
     }
-    println!("{{\"states\": {}, \"transitions\": {transitions}}}", found.len());
+    println!("{{\"states\": {}, \"transitions\": {transitions}}}", states.len());
 }
