@@ -13,26 +13,29 @@ from seatrial.checker.search.resources import with_large_stack
 DEPTHS, CALLS, REPEATS = 600, 2_000, 5
 
 
-def callee(value: int) -> int:
-    """Return the argument."""
-    return value
+def callee(a: int, b: int, c: int, d: int) -> int:
+    """Do trivial work in a frame no smaller than that of `at_depth`, so that no chunk boundary is skipped."""
+    return a + b + c + d
 
 
-def time_calls(depth: int) -> float:
-    """Return the nanoseconds per call of a loop that runs `depth` frames down the stack."""
-    if depth:
-        return time_calls(depth - 1)
+def time_calls() -> float:
+    """Return the nanoseconds per call of a tight loop."""
     start = perf_counter_ns()
     for value in range(CALLS):
-        callee(value)
+        callee(value, 0, 0, 0)
     return (perf_counter_ns() - start) / CALLS
+
+
+def at_depth(depth: int) -> float:
+    """Time the loop `depth` frames down the stack."""
+    return at_depth(depth - 1) if depth else time_calls()
 
 
 def main() -> None:
     """Print a Markdown table, using the best of several runs at each depth."""
     print(f"| stack | median ns per call | worst ns per call | depths over 5x the median, of {DEPTHS} |")
     print("|---|--:|--:|--:|")
-    for name, measure in (("default", time_calls), ("`with_large_stack`", with_large_stack(time_calls))):
+    for name, measure in (("default", at_depth), ("`with_large_stack`", with_large_stack(at_depth))):
         times = [min(measure(depth) for _ in range(REPEATS)) for depth in range(DEPTHS)]
         typical = median(times)
         print(f"| {name} | {typical:,.0f} | {max(times):,.0f} | {sum(t > 5 * typical for t in times)} |")

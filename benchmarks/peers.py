@@ -273,7 +273,7 @@ def main() -> None:
     exclusive.add_argument("--write", action="store_true", help="update the tables in the docs")
     args = parser.parse_args()
     if args.turns < 1:
-        parser.error(f"--turns must be at least 1")
+        parser.error("--turns must be at least 1")
     try:
         runs = measure(args.turns, args.only, needs_all=args.write)
     except KeyboardInterrupt:

@@ -13,7 +13,7 @@ from seatrial import Process, System, may, require, scenario
 library.monotonicTime = lambda: 0.0  # timeouts are explicit actions
 library.random = SimpleNamespace(random=lambda: 0.0)
 
-STATE_FIELDS = """raftState raftCurrentTerm votedForNodeId votesCount raftLeader raftCommitIndex raftLastApplied
+FIELDS = """raftState raftCurrentTerm votedForNodeId votesCount raftLeader raftCommitIndex raftLastApplied
     raftNextIndex raftMatchIndex leaderCommitIndex lastResponseTime noopIDx needLoadDumpFile""".split()
 LEADER = 2
 
@@ -31,7 +31,7 @@ class Post(Transport):
 
 
 class Member(SyncObj):
-    """A copyable SyncObj. Only its log and STATE_FIELDS change."""
+    """A copyable SyncObj. Only its log and FIELDS change."""
 
     def __init__(self, name, others, log=()):
         self.post, self.given, nodes = Post(), (name, others), [Node(other) for other in others]
@@ -46,7 +46,7 @@ class Member(SyncObj):
                 self._SyncObj__raftLog.add(*entry)
 
     def __reduce__(self):
-        state = {f"_SyncObj__{name}": getattr(self, f"_SyncObj__{name}") for name in STATE_FIELDS}
+        state = {f"_SyncObj__{name}": getattr(self, f"_SyncObj__{name}") for name in FIELDS}
         return Member, (*self.given, tuple(self._SyncObj__raftLog[:])), state
 
 

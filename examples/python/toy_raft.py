@@ -1,6 +1,4 @@
-"""A minimal Raft and its seatrial driver. The leader always sends its whole log, so it needs no
-next index.
-"""
+"""A minimal Raft and its driver. The leader always sends its whole log, so it needs no next index."""
 
 import json
 import sys
@@ -88,13 +86,13 @@ def appends(node, others):
 
 
 for line in sys.stdin:
-    request = json.loads(line)
-    node = json.loads(request["state"] or json.dumps(NEW))
-    me, others = request["id"], [to for to in range(1, request["peers"] + 1) if to != request["id"]]
-    sends = react(node, me, others, request)
+    asked = json.loads(line)
+    node = json.loads(asked["state"] or json.dumps(NEW))
+    me, others = asked["id"], [to for to in range(1, asked["peers"] + 1) if to != asked["id"]]
+    sends = react(node, me, others, asked)
     if sends is None:
-        response = {"not": True}
+        answer = {"not": True}
     else:
         sends = [{"from": me, "term": node["term"], **message} for message in sends]
-        response = {"state": json.dumps(node), "view": node, "sends": sends}
-    print(json.dumps(response), flush=True)
+        answer = {"state": json.dumps(node), "view": node, "sends": sends}
+    print(json.dumps(answer), flush=True)

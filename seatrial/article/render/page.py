@@ -16,10 +16,10 @@ LABEL = re.compile("^([^:：]+)([:：])")
 
 INTRODUCTION = (
     "The article [Kubernetes 的架構與組件](https://ithelp.ithome.com.tw/articles/10345505) (in Chinese, "
-    "iThome 2024) explains Kubernetes and Raft to beginners. This page paraphrases its claims and tests each one "
-    "by an exhaustive search of a small cluster, a proof for any number of members, a calculation, or "
-    "simulated elections. Verdicts are computed from the evidence: ✓ supports a claim and ✗ contradicts "
-    "it. Search results are valid only within their bounds."
+    "iThome 2024) explains Kubernetes and Raft to beginners. This page paraphrases its claims and "
+    "tests each one by an exhaustive search of a small cluster, a proof for any number of members, a "
+    "calculation, or simulated elections. Verdicts are computed from the evidence: ✓ supports a claim "
+    "and ✗ contradicts it. Search results are valid only within their bounds."
 )
 
 

@@ -108,7 +108,7 @@ def prices(up: Fraction) -> tuple[Row, ...]:
         size, price = max(larger for larger, crossover in crossovers.items() if crossover == upper), upper
 
 
-def waits(up: Fraction) -> tuple[Row, ...]:  # noqa: ARG001  # no host is down here
+def waits(up: Fraction) -> tuple[Row, ...]:  # no host is down here
     """Return each size's mean wait for a quorum, in units of a follower's mean response time."""
     return tuple(
         {

@@ -49,7 +49,7 @@ class RaftClock:
         """Index the non-message actions by their last event, which is the server's."""
         return {action.parts[-1]: action for kind in self.system.kinds for action in kind.static}
 
-    def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:  # noqa: ARG002  # a clock's signature
+    def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:  # a clock's signature
         """Yield the actions to schedule after a server handles an event."""
         if not isinstance(before, Server):
             return
