@@ -1,29 +1,30 @@
-# make trial   a tour: fuzz with pytest, check small clusters, cite a trace, prove a lemma
-# make test    the tests; both set everything up on a fresh machine, in .venv; then .venv/bin/pytest works, too
-# make browser install Playwright, so that make test also tries the pages in Chromium
-# make lint    ruff and mypy
-# make deep    a long fuzz, every control, every hunt by both engines, random systems, the oldest and newest dependencies
-# make bench   seatrial beside other model checkers, where they are installed: 35 minutes
-# make gallery a small site of the traces in seatrial/traces/, in build/gallery
-# make site    these pages as a web site, with the gallery and a page to play on, in build/site
-# make docs    write anew what the pages repeat of the code: what commands print, and tables
-# make hints   find anew which parts of an invariant prove what: after a change of the proof of Raft
-# make traces  hunt every mutant and settle every claim anew, write the traces to seatrial/traces/, make the gallery
+# make trial         run a short tour of fuzzing, model checking, traces and proofs
+# make test          run the tests; creates .venv if necessary
+# make browser       install Playwright, so that make test includes the browser tests
+# make lint          run ruff and mypy
+# make deep          run the slow tests: long fuzzing, all mutation tests, oldest and newest dependencies
+# make bench         compare seatrial with other installed model checkers (about 35 minutes)
+# make gallery       build the trace gallery in build/gallery
+# make site          build the documentation site, with the gallery and a play page, in build/site
+# make docs          regenerate the transcripts and tables in the documentation
+# make translations  extract translatable messages and merge them into seatrial/locale/zh_TW.po
+# make hints         regenerate the proof hints after changing a Raft proof
+# make traces        regenerate seatrial/traces/ from the mutants and claims, then build the gallery
 
 PYTHON ?= python3
 BIN := .venv/bin
 READY := .venv/ready
 INSTALL := PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable
 
-# The tests start many programs: without its byte code kept, each would compile all sources anew.
+# The tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test drivers browser lint deep bench docs site gallery hints traces clean
+.PHONY: trial test drivers browser lint deep bench docs translations site gallery hints traces clean
 
 trial: $(READY)
 	@$(BIN)/python examples/tour.py
 
-# Where there is no Go or no network, the tests on real code are skipped, and say why.
+# Without Go or a network, the tests of real implementations are skipped.
 drivers: $(READY)
 	@$(BIN)/seatrial driver build v3.7.0 v3.6.0 v3.5.0 v0.5.0-alpha.5 >/dev/null || true
 
@@ -50,7 +51,10 @@ bench: $(READY)
 docs: $(READY)
 	$(BIN)/python docs/generate.py
 
-# SOURCES=https://… is where links to the code lead.
+translations: $(READY)
+	$(BIN)/python tools/translations.py
+
+# Set SOURCES=https://… to the base URL for links to the source code.
 site: $(READY)
 	$(INSTALL) '.[site]'
 	$(BIN)/python docs/generator/site.py $(SOURCES)
@@ -75,7 +79,7 @@ traces: $(READY)
 clean:
 	rm -rf .venv build *.egg-info .hypothesis .mypy_cache .pytest_cache .ruff_cache seatrial-traces
 
-# The virtual environment is made anew when what it is made of changes.
+# Rebuild the virtual environment when the dependencies change.
 $(READY): pyproject.toml constraints.txt
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
 		{ echo "seatrial needs Python 3.11 or newer; name one with: make PYTHON=python3.12 $(MAKECMDGOALS)" >&2; exit 2; }

@@ -1,13 +1,12 @@
-"""Sentences that keep what they are made of, so that another language can say them.
+"""Translatable strings.
 
-A `Text` is a `str`: its English text. It also has the template and the arguments that it was made from,
-which is all that `seatrial.locale.translated` needs::
+A `Text` is an English `str` that remembers its template and arguments, so that it can be translated after it
+has been formatted::
 
-    finding = say("{} and {} both lead term {}", "n1", "n2", 2)
-    assert finding == "n1 and n2 both lead term 2"
-    assert translated(finding, "zh-TW") == "n1 與 n2 都是任期 2 的 Leader"
+    message = say("{} and {} both lead term {}", "n1", "n2", 2)
+    assert message == "n1 and n2 both lead term 2"
 
-An argument may be a text itself, a value whose ``__str__`` returns one, or a list.
+See `seatrial.locale.translated`.
 """
 
 from collections.abc import Iterable, Mapping
@@ -15,7 +14,7 @@ from typing import Any, Self
 
 
 class Text(str):
-    """An English text, with the template, the arguments and the named arguments that it was made from.
+    """An English string with the template and arguments that produced it.
 
     ``Text("no server leads")`` is its own template.
     """
@@ -42,11 +41,11 @@ class Text(str):
         return text
 
     def __str__(self) -> str:
-        """Return the text itself: ``str(value)`` is what a value's ``__str__`` has said, with its parts."""
+        """Return self, so that ``str()`` preserves the template."""
         return self
 
     def removeprefix(self, prefix: str, /) -> Self:
-        """Return the text without what its English begins with; other languages say it in full."""
+        """Remove a prefix from the English text only. Translations keep it."""
         return type(self)(super().removeprefix(prefix), self.template, self.arguments, self.named)
 
     def __getnewargs__(self) -> tuple[Any, ...]:
@@ -54,30 +53,44 @@ class Text(str):
 
 
 class Series(Text):
-    """A list in words: `arguments` are its items, and `template` is what joins them in other languages."""
+    """A joined list: `arguments` holds the items and `template` the translatable separator."""
 
     __slots__ = ()
 
 
 def say(template: str, /, *arguments: object, **named: object) -> Text:
-    """Fill a template as ``str.format`` does; a list fills a blank as “a, b and c”."""
-    arguments = tuple(listed(one) if isinstance(one, list | tuple) else one for one in arguments)
+    """Format a translatable message, like ``str.format``.
+
+    Args:
+        template: The English format string, which is also the translation key.
+        *arguments: Positional values. A list or tuple is formatted as “a, b and c”. A `Text`, or an object
+            whose ``__str__`` returns one, is translated too.
+        **named: Values for named placeholders.
+
+    Returns:
+        The English message, as a `Text`.
+
+    Example:
+        >>> say("{} hold the lock", ["a", "b"])
+        'a and b hold the lock'
+    """
+    arguments = tuple(listed(value) if isinstance(value, list | tuple) else value for value in arguments)
     return Text(template.format(*arguments, **named), template, arguments, named)
 
 
-def joined(joint: str, items: Iterable[object]) -> Text:
-    """Join items as ``str.join`` does."""
-    kept = tuple(items)
-    return Series(joint.join(map(str, kept)), joint, kept)
+def joined(separator: str, items: Iterable[object]) -> Text:
+    """Join items like ``str.join``, keeping them translatable."""
+    values = tuple(items)
+    return Series(separator.join(map(str, values)), separator, values)
 
 
 def listed(items: Iterable[object]) -> Text:
-    """Return a list for readers: “a, b and c”."""
-    *first, last = kept = tuple(items) or ("",)
-    return Series(f"{', '.join(map(str, first))} and {last}" if first else str(last), ", ", kept)
+    """Join items as “a, b and c”."""
+    *first, last = values = tuple(items) or ("",)
+    return Series(f"{', '.join(map(str, first))} and {last}" if first else str(last), ", ", values)
 
 
 def clauses(*parts: object) -> Text:
-    """Join the clauses that are there by commas: “leader of term 2, log [1:v1]”."""
-    kept = tuple(part for part in parts if part)
-    return Series(", ".join(map(str, kept)), ",", kept)
+    """Join the non-empty parts with commas: “leader of term 2, log [1:v1]”."""
+    values = tuple(part for part in parts if part)
+    return Series(", ".join(map(str, values)), ",", values)

@@ -34,39 +34,39 @@ WALK = """
 const [address, steps, depth] = process.argv.slice(1);
 const readAll = () => JSON.parse(require("fs").readFileSync(0, "utf8"));
 let seed = 7;
-const below = (most) => { seed = (seed * 48271) % 2147483647; return seed % most; };
+const below = (limit) => { seed = (seed * 48271) % 2147483647; return seed % limit; };
 const walk = async (model) => {
-  const told = [];
+  const visited = [];
   let before = null;
   let state = model.start;
-  for (let at = 0, long = 0; at < steps; at += 1) {
-    await model.know([state]);
+  for (let at = 0, length = 0; at < steps; at += 1) {
+    await model.load([state]);
     const all = model.steps(state);
-    const open = all.filter((one) => model.ask || !one.exceeds);
-    const chosen = open.length && long < depth ? open[below(open.length)] : null;
-    told.push({ state, all, findings: model.findings(state, before), chosen: all.indexOf(chosen) });
+    const open = all.filter((item) => model.fetchStates || !item.exceeds);
+    const chosen = open.length && length < depth ? open[below(open.length)] : null;
+    visited.push({ state, all, results: model.evaluate(state, before), chosen: all.indexOf(chosen) });
     before = chosen && state;
     state = chosen || model.start;
-    long = chosen ? long + 1 : 0;
+    length = chosen ? length + 1 : 0;
   }
-  return told;
+  return visited;
 };
 (async () => {
   const page = readAll();
-  let grown = 0;
-  const learn = ({ growths, texts }) => {
-    grown += growths.length;
-    growths.forEach(([model, growth]) => models[model].grow(growth));
+  let deltaCount = 0;
+  const receive = ({ deltas, texts }) => {
+    deltaCount += deltas.length;
+    deltas.forEach(([model, delta]) => models[model].applyDelta(delta));
     return texts;
   };
-  const ask = async (model, states) => {
-    const wanted = states.map((one) => [one.locals, one.messages]);
-    const asked = { model: models.indexOf(model), states: wanted, has: [grown, page.texts.length] };
-    const answer = await fetch(address, { method: "POST", body: JSON.stringify(asked) });
-    page.texts.push(...learn(await answer.json()));
+  const fetchStates = async (model, states) => {
+    const wanted = states.map((item) => [item.locals, item.messages]);
+    const request = { model: models.indexOf(model), states: wanted, has: [deltaCount, page.texts.length] };
+    const response = await fetch(address, { method: "POST", body: JSON.stringify(request) });
+    page.texts.push(...receive(await response.json()));
   };
-  const models = page.models.map((model) => new Model(model, address ? ask : null));
-  learn(page);
+  const models = page.models.map((model) => new Model(model, address ? fetchStates : null));
+  receive(page);
   const walks = [];
   for (const model of models) walks.push(await walk(model));
   process.stdout.write(JSON.stringify([walks, models.map(({ actions }) => actions), page.texts]));
@@ -158,7 +158,7 @@ def walked_the_same(case: Case, told: list[Any], page: Any, values: Any) -> int:
     for one in told:
         assert world_of(one["state"]) == world
         said = [*inspector.of_world(world), *(inspector.of_step(before, world) if before else ())]
-        findings = [(model["properties"][place]["name"], texts[text][0]) for place, text in one["findings"]]
+        findings = [(model["properties"][place]["name"], texts[text][0]) for place, text in one["results"]]
         assert {(found.stated.name, found.finding) for found in said} == set(findings)
         violations += any(found.is_violation for found in said)
         steps = [*system.actions(world)]
@@ -167,7 +167,7 @@ def walked_the_same(case: Case, told: list[Any], page: Any, values: Any) -> int:
             for action, after, exceeds in steps
         ]
         assert expected == [
-            (texts[actions[step["action"]]["says"]][0], world_of(step), step["exceeds"])
+            (texts[actions[step["action"]]["description"]][0], world_of(step), step["exceeds"])
             for step in one["all"]
         ]
         chosen = one["chosen"]

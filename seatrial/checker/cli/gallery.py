@@ -1,4 +1,4 @@
-"""The command ``gallery``: traces as a small site; `seatrial.checker.render.html.site` makes it."""
+"""The ``gallery`` command."""
 
 from pathlib import Path
 
@@ -16,53 +16,54 @@ from seatrial.checker.zoo import exhibits, hunt
 from seatrial.core.errors import WrongUsage
 
 ZOO = "zoo"
-"""The folder, among the traces, of those that the mutants' hunts find."""
+"""Subdirectory for the counterexamples of mutation tests."""
 
 
 @click.command()
-@click.argument("folder", type=Output(is_folder=True))
+@click.argument("directory", type=Output(is_folder=True))
 @click.option(
     "--traces",
     type=click.Path(path_type=Path),
-    metavar="FOLDER",
-    help="directory to search for trace files [./traces if it exists, else the built-in traces]",
+    metavar="DIR",
+    help="Read traces from DIR. Default: ./traces if it exists, else the built-in traces.",
 )
 @click.option(
-    "--hunt", "anew", is_flag=True, help="search for every mutant first, and write the traces found"
+    "--hunt", "regenerate", is_flag=True, help="Run every mutation test first and save its counterexample."
 )
-@click.option(
-    "--play", is_flag=True, help="also write pages on which one goes on from each step (takes minutes)"
-)
+@click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
 @trace_modules
 @trace_drivers
-def gallery(folder: Path, traces: Path | None, drivers: tuple[str, ...], *, anew: bool, play: bool) -> int:
-    """Write to FOLDER a page for each trace, and an index of them, with a course if there is one.
+def gallery(
+    directory: Path, traces: Path | None, drivers: tuple[str, ...], *, regenerate: bool, play: bool
+) -> int:
+    """Build a static site of traces in DIRECTORY.
 
-    Each trace is replayed while its page is made; exit code 2 if one no longer shows its violation.
+    The site has a page per trace, an index, and the course if there is one. Each trace is replayed; the exit
+    code is 2 if one no longer reproduces.
     """
     if traces is None:
-        traces = Path("traces") if anew or Path("traces").is_dir() else SHIPPED
-    if anew:
+        traces = Path("traces") if regenerate or Path("traces").is_dir() else SHIPPED
+    if regenerate:
         Output(is_folder=True).check(traces, "--traces")
-        _hunt(traces / ZOO)
+        _write_counterexamples(traces / ZOO)
     count = len(files_in(traces))
-    with progress_line() as tell:
-        pages, players = players_of(traces, tell, drivers) if play else ({}, {})
+    with progress_line() as on_progress:
+        pages, players = players_of(traces, on_progress, drivers) if play else ({}, {})
         site = pages | site_of(traces, players, drivers)
-        site |= {lesson.to_play: to_play(lesson, tell) for lesson in course_in(traces, drivers)}
-    folder.mkdir(exist_ok=True)
+        site |= {lesson.to_play: to_play(lesson, on_progress) for lesson in course_in(traces, drivers)}
+    directory.mkdir(exist_ok=True)
     for name, page in site.items():
-        write_text(folder / name, f"{page}\n")
-    say(f"{counted(count, 'trace')}: {folder / INDEX}")
+        write_text(directory / name, f"{page}\n")
+    say(f"{counted(count, 'trace')}: {directory / INDEX}")
     return 0
 
 
-def _hunt(folder: Path) -> None:
-    """Hunt every mutant of the catalogue, and write its trace to a file of its name."""
-    folder.mkdir(parents=True, exist_ok=True)
-    for exhibit in exhibits():
-        complain(f"hunting {exhibit.name}")
-        found = hunt(exhibit)
-        if found.trace is None:
-            raise WrongUsage(f"{exhibit.name} was not found: {found.verdict} (expected a violation)")
-        write_text(folder / f"{exhibit.name}.json", written(found.trace))
+def _write_counterexamples(directory: Path) -> None:
+    """Run every mutation test and save each counterexample under its mutant's name."""
+    directory.mkdir(parents=True, exist_ok=True)
+    for test in exhibits():
+        complain(f"checking mutant {test.name}")
+        result = hunt(test)
+        if result.trace is None:
+            raise WrongUsage(f"mutant {test.name} has no counterexample to save: {result.verdict}")
+        write_text(directory / f"{test.name}.json", written(result.trace))

@@ -1,4 +1,4 @@
-"""The command ``play``: a page on which a reader chooses every step of a scenario."""
+"""The ``play`` command."""
 
 import re
 import webbrowser
@@ -30,9 +30,9 @@ from seatrial.core.errors import WrongUsage
 @click.option(
     "--run",
     metavar="LINK",
-    help="make no page, but a trace of the run that a link of this page leads to (seatrial replay takes it)",
+    help="Convert a link copied from the page into a trace for seatrial replay.",
 )
-@click.option("-o", "--output", type=Output(), help="write it to this file; a page is then not opened")
+@click.option("-o", "--output", type=Output(), help="Write to this file instead of opening a browser.")
 def play(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
@@ -41,76 +41,75 @@ def play(  # noqa: PLR0917  # click passes every option by name
     run: str | None,
     output: Path | None,
 ) -> int:
-    """Open a page on which you choose every step of SCENARIO, a name or my_module:scenario.
+    """Step through SCENARIO interactively in a browser.
 
-    The page asks this program what comes of each step, until you press Ctrl-C: no bound ends a run. With -o
-    it is one file, which has the whole model within its bounds, and needs no network.
+    SCENARIO is a built-in name or my_module:scenario. By default a local server computes each step, without
+    bounds, until you press Ctrl-C. With -o, the bounded model is written to one HTML file that works offline.
     """
-    opens = OPENS_IN.get(language or "")
+    html_language = OPENS_IN.get(language or "")
     if not given and mutant is None:
         given = find_scenario(scenario).playing
     with suspecting(scenario, mutant):
         case = make_case(scenario, given, mutant)
         if run is None and output is None:
             with case.confirming():
-                serve(LivePage(case), language=opens)
+                serve(LivePage(case), language=html_language)
             return 0
-        with progress_line() as tell:
-            made = play_html(case, opens, tell) if run is None else written(trace_at(run, case))
+        with progress_line() as on_progress:
+            document = (
+                play_html(case, html_language, on_progress) if run is None else written(trace_at(run, case))
+            )
     if output is None:
-        say(made.rstrip(), is_document=True)
+        say(document.rstrip(), is_document=True)
         return 0
-    write_text(output, made)
-    say(f"{'The page' if run is None else 'The trace'}: {output}")
+    write_text(output, document)
+    say(f"Wrote the {'page' if run is None else 'trace'} to {output}")
     return 0
 
 
 def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
-    """Serve a page to a browser of this machine, which is opened, until Ctrl-C; `run` ends its address."""
+    """Open a page in the browser and serve it until Ctrl-C. `run` is the URL fragment."""
     with PageServer(lambda: page.html(language), page.answer) as server:
         serving = Thread(target=server.serve_forever, daemon=True)
-        serving.start()  # before a browser asks that returns only when it is closed
+        serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
         opened = webbrowser.open(address)
         say(f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}")
-        say("Ctrl-C ends it.")
+        say("Press Ctrl-C to stop.")
         with suppress(KeyboardInterrupt):
             serving.join()
         server.shutdown()
 
 
 def trace_at(link: str, case: Case) -> Trace:
-    """Return the trace of the run that a link leads to, in a page of this case.
+    """Convert a play page's link into a trace.
 
-    Raises WrongUsage if the run is not possible, or shows neither a violation nor a witness at its end.
+    Raises WrongUsage if the run is impossible, or does not end in a violation or witness.
     """
     found = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
     if found is None:
-        raise WrongUsage(f"invalid --run: {link} (expected the address of a page, which ends as #0/0.4.1)")
-    if found[1] == "1":  # the second model of a page
+        raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")
+    if found[1] == "1":  # a mutant's page has the correct protocol as its second model
         case = make_case(case.name, case.parameters)
-    world = before = case.system.initial()
+    state = before = case.system.initial()
     actions = []
-    for number, place in enumerate(filter(None, found[2].split(".")), start=1):
-        steps = [*case.system.actions(world)]
-        if int(place, 36) >= len(steps):
+    for number, index in enumerate(filter(None, found[2].split(".")), start=1):
+        steps = [*case.system.actions(state)]
+        if int(index, 36) >= len(steps):
             raise WrongUsage(
-                f"invalid --run: step {number} is not possible (expected the page's parameters and mutant)"
+                f"invalid --run: step {number} is not possible. Use the page's parameters and mutant."
             )
-        before, (action, world, beyond) = world, steps[int(place, 36)]
-        if beyond:
+        before, (action, state, exceeded) = state, steps[int(index, 36)]
+        if exceeded:
             raise WrongUsage(
-                f"invalid --run: step {number} exceeds the bound on {' and '.join(beyond)} (expected a "
-                "higher one: a trace has bounds)"
+                f"invalid --run: step {number} exceeds the bound on {' and '.join(exceeded)}. Raise the bound."
             )
         actions.append(action)
     inspector = Inspector(case.checked)
-    said = (*inspector.of_step(before, world), *inspector.of_world(world))
-    if not said:
-        hint = "; was the page made with --mutant?" if case.mutant is None and found[1] == "0" else ""
-        raise WrongUsage(
-            f"invalid --run: nothing is violated or reached at its end (expected a run up to there{hint})"
-        )
-    shown = max(said, key=lambda one: one.is_violation)
-    violation = Violation(shown.stated.name, shown.finding, tuple(actions))
+    results = (*inspector.of_step(before, state), *inspector.of_world(state))
+    if not results:
+        hint = " Was the page made with --mutant?" if case.mutant is None and found[1] == "0" else ""
+        raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
+    reported = max(results, key=lambda result: result.is_violation)
+    violation = Violation(reported.stated.name, reported.finding, tuple(actions))
     return make_trace(case.name, case.parameters, case.mutant, case.system, violation)

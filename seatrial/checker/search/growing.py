@@ -1,6 +1,6 @@
-"""The transition table of a system as far as it was asked for: it grows, and so has no bounds.
+"""A transition table that is computed on demand, and so needs no bounds.
 
-`seatrial.checker.search.compiled.transitions` has the whole table of a system that is small enough.
+`seatrial.checker.search.compiled.transitions` builds the complete table of a small system.
 """
 
 from collections.abc import Sequence
@@ -18,12 +18,11 @@ from seatrial.core.system import Action, Reaction, System, World
 
 @define
 class Growth:
-    """What a table has more than before. The numbers are those of `TransitionTable`, but for messages.
+    """New entries of a table. Except for messages, ids follow the conventions of `TransitionTable`.
 
-    `reactions` are ``[local state, event, next local state, mask of exceeded bounds, *messages sent, event
-    passed on]``, or the first two alone: it refuses the event. `order` has the place of each message among
-    all.
-    `classes` and `said` are those of `Findings`, for each property.
+    A reaction is ``[local state, event, next local state, mask of exceeded bounds, *sent messages, forwarded
+    event]``, or only the first two if the event is disabled. `order` is each message's sort rank. `classes`
+    and `results` hold each property's equivalence classes of local states and its results for them.
     """
 
     locals: list[tuple[int, Local]] = Factory(list)
@@ -32,12 +31,12 @@ class Growth:
     menu: list[list[int]] = Factory(list)
     reactions: list[list[int]] = Factory(list)
     classes: list[list[int]] = Factory(list)
-    said: list[dict[tuple[int, ...], str | None]] = Factory(list)
+    result_count: list[dict[tuple[int, ...], str | None]] = Factory(list)
     order: list[int] | None = None
 
 
 class GrowingTable:
-    """What is known of a system. `look` makes it more, `grown` returns what is new."""
+    """The transitions computed so far. `expand` adds to them and `take_delta` returns the additions."""
 
     def __init__(self, system: System, properties: Sequence[Property]) -> None:
         self.system = system
@@ -48,123 +47,130 @@ class GrowingTable:
         self._messages: list[Message] = []
         self._action_numbers: dict[Action, int] = {}
         self._event_numbers: dict[Event, int] = {}
-        self._answered: set[tuple[int, int]] = set()
-        self._held: set[tuple[int, ...]] = set()
-        self._places = {process: place for place, process in enumerate(system.processes)}
-        self._findings = [Findings(stated) for stated in properties]
-        self._told = [(0, 0) for _ in properties]
-        self._new = self._nothing()
-        for kind, (static, _) in zip(self._new.menu, system.menu, strict=True):
+        self._recorded: set[tuple[int, int]] = set()
+        self._evaluated: set[tuple[int, ...]] = set()
+        self._indices = {process: index for index, process in enumerate(system.processes)}
+        self._results = [Findings(prop) for prop in properties]
+        self._exported = [(0, 0) for _ in properties]
+        self._delta = self._empty_delta()
+        for kind, (static, _) in zip(self._delta.menu, system.menu, strict=True):
             kind.extend(map(self._number_action, static))
 
-    def _nothing(self) -> Growth:
+    def _empty_delta(self) -> Growth:
         return Growth(menu=[[] for _ in self.system.menu])
 
     def grown(self) -> Growth:
-        """Return what the table has more than when this was last asked."""
-        new, self._new = self._new, self._nothing()
-        for number, (findings, (classes, said)) in enumerate(zip(self._findings, self._told, strict=True)):
-            new.classes.append(findings.classes[classes:])
-            new.said.append(dict([*findings.said.items()][said:]))
-            self._told[number] = len(findings.classes), len(findings.said)
-        if new.messages:
+        """Return the entries added since the last call."""
+        delta, self._delta = self._delta, self._empty_delta()
+        for number, (results, (class_count, result_count)) in enumerate(
+            zip(self._results, self._exported, strict=True)
+        ):
+            delta.classes.append(results.classes[class_count:])
+            delta.said.append(dict([*results.said.items()][result_count:]))
+            self._exported[number] = len(results.classes), len(results.said)
+        if delta.messages:
             in_order = sorted(self.message_numbers, key=order_of)
             ranks = {message: rank for rank, message in enumerate(in_order)}
-            new.order = [ranks[message] for message in self.message_numbers]
-        return new
+            delta.order = [ranks[message] for message in self.message_numbers]
+        return delta
 
     def state_of(self, locals_: Sequence[int], messages: Sequence[int]) -> World:
-        """Return the state that numbers stand for."""
+        """Return the global state for these local state and message ids."""
         return World(
-            tuple(self._locals[number] for number in locals_), tuple(self._messages[one] for one in messages)
+            tuple(self._locals[number] for number in locals_),
+            tuple(self._messages[number] for number in messages),
         )
 
-    def look(self, here: World) -> None:
-        """Learn which steps are possible in a state, and what properties say of it and of what follows."""
-        self._hold(here, here)
-        for action in self.system.candidates(here):
-            if self._learn(here, action):
-                step = self.system.step(here, action)
+    def look(self, state: World) -> None:
+        """Compute a state's transitions, and evaluate the properties on it and its successors."""
+        self._evaluate(state, state)
+        for action in self.system.candidates(state):
+            if self._record_action(state, action):
+                step = self.system.step(state, action)
                 if step is not None:
-                    self._hold(here, step[0])
+                    self._evaluate(state, step[0])
 
-    def _learn(self, here: World, action: Action) -> bool:
-        """Ask for the reactions that an action needs; return whether it is possible."""
+    def _record_action(self, state: World, action: Action) -> bool:
+        """Record an action's reactions, and return whether it is enabled."""
         self._number_action(action)
-        after, passed = list(here.locals), None
+        after, passed = list(state.locals), None
         for process, event in action.parts:
-            place = self._places[process]
-            event = passed if isinstance(event, Passed) else event  # noqa: PLW2901  # what stands there
-            reaction = self.system.reaction(process, after[place], event)
-            self._note(place, after[place], event, reaction)
+            index = self._indices[process]
+            event = passed if isinstance(event, Passed) else event  # noqa: PLW2901  # fill the placeholder
+            reaction = self.system.reaction(process, after[index], event)
+            self._record_reaction(index, after[index], event, reaction)
             if reaction is None:
                 return False
-            after[place], passed = reaction[0].local, reaction[0].passes
+            after[index], passed = reaction[0].local, reaction[0].passes
         return True
 
-    def _note(self, place: int, local: Local, event: Event, reaction: Reaction) -> None:
-        key = self.number_local(place, local), self._number_event(place, event)
-        if key in self._answered:
+    def _record_reaction(self, index: int, local: Local, event: Event, reaction: Reaction) -> None:
+        key = self.number_local(index, local), self._number_event(index, event)
+        if key in self._recorded:
             return
-        self._answered.add(key)
+        self._recorded.add(key)
         if reaction is None:
-            self._new.reactions.append([*key])
+            self._delta.reactions.append([*key])
             return
-        outcome, beyond = reaction
-        names = beyond if self.system.quotient is None else ()  # whose bounds are those of what is equivalent
+        outcome, exceeded = reaction
+        names = exceeded if self.system.quotient is None else ()  # a quotient bounds only representatives
         mask = sum(self.bounds.setdefault(name, 1 << len(self.bounds)) for name in names)
         sent = [self.number_message(message) for message in outcome.sends]
         passed = -1 - self._number_event(0, outcome.passes)
-        self._new.reactions.append([*key, self.number_local(place, outcome.local), mask, *sent, passed])
+        self._delta.reactions.append([*key, self.number_local(index, outcome.local), mask, *sent, passed])
 
-    def _hold(self, before: World, here: World) -> None:
-        """Ask the properties about a state, and about the step to it."""
-        numbers = tuple(self.number_local(place, local) for place, local in enumerate(here.locals))
-        is_new = numbers not in self._held
-        self._held.add(numbers)
-        for findings in self._findings:
-            if findings.stated.shape is Shape.MESSAGE:
-                for message in here.messages:
-                    findings.ask((self.number_message(message),), (message,))
-            elif findings.stated.shape is Shape.STEP:
-                for place, (old, new) in enumerate(zip(before.locals, here.locals, strict=True)):
+    def _evaluate(self, before: World, state: World) -> None:
+        """Evaluate the properties on a state and on the step that led to it."""
+        numbers = tuple(self.number_local(index, local) for index, local in enumerate(state.locals))
+        is_new = numbers not in self._evaluated
+        self._evaluated.add(numbers)
+        for results in self._results:
+            if results.stated.shape is Shape.MESSAGE:
+                for message in state.messages:
+                    results.ask((self.number_message(message),), (message,))
+            elif results.stated.shape is Shape.STEP:
+                for index, (old, new) in enumerate(zip(before.locals, state.locals, strict=True)):
                     if old != new:
-                        findings.ask((self.number_local(place, old), numbers[place]), (old, new))
+                        results.ask((self.number_local(index, old), numbers[index]), (old, new))
             elif is_new:
-                self._ask_of(findings, [findings.classes[one] for one in numbers], here.locals)
+                self._evaluate_locals(results, [results.classes[number] for number in numbers], state.locals)
 
-    def _ask_of(self, findings: Findings, classes: Sequence[int], local_states: Sequence[Any]) -> None:
-        mine = [(one, local) for one, local in zip(classes, local_states, strict=True) if one >= 0]
-        if findings.stated.shape is Shape.ALL:
-            findings.ask(tuple(one for one, _ in mine), tuple(local for _, local in mine))
+    def _evaluate_locals(
+        self, results: Findings, classes: Sequence[int], local_states: Sequence[Any]
+    ) -> None:
+        relevant = [
+            (class_id, local) for class_id, local in zip(classes, local_states, strict=True) if class_id >= 0
+        ]
+        if results.stated.shape is Shape.ALL:
+            results.ask(tuple(class_id for class_id, _ in relevant), tuple(local for _, local in relevant))
             return
-        for one, local in mine:
-            findings.ask((one,), (local,))
-        if findings.stated.shape is Shape.PAIR:
-            for (one, first), (other, second) in permutations(mine, 2):
-                findings.ask((one, other), (first, second))
+        for class_id, local in relevant:
+            results.ask((class_id,), (local,))
+        if results.stated.shape is Shape.PAIR:
+            for (class_id, first), (other, second) in permutations(relevant, 2):
+                results.ask((class_id, other), (first, second))
 
-    # Numbers: each value has one, in the order in which they are met.
+    # Ids are assigned in order of discovery.
 
-    def number_local(self, place: int, local: Local) -> int:
-        """Return the number of a local state of the process at this place."""
-        if (place, local) not in self.local_numbers:
-            self.local_numbers[place, local] = len(self.local_numbers)
+    def number_local(self, index: int, local: Local) -> int:
+        """Return the id of a local state of process `index`."""
+        if (index, local) not in self.local_numbers:
+            self.local_numbers[index, local] = len(self.local_numbers)
             self._locals.append(local)
-            self._new.locals.append((place, local))
-            for findings in self._findings:
-                findings.put(local)
-        return self.local_numbers[place, local]
+            self._delta.locals.append((index, local))
+            for results in self._results:
+                results.put(local)
+        return self.local_numbers[index, local]
 
     def number_message(self, message: Message) -> int:
-        """Return the number of a message."""
+        """Return the id of a message."""
         if message not in self.message_numbers:
             self.message_numbers[message] = len(self.message_numbers)
             self._messages.append(message)
-            self._new.messages.append(message)
-            for kind, (_, about) in zip(self._new.menu, self.system.menu, strict=True):
-                if about is not None:
-                    action = about(message)
+            self._delta.messages.append(message)
+            for kind, (_, make_action) in zip(self._delta.menu, self.system.menu, strict=True):
+                if make_action is not None:
+                    action = make_action(message)
                     kind.append(-1 if action is None else self._number_action(action))
         return self.message_numbers[message]
 
@@ -173,12 +179,12 @@ class GrowingTable:
             self._action_numbers[action] = len(self._action_numbers)
             parts = []
             for process, event in action.parts:
-                place = self._places[process]
-                parts += [place, -1 if isinstance(event, Passed) else self._number_event(place, event)]
-            self._new.actions.append((action, parts))
+                index = self._indices[process]
+                parts += [index, -1 if isinstance(event, Passed) else self._number_event(index, event)]
+            self._delta.actions.append((action, parts))
         return self._action_numbers[action]
 
-    def _number_event(self, place: int, event: Event) -> int:
-        """Return the number of an event at a process: those of one event follow each other."""
+    def _number_event(self, index: int, event: Event) -> int:
+        """Return the id of an event at a process. One event's ids are consecutive."""
         number = self._event_numbers.setdefault(event, len(self._event_numbers))
-        return number * len(self._places) + place
+        return number * len(self._indices) + index

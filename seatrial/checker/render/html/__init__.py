@@ -1,1 +1,1 @@
-"""Traces as pages to step through, and the gallery of them."""
+"""Render traces as interactive HTML pages."""

@@ -1,8 +1,7 @@
-"""A course: lessons for beginners, the first in a gallery. The file `course.toml` among its traces has them.
+"""Load a gallery's lessons from ``course.toml``.
 
-Each is a page with a run to watch, a run to do, and a question. Its author writes down no step: a moment of
-a run is found by what the processes are then, and an answer by where the correct protocol diverges, or where
-a property first said something. So what a lesson says of a run is so, or the lesson is refused.
+A lesson has a walkthrough, an exercise and a quiz. Authors do not write step numbers: pictures are matched by
+process state and quiz answers are computed from the trace, so an outdated lesson is rejected.
 """
 
 import re
@@ -22,15 +21,14 @@ from seatrial.core.errors import WrongUsage, unknown
 from seatrial.core.files import read_text
 
 COURSE = "course.toml"
-"""The file, among the traces, of a course."""
 
 
 @frozen
 class Picture:
-    """A moment of a run: the first, after that of the picture before it, in which this is so.
+    """An illustration of the first state after the previous picture that matches `when`.
 
-    `when` has for some processes a part of their line, ``{"lock": "held by a"}``, which ends with a full
-    stop. `label` is a short name, as ``(a)``.
+    `when` maps processes to substrings of their summaries, such as ``{"lock": "held by a"}``. A final full
+    stop anchors the match at the end. `label` is a short name such as ``(a)``.
     """
 
     text: Said
@@ -40,9 +38,9 @@ class Picture:
 
 @frozen
 class Watch:
-    """A run to watch: a trace, by its place without the ``.json``, and pictures of it.
+    """A trace, given by its relative path without ``.json``, and its pictures.
 
-    Where it is drawn `by_epoch`, an entry shows the number of its epoch, as in a paper, and not what it says.
+    With `by_epoch`, log entries show their epoch instead of their value, as in the Raft paper.
     """
 
     trace: str
@@ -52,7 +50,7 @@ class Watch:
 
 @frozen
 class Task:
-    """A run to do: what to violate or to reach, and the parameters of the page to play with."""
+    """An exercise: violate the property or reach the witness named by `goal`."""
 
     text: Said
     goal: str
@@ -63,7 +61,7 @@ class Task:
 
 @frozen
 class Question:
-    """Which step of a trace it is: where the correct protocol diverges, or the first of a property."""
+    """Asks for the step that violates or reaches `property`; by default, where the mutant diverges."""
 
     text: Said
     trace: str
@@ -72,7 +70,7 @@ class Question:
 
 @frozen
 class Lesson:
-    """A lesson; in its `text`, an empty line ends a paragraph."""
+    """A lesson. Blank lines in `text` separate paragraphs."""
 
     name: str
     title: Said
@@ -83,22 +81,21 @@ class Lesson:
 
     @property
     def page(self) -> str:
-        """The file of its page."""
+        """File name of the lesson page."""
         return f"lesson-{self.name}.html"
 
     @property
     def to_play(self) -> str:
-        """The file of the page to play with."""
+        """File name of the exercise page."""
         return f"lesson-{self.name}-play.html"
 
     @property
     def traces(self) -> tuple[str, ...]:
-        """The places of the traces that it is about."""
-        return (*(one.trace for one in self.watch), self.question.trace)
+        """Relative paths of the traces that the lesson uses."""
+        return (*(walkthrough.trace for walkthrough in self.watch), self.question.trace)
 
     @property
     def paragraphs(self) -> Iterator[Said]:
-        """The text, a paragraph each."""
         english = self.text.english.strip().split("\n\n")
         if self.text.chinese is None:
             yield from map(Said, english)
@@ -113,7 +110,7 @@ class _Course:
 
 
 def course_in(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ...]:
-    """Return the lessons that a folder of traces has. Raises WrongUsage if they cannot be read."""
+    """Load the lessons in a trace directory. Raises WrongUsage if the file is invalid."""
     file = traces / COURSE
     if not file.exists():
         return ()
@@ -137,41 +134,47 @@ _CONVERTER = Converter(forbid_extra_keys=True)
 
 
 def moments_of(watch: Watch, narrative: Narrative) -> Iterator[tuple[Picture, Moment]]:
-    """Yield each picture of a run with its moment. Raises WrongUsage if the run has none."""
+    """Pair each picture with its matching step. Raises WrongUsage if there is no match."""
     number = 0
     for picture in watch.pictures:
-        found = next((one for one in narrative.moments[number:] if _is_so(picture.when, one)), None)
+        found = next(
+            (moment for moment in narrative.moments[number:] if _matches(picture.when, moment)), None
+        )
         if found is None:
-            what = ", ".join(f"{process}: {line}" for process, line in picture.when.items())
-            there = "; ".join(_lines_of(process, narrative.moments[number:]) for process in picture.when)
-            raise WrongUsage(f"{watch.trace} has no moment from step {number} on with {what} ({there})")
+            wanted = ", ".join(f"{process}: {line}" for process, line in picture.when.items())
+            actual = "; ".join(
+                _list_summaries(process, narrative.moments[number:]) for process in picture.when
+            )
+            raise WrongUsage(
+                f"{watch.trace} has no state from step {number} on that matches {wanted} ({actual})"
+            )
         number = found.number + 1
         yield picture, found
 
 
-def _is_so(when: Mapping[str, str], moment: Moment) -> bool:
+def _matches(when: Mapping[str, str], moment: Moment) -> bool:
     lines = {state.process: f"{state.summary}." for state in moment.states}
     return all(line in lines.get(process, "") for process, line in when.items())
 
 
-def _lines_of(process: str, moments: Iterable[Moment]) -> str:
-    """Return the lines that a process has in a run, each once."""
+def _list_summaries(process: str, moments: Iterable[Moment]) -> str:
+    """List a process's distinct summaries, for an error message."""
     states = (state for moment in moments for state in moment.states if state.process == process)
     lines = dict.fromkeys(f"“{state.summary}.”" for state in states)
-    return f"{process} has {', '.join(lines) or 'no line there'}"
+    return f"{process} has {', '.join(lines) or 'no state in these steps'}"
 
 
 def answer_to(question: Question, narrative: Narrative) -> tuple[int, Said]:
-    """Return the step that a question asks for, and what is so there. Raises WrongUsage if there is none."""
+    """Return the correct step and its explanation. Raises WrongUsage if there is none."""
     if question.property is None:
         if narrative.divergence is None:
             raise WrongUsage(f"{question.trace} has no step at which the correct protocol diverges")
         return narrative.divergence.at, both(narrative.mistake)
-    standing = narrative.moments[-1].standing(question.property)
-    if standing is None:
+    status = narrative.moments[-1].standing(question.property)
+    if status is None:
         raise unknown(
-            "property", question.property, (one.property for one in narrative.moments[-1].standings)
+            "property", question.property, (other.property for other in narrative.moments[-1].standings)
         )
-    if not standing.since:
-        raise WrongUsage(f"{question.trace} has no step at which {question.property} says something")
-    return standing.since, both(standing.finding)
+    if not status.since:
+        raise WrongUsage(f"{question.trace} has no step that violates or reaches {question.property}")
+    return status.since, both(status.finding)

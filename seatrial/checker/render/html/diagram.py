@@ -1,8 +1,7 @@
-"""A space-time diagram as geometry: lanes downwards, a row a moment, messages as arrows between lanes.
+"""The geometry of a space-time diagram: one lane per process, one row per step, arrows for messages.
 
-`seatrial.checker.render.html.layout` makes one of a run. Here is where things stand; how they look is in
-`templates/style.css`, how they are written as SVG in `templates/diagram.svg.jinja`. What a row tells stands
-beside the lanes, so that nothing crosses it. Lengths are pixels.
+`layout` computes it, ``diagram.svg.jinja`` renders it and ``style.css`` styles it. Step descriptions are
+placed beside the lanes so that no arrow crosses them. Lengths are in pixels.
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,7 +17,7 @@ Fate = Literal["received", "lost", "still", "copy"]
 
 @frozen
 class Size:
-    """How large things are: a lane at least, a row, the room at the left and the top, a letter of a name."""
+    """Minimum lane width, row height, left and top margins, character width and dot radius."""
 
     lane: float = 66
     row: float = 40
@@ -34,7 +33,7 @@ THUMBNAIL = Size(lane=24, row=12, gutter=4, top=8, letter=0, dot=1.8)
 
 @frozen
 class Lane:
-    """A process as a line: its name in one line or two, and from where to where it is up, and is down."""
+    """A process's lifeline. `name` has one or two lines; `downs` are the intervals when it is down."""
 
     process: str
     name: tuple[str, ...]
@@ -50,7 +49,7 @@ class Lane:
 
 @frozen
 class Arrow:
-    """A message from its sending to what became of it: `since` and `at` are the moments of the two."""
+    """A message, sent at step `since` and delivered or lost at step `at`."""
 
     fate: Fate
     text: str
@@ -61,7 +60,7 @@ class Arrow:
     x2: float
     y2: float
     bend: tuple[float, float] | None = None
-    """A point towards which the arrow is bent, so that it goes around what stands between its ends."""
+    """Control point that curves the arrow around intermediate lanes."""
 
     @property
     def head(self) -> tuple[tuple[float, float], ...]:
@@ -80,9 +79,9 @@ class Arrow:
 
 @frozen
 class Mark:
-    """What a moment did at a process: ``acts``, ``changes``, ``wrong``, ``crash``, ``up`` or ``ring``."""
+    """An event on a lane: ``acts``, ``changes``, ``wrong``, ``crash``, ``up``, ``lost`` or ``ring``."""
 
-    what: str
+    kind: str
     at: int
     x: float
     y: float
@@ -90,9 +89,9 @@ class Mark:
 
 @frozen
 class Line:
-    """A level line at a moment between two lanes: ``joint``, ``cut`` or ``healed``."""
+    """A line between two lanes: a ``joint`` action, or a link that is ``cut`` or ``healed``."""
 
-    what: str
+    kind: str
     at: int
     x1: float
     x2: float
@@ -101,7 +100,7 @@ class Line:
 
 @frozen
 class Row:
-    """A moment: where it stands, and whether a property is violated there, or it repeats forever."""
+    """A step's position, and whether it violates the property or is part of the loop."""
 
     number: int
     y: float
@@ -111,7 +110,7 @@ class Row:
 
 @frozen
 class Diagram:
-    """A run, laid out. `loop` is where an arrow leads back: from which height to which."""
+    """A laid-out run. `loop` holds the start and end y of the loop's back arrow."""
 
     size: Size
     width: float
@@ -124,12 +123,9 @@ class Diagram:
     loop: tuple[float, float] | None = None
 
 
-# What is laid out
-
-
 @frozen
 class Run:
-    """What is laid out: moments in a row, flights, where the run loops, and where a property breaks."""
+    """The run to lay out. `loop` is the step it returns to and `breaks` the violating step."""
 
     processes: Sequence[Process]
     moments: Sequence[Moment]
@@ -137,31 +133,30 @@ class Run:
     loop: int | None = None
     breaks: int | None = None
     keeps_all: bool = False
-    """Whether each of the processes has a lane, whatever it does."""
+    """Whether idle processes also get a lane."""
 
 
 def lanes_of(*runs: Run) -> tuple[Process, ...]:
-    """Return the processes that have a lane beside each other's runs, or in one.
-
-    They are those that do something, or that a message is from or for; of none, all.
-    """
+    """Return the processes that act, send or receive in any of the runs; all if none does."""
     busy = {
         name
         for run in runs
-        for one in run.moments[1:]
-        for name in (*one.actors, *one.others, *(n for cut in one.cuts for n in cut))
+        for moment in run.moments[1:]
+        for name in (*moment.actors, *moment.others, *(n for cut in moment.cuts for n in cut))
     }
-    busy |= {name for run in runs for one in flights_of(run) for name in (one.source, one.destination)}
+    busy |= {
+        name for run in runs for flight in flights_of(run) for name in (flight.source, flight.destination)
+    }
     processes = runs[0].processes
-    seen = tuple(one for one in processes if one.id in busy and not one.background)
-    return seen or tuple(processes)
+    visible = tuple(process for process in processes if process.id in busy and not process.background)
+    return visible or tuple(processes)
 
 
 def flights_of(run: Run) -> Iterator[Flight]:
-    """Yield the flights that are drawn: not those that ended before, or were in flight all the while."""
+    """Yield the messages that are sent, read, delivered or lost during the run."""
     first, last = run.moments[0].number, run.moments[-1].number
     read = {moment.read for moment in run.moments} | {moment.duplicated for moment in run.moments}
-    for one in run.flights:
-        ends = one.ended_at is not None and one.ended_at >= first
-        if one.sent_after <= last and (ends or one.sent_after >= first or one.id in read):
-            yield one
+    for flight in run.flights:
+        ends = flight.ended_at is not None and flight.ended_at >= first
+        if flight.sent_after <= last and (ends or flight.sent_after >= first or flight.id in read):
+            yield flight

@@ -1,4 +1,4 @@
-"""Laying out a space-time diagram: which process has a lane, and where each thing of a run stands."""
+"""Compute the coordinates of a space-time diagram."""
 
 from collections.abc import Iterator
 from itertools import pairwise
@@ -23,24 +23,24 @@ from seatrial.checker.render.html.diagram import (
 from seatrial.checker.trace.narrative import Flight, Moment, State
 
 LOST = 0.6
-"""How far on its way a message is shown to be lost."""
+"""Fraction of its path at which a lost message is crossed out."""
 
 STUB = 0.75
-"""How far a message is drawn that does not arrive, in rows downwards, and in halves of lanes to its side."""
+"""Length of an undelivered message's arrow: in rows vertically, in half lanes horizontally."""
 
-LONG = 9
-"""How many letters of a name stand in one line."""
+MAX_NAME_LENGTH = 9
+"""Process names longer than this are wrapped."""
 
 
 def lay_out(run: Run, size: Size = PAGE) -> Diagram:
-    """Lay out a run of moments, or the end of one: its first moment is the row at the top."""
+    """Lay out a run, or a suffix of one, from top to bottom."""
     return _Layout(run, size).diagram()
 
 
 def lay_out_beside(run: Run, other: Run) -> tuple[Diagram, Diagram]:
-    """Lay out two runs that are shown beside each other: with the same lanes, at the same places."""
+    """Lay out two runs with identical lanes, for side-by-side display."""
     lanes = lanes_of(run, other)
-    first, second = (lay_out(evolve(one, processes=lanes, keeps_all=True)) for one in (run, other))
+    first, second = (lay_out(evolve(side, processes=lanes, keeps_all=True)) for side in (run, other))
     return first, second
 
 
@@ -48,18 +48,18 @@ class _Layout:
     def __init__(self, run: Run, size: Size) -> None:
         self.moments, self.size, self.loop, self.breaks = run.moments, size, run.loop, run.breaks
         self.first, self.last = self.moments[0].number, self.moments[-1].number
-        self.flights = {one.id: one for one in flights_of(run)}
+        self.flights = {flight.id: flight for flight in flights_of(run)}
         self.shown = tuple(run.processes) if run.keeps_all else lanes_of(run)
-        self.place: dict[str, float] = {}
+        self.lane_x: dict[str, float] = {}
         self.width = size.gutter
-        for one in self.shown:
-            lane = max(size.lane, max(map(len, _in_lines(one.name))) * size.letter)
-            self.place[one.id] = round(self.width + lane / 2, 1)
+        for process in self.shown:
+            lane = max(size.lane, max(map(len, _wrap_name(process.name))) * size.letter)
+            self.lane_x[process.id] = round(self.width + lane / 2, 1)
             self.width += lane
         self.bottom = round(self.y(self.last) + size.row / 2, 1)
 
     def x(self, process: str) -> float:
-        return self.place[process]
+        return self.lane_x[process]
 
     def y(self, number: int) -> float:
         return round(self.size.top + self.size.row * (number - self.first), 1)
@@ -67,12 +67,12 @@ class _Layout:
     def diagram(self) -> Diagram:
         rows = tuple(
             Row(
-                one.number,
-                self.y(one.number),
-                breaks=one.number == self.breaks,
-                repeated=self.loop is not None and one.number > self.loop,
+                moment.number,
+                self.y(moment.number),
+                breaks=moment.number == self.breaks,
+                repeated=self.loop is not None and moment.number > self.loop,
             )
-            for one in self.moments
+            for moment in self.moments
         )
         back = None
         if self.loop is not None and self.first <= self.loop < self.last:
@@ -90,8 +90,14 @@ class _Layout:
         )
 
     def _lanes(self) -> Iterator[Lane]:
-        for one in self.shown:
-            yield Lane(one.id, _in_lines(one.name), self.x(one.id), self.bottom, tuple(self._downs(one.id)))
+        for process in self.shown:
+            yield Lane(
+                process.id,
+                _wrap_name(process.name),
+                self.x(process.id),
+                self.bottom,
+                tuple(self._downs(process.id)),
+            )
 
     def _downs(self, process: str) -> Iterator[tuple[float, float]]:
         since: int | None = None
@@ -126,7 +132,7 @@ class _Layout:
             y1 = 0.0
         bend: tuple[float, float] | None = None
         if at > self.last or fate == "still":
-            # It does not arrive here: only that it sets out is drawn, and where to.
+            # Not delivered in this run: draw a stub towards the destination.
             y2 = min(y1 + self.size.row * STUB, self.bottom - 4)
             x2 = x1 + max(-1.0, min(1.0, (x2 - x1) / self.size.lane)) * self.size.lane * STUB / 2
         elif fate == "lost":
@@ -134,7 +140,7 @@ class _Layout:
         else:
             if x1 == x2:
                 bend = (x1 + self.size.lane / 2, (y1 + y2) / 2)
-            elif any(min(x1, x2) < x < max(x1, x2) for x in self.place.values()):
+            elif any(min(x1, x2) < x < max(x1, x2) for x in self.lane_x.values()):
                 bend = ((x1 + x2) / 2, (y1 + y2) / 2 + self.size.row / 2)
             dx, dy = x2 - (bend or (x1,))[0], y2 - (bend or (0, y1))[1]
             length, trim = hypot(dx, dy) or 1.0, self.size.dot + 1.5
@@ -148,13 +154,13 @@ class _Layout:
         yield from (ends for ends in (before.cuts if before else ()) if ends not in moment.cuts)
 
     def _before(self, moment: Moment) -> Moment | None:
-        place = moment.number - self.first - 1
-        return self.moments[place] if place >= 0 else None
+        index = moment.number - self.first - 1
+        return self.moments[index] if index >= 0 else None
 
     def _rings(self) -> Iterator[Mark]:
         for moment in self.moments:
             for ends in self._new_cuts(moment):
-                if len(ends) == 1 and ends[0] in self.place:
+                if len(ends) == 1 and ends[0] in self.lane_x:
                     yield Mark("ring", moment.number, self.x(ends[0]), self.y(moment.number))
 
     def _marks(self) -> Iterator[Mark]:
@@ -162,10 +168,10 @@ class _Layout:
             y = self.y(moment.number)
             for process in self.shown:
                 state, x = moment.state(process.id), self.x(process.id)
-                what = self._deed(before.state(process.id), state, moment)
-                if what is not None:
-                    yield Mark(what, moment.number, x, y)
-                if any(one.process == process.id for one in moment.wrong_answers):
+                kind = self._mark_kind(before.state(process.id), state, moment)
+                if kind is not None:
+                    yield Mark(kind, moment.number, x, y)
+                if any(call.process == process.id for call in moment.wrong_answers):
                     yield Mark("wrong", moment.number, x, y)
         yield from self._rings()
         for flight in self.flights.values():
@@ -174,37 +180,37 @@ class _Layout:
                 yield Mark("lost", at, self._lost_at(flight), self.y(at))
 
     def _is_shown(self, flight: Flight) -> bool:
-        return {flight.source, flight.destination} <= self.place.keys()
+        return {flight.source, flight.destination} <= self.lane_x.keys()
 
     def _lost_at(self, flight: Flight) -> float:
-        """Return how far to the side a message came that was lost."""
+        """Return the x at which a lost message is crossed out."""
         x1, x2 = self.x(flight.source), self.x(flight.destination)
         return round(x1 + (x2 - x1) * LOST, 1)
 
-    def _deed(self, before: State, after: State, moment: Moment) -> str | None:
-        """Say what a moment did at a process, if anything."""
+    def _mark_kind(self, before: State, after: State, moment: Moment) -> str | None:
+        """Return the kind of mark that a step leaves on a process's lane, if any."""
         if before.down != after.down:
             return "crash" if after.down else "up"
         if after.changed:
             return "changes"
-        speaks = any(self.flights[one].source == after.process for one in moment.sent if one in self.flights)
-        return "acts" if speaks or after.process in moment.actors else None
+        sends = any(self.flights[key].source == after.process for key in moment.sent if key in self.flights)
+        return "acts" if sends or after.process in moment.actors else None
 
     def _lines(self) -> Iterator[Line]:
         for moment in self.moments:
             y = self.y(moment.number)
             for ends in self._new_cuts(moment):
-                if len(ends) == 2 and set(ends) <= self.place.keys():
-                    what = "cut" if ends in moment.cuts else "healed"
+                if len(ends) == 2 and set(ends) <= self.lane_x.keys():
+                    kind = "cut" if ends in moment.cuts else "healed"
                     left, right = sorted(map(self.x, ends))
-                    yield Line(what, moment.number, left, right, y)
-            there = [name for name in moment.actors if name in self.place]
-            if len(there) > 1 and moment.number > self.first:
-                xs = sorted(map(self.x, there))
+                    yield Line(kind, moment.number, left, right, y)
+            actors = [name for name in moment.actors if name in self.lane_x]
+            if len(actors) > 1 and moment.number > self.first:
+                xs = sorted(map(self.x, actors))
                 yield Line("joint", moment.number, xs[0], xs[-1], y)
 
 
-def _in_lines(name: str) -> tuple[str, ...]:
-    """Return a name in one line, or a long one of two parts in two."""
+def _wrap_name(name: str) -> tuple[str, ...]:
+    """Wrap a long name at its last hyphen."""
     head, dash, tail = name.rpartition("-")
-    return (f"{head}{dash}", tail) if head and len(name) > LONG else (name,)
+    return (f"{head}{dash}", tail) if head and len(name) > MAX_NAME_LENGTH else (name,)

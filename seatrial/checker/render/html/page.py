@@ -1,8 +1,7 @@
-"""A trace as one page of HTML that needs nothing else: a diagram to step through, and all that it shows.
+"""Render a trace as a self-contained, bilingual HTML page.
 
-The page is made of `templates/trace.html.jinja`, with style, script and data inlined; it asks no network, and
-its content security policy forbids it to. Everything is escaped; without a script the page is the list of
-steps. A text is shown in English, and in Chinese where the catalogue has it.
+Styles, scripts and data are inlined, and the content security policy forbids network access. All text is
+escaped. Without JavaScript the page degrades to a list of steps.
 """
 
 import json
@@ -22,11 +21,11 @@ from seatrial.checker.render.html.words import Caption, Said, both
 from seatrial.checker.trace.mutant_source import within
 from seatrial.checker.trace.narrative import Narrative
 
-CODE = 62
-"""How many letters a line of a rule may have: two of them stand side by side."""
+CODE_WIDTH = 62
+"""Maximum line length of a rule's source, so that two fit side by side."""
 
-_NO_TEXT = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-"""What no HTML page may hold: control characters, and halves of surrogate pairs."""
+_FORBIDDEN_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+"""Characters that HTML forbids: control characters and lone surrogates."""
 
 
 def trace_html(
@@ -36,12 +35,14 @@ def trace_html(
     language: str | None = None,
     play: tuple[str, str] | None = None,
 ) -> str:
-    """Return a narrative as a page of HTML that needs no other file; `index` is a page to lead back to.
+    """Render a trace.
 
-    `play` is a page to play with beside it, and the run in its address: each step leads there.
-
-    Where the run was made for a `claim`, the page is about that, and tells of no other property.
-    The page opens in the `language`, ``en`` or `CHINESE`; None is that of the reader.
+    Args:
+        narrative: The trace to show.
+        index: URL of an index page to link back to.
+        claim: The statement that the trace decides. Other properties are then hidden.
+        language: ``en`` or `CHINESE`. None uses the browser's language.
+        play: The URL of a play page and the encoded run, to link each step to.
     """
     page = Page(narrative, claim, play)
     data = page.data(read("script.js"))
@@ -65,21 +66,20 @@ def render(
     more: Sequence[str] = (),
     *,
     asks: bool = False,
-    **given: Any,
+    **context: Any,
 ) -> str:
-    """Return a page with its style, its script, and a policy that allows these two only.
+    """Render a template, with a content security policy that allows only its own style and script.
 
-    Both are those of all pages, and then what the files `more` have. If it `asks`, it may fetch from where it
-    came from.
+    `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests.
     """
     style, script = (
         "\n".join(read(name) for name in (first, *more) if name.endswith(first[-3:]))
         for first in ("style.css", "script.js")
     )
-    allowed = "default-src 'none'; base-uri 'none'; form-action 'none'; "
-    allowed += f"style-src '{_hash(style)}'; script-src '{_hash(script)}'"
+    policy = "default-src 'none'; base-uri 'none'; form-action 'none'; "
+    policy += f"style-src '{_hash(style)}'; script-src '{_hash(script)}'"
     if asks:
-        allowed += "; connect-src 'self'"
+        policy += "; connect-src 'self'"
     return (
         environment()
         .get_template(template)
@@ -87,47 +87,47 @@ def render(
             title=title,
             language=language,
             data=data or frame_data(title, script),
-            style=Markup(style),  # noqa: S704  # a file of this package, and so is the next
+            style=Markup(style),  # noqa: S704  # style and script are package files
             script=Markup(script),  # noqa: S704
-            policy=allowed,
-            **given,
+            policy=policy,
+            **context,
         )
     )
 
 
 def read(name: str) -> str:
-    """Return a file of the folder `templates`."""
+    """Read a file from the ``templates`` directory."""
     return (files(__package__) / "templates" / name).read_text(encoding="utf-8")
 
 
 @cache
 def environment() -> Environment:
-    """Return the templates, which escape whatever they are given."""
-    made = Environment(
+    """Return the Jinja environment, with autoescaping enabled."""
+    env = Environment(
         loader=FunctionLoader(read),
         autoescape=True,
         undefined=StrictUndefined,
-        finalize=_as_text,
+        finalize=_sanitize,
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    made.globals["both"] = both
-    made.filters["json"] = _json
-    made.filters["broken"] = lambda lines: "\n".join(within(lines, CODE))
-    return made
+    env.globals["to_bilingual"] = both
+    env.filters["json"] = _json
+    env.filters["wrap_code"] = lambda lines: "\n".join(within(lines, CODE_WIDTH))
+    return env
 
 
 def _json(value: Any) -> Markup:
-    """Return JSON that may stand in a script element: no text in it ends the element or begins a comment."""
+    """Serialize JSON so that it cannot close its script element or open a comment."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-    for sign in "<>&\u2028\u2029":
-        text = text.replace(sign, f"\\u{ord(sign):04x}")
-    return Markup(_NO_TEXT.sub("\ufffd", text))  # noqa: S704  # nothing in it can end the script element
+    for character in "<>&\u2028\u2029":
+        text = text.replace(character, f"\\u{ord(character):04x}")
+    return Markup(_FORBIDDEN_CHARACTERS.sub("\ufffd", text))  # noqa: S704  # nothing in it can end the script element
 
 
-def _as_text(value: Any) -> Any:
+def _sanitize(value: Any) -> Any:
     if isinstance(value, str) and not isinstance(value, Markup):
-        return _NO_TEXT.sub("\ufffd", value)
+        return _FORBIDDEN_CHARACTERS.sub("\ufffd", value)
     return value
 
 

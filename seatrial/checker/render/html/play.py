@@ -1,8 +1,7 @@
-"""A page on which a reader drives a system: its transition table, and a small engine that steps through it.
+"""Build the play page, on which the user chooses every step of a model.
 
-The page holds the model itself, so it needs neither a server nor a network. With a mutant it has the correct
-protocol, too, within the same bounds: the page shows where the two decide differently. A `LivePage` has no
-bounds: it begins with the initial state, and asks for what is missing.
+A static page embeds the bounded model's transition table and needs no server. For a mutant it also embeds the
+correct protocol, to show where the two differ. A `LivePage` is unbounded and fetches transitions on demand.
 """
 
 import json
@@ -32,20 +31,17 @@ from seatrial.core.property import Property
 from seatrial.core.text import say
 
 MOST_STATES = 6_000_000
-"""How many states are searched for a page."""
+"""State limit for a static page."""
 
 MOST_BYTES = 1_000_000
-"""How large a page may be."""
+"""Size limit for a static page."""
 
-SCRIPTS = ("engine.js", "run.js", "tell.js", "stage.js", "track.js", "flight.js", "play.js")
+SCRIPTS = ("engine.js", "run.js", "format.js", "stage.js", "track.js", "flight.js", "play.js")
 
 
 @frozen
 class Goal:
-    """What a reader is to do on a page: violate this property, or reach this witness.
-
-    `text` says so. The page is part of another one, with this `title`, and leads `back` to it.
-    """
+    """The property to violate or witness to reach, the instructions, and the lesson's title and URL."""
 
     property: str
     text: Said
@@ -60,23 +56,20 @@ def play_html(
     goal: Goal | None = None,
     most: int = MOST_STATES,
 ) -> str:
-    """Return the page of a case, which opens in the `language`; None is that of the reader.
+    """Render a static play page. A `language` of None uses the browser's.
 
-    Up to so many states are searched for it.
-
-    Raises WrongUsage if it has too many states within its bounds, or would be too large; and for a `goal`
-    that cannot be reached there.
+    Raises WrongUsage if the model exceeds `max_states`, the page is too large or `goal` is unreachable.
     """
     data = playable(case, tell, most)
     if goal is not None:
-        names = [one["name"] for one in data["models"][0]["properties"]]
+        names = [prop["name"] for prop in data["models"][0]["properties"]]
         if goal.property not in names:
             raise unknown(f"property to reach on the page of {case.name}", goal.property, names)
-        data["goal"] = {"property": goal.property, "says": len(data["texts"]), "back": goal.back}
+        data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.back}
         data["texts"].append([goal.text.english, goal.text.chinese])
     page = _page(case, data, language, goal)
     if len(page) > MOST_BYTES:
-        raise _too_large(case, f"its page has {len(page) / 1e6:.1f} MB, of 1 MB at most")
+        raise _too_large(case, f"the page would be {len(page) / 1e6:.1f} MB, and the limit is 1 MB")
     return page
 
 
@@ -102,145 +95,147 @@ def _page(
     )
 
 
-def playable(case: Case, tell: Tell = untold, most: int = MOST_STATES) -> dict[str, Any]:
-    """Return the models of a page: that of the case, and with a mutant the correct one behind it.
-
-    `growths` are what their tables have, each with the number of its model.
-    """
+def playable(case: Case, on_progress: Tell = untold, max_states: int = MOST_STATES) -> dict[str, Any]:
+    """Return a static page's data. ``deltas`` holds ``[model index, table entries]`` pairs."""
     texts = Texts()
     cases = cases_of(case)
-    tables = [_table_of(one, tell, most) for one in cases]
-    models, growths = [], []
-    for number, (one, table) in enumerate(zip(cases, tables, strict=True)):
-        drawing = Drawing(one, texts)
-        stated = (findings_of(each, table) for each in _stated(one))
+    tables = [_build_table(variant, on_progress, max_states) for variant in cases]
+    models, deltas = [], []
+    for number, (variant, table) in enumerate(zip(cases, tables, strict=True)):
+        encoder = Drawing(variant, texts)
+        evaluated = (findings_of(item, table) for item in _properties(variant))
         findings = [
-            each
-            for each in stated
-            if each is not None and (any(each.said.values()) or not each.stated.is_witness)
+            item
+            for item in evaluated
+            if item is not None and (any(item.said.values()) or not item.stated.is_witness)
         ]
-        first = [table.numbers[place, local] for place, local in enumerate(one.system.initial_locals)]
+        first = [table.numbers[index, local] for index, local in enumerate(variant.system.initial_locals)]
         passes = any(PASSED in parts[1::2] for parts in table.parts)
-        models.append(drawing.model(first, [each.stated for each in findings], table.bounds, passes=passes))
-        growth = drawing.grown(_whole(table, findings), table.message_numbers)
+        models.append(encoder.model(first, [item.stated for item in findings], table.bounds, passes=passes))
+        encoded = encoder.grown(_as_delta(table, findings), table.message_numbers)
         if number < len(cases) - 1:
-            growth["correct"] = {
-                "locals": [tables[1].numbers.get(each, -1) for each in table.numbers],
-                "messages": [tables[1].message_numbers.get(each, -1) for each in table.messages],
+            encoded["correct"] = {
+                "locals": [tables[1].numbers.get(item, -1) for item in table.numbers],
+                "messages": [tables[1].message_numbers.get(item, -1) for item in table.messages],
             }
-        growths.append([number, growth])
-    return {"models": models, "growths": growths, "texts": texts.in_both()}
+        deltas.append([number, encoded])
+    return {"models": models, "deltas": deltas, "texts": texts.in_both()}
 
 
-def run_in_address(again: Replay) -> str:
-    """Return a replayed run as the address of its page has it: each step's place among those of its state."""
-    offered = (
-        [action for action, *_ in again.system.actions(state)]
-        for state in states_of(again.system, again.run[:-1])
+def run_in_address(replayed: Replay) -> str:
+    """Encode a run for a URL fragment, as each step's index among the enabled actions."""
+    enabled = (
+        [action for action, *_ in replayed.system.actions(state)]
+        for state in states_of(replayed.system, replayed.run[:-1])
     )
-    places = (actions.index(action) for actions, action in zip(offered, again.run, strict=True))
-    return ".".join(base_repr(place, 36).lower() for place in places)
+    indices = (actions.index(action) for actions, action in zip(enabled, replayed.run, strict=True))
+    return ".".join(base_repr(index, 36).lower() for index in indices)
 
 
 def cases_of(case: Case) -> list[Case]:
-    """Return the cases of a page: the given one, and behind a mutant the correct protocol."""
+    """Return the case, followed by the correct protocol if the case is a mutant."""
     return [case] if case.mutant is None else [case, make_case(case.scenario, case.parameters)]
 
 
-def _stated(case: Case) -> tuple[Property, ...]:
+def _properties(case: Case) -> tuple[Property, ...]:
     return (*case.scenario.properties, no_failure)
 
 
-def _table_of(case: Case, tell: Tell, most: int) -> TransitionTable:
+def _build_table(case: Case, on_progress: Tell, max_states: int) -> TransitionTable:
     if case.system.quotient is not None:
         raise WrongUsage(
-            f"{case.name} does not fit a file: its numbers grow without end (expected no -o, which plays it "
-            "without bounds)"
+            f"{case.name} does not fit in a file: its counters are unbounded. Omit -o to play it live."
         )
     with case.confirming():
-        table = transition_table(case.system, case.scenario.properties, Limits(states=most), tell)
+        table = transition_table(
+            case.system, case.scenario.properties, Limits(states=max_states), on_progress
+        )
     if table is None:
         raise _too_large(
-            case, f"it has more than {most:,} states within these bounds, or more than fit in memory"
+            case, f"it has more than {max_states:,} states within these bounds, or more than fit in memory"
         )
     return table
 
 
-def _too_large(case: Case, why: str) -> WrongUsage:
+def _too_large(case: Case, reason: str) -> WrongUsage:
     bounds = ", ".join(
-        f"{one.option} {case.parameters[one.name]}"
-        for one in case.scenario.parameters
-        if case.parameters[one.name]
+        f"{parameter.option} {case.parameters[parameter.name]}"
+        for parameter in case.scenario.parameters
+        if case.parameters[parameter.name]
     )
     return WrongUsage(
-        f"{case.name} does not fit a file: {why} (expected lower bounds than {bounds}; or no -o, "
-        "which plays it without bounds)"
+        f"{case.name} does not fit in a file: {reason}. Lower the bounds ({bounds}), or omit -o to play it live."
     )
 
 
-def _whole(table: TransitionTable, findings: Sequence[Findings]) -> Growth:
-    """Return all that a table has."""
+def _as_delta(table: TransitionTable, findings: Sequence[Findings]) -> Growth:
+    """Return an entire table as one delta."""
     return Growth(
         locals=[*table.numbers],
         messages=table.messages,
         actions=[*zip(table.actions, table.parts, strict=True)],
         menu=table.menu,
-        reactions=[[local, *one] for local, answers in enumerate(table.reactions) for one in answers],
-        classes=[one.classes for one in findings],
-        said=[{key: said for key, said in one.said.items() if said is not None} for one in findings],
+        reactions=[
+            [local, *reaction] for local, reactions in enumerate(table.reactions) for reaction in reactions
+        ],
+        classes=[results.classes for results in findings],
+        said=[
+            {key: message for key, message in results.said.items() if message is not None}
+            for results in findings
+        ],
     )
 
 
 class LivePage:
-    """A page whose tables grow as its readers go on: whatever the protocol allows can be played."""
+    """An unbounded play page whose transition tables are computed on demand."""
 
     def __init__(self, case: Case) -> None:
         self._texts = Texts()
         self._case, cases = case, cases_of(case)
-        self._drawings = [Drawing(one, self._texts) for one in cases]
-        self.tables = [GrowingTable(one.system, _stated(one)) for one in cases]
+        self._encoders = [Drawing(variant, self._texts) for variant in cases]
+        self.tables = [GrowingTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []
-        for one, drawing, table in zip(cases, self._drawings, self.tables, strict=True):
+        for variant, encoder, table in zip(cases, self._encoders, self.tables, strict=True):
             first = [
-                table.number_local(place, local) for place, local in enumerate(one.system.initial_locals)
+                table.number_local(index, local) for index, local in enumerate(variant.system.initial_locals)
             ]
-            self._models.append(drawing.model(first, _stated(one), {}, passes=True))
-            table.look(one.system.initial())
-        self._growths: list[Json] = []
-        self._grow()
+            self._models.append(encoder.model(first, _properties(variant), {}, passes=True))
+            table.look(variant.system.initial())
+        self._deltas: list[Json] = []
+        self._collect_deltas()
 
     def html(self, language: str | None = None) -> str:
-        """Return the page, with all that is known by now."""
+        """Render the page with the transitions computed so far."""
         return _page(self._case, self.data(), language, live=True)
 
     def data(self) -> dict[str, Json]:
-        """Return what the page begins with, as `playable` does."""
+        """Return the page's initial data, in the format of `build_page_data`."""
         return {"models": self._models, **self._since(0, 0)}
 
-    def answer(self, asked: Any) -> dict[str, Json]:
-        """Look at the `states` that a page asks about, in one `model`; return what is new to it.
+    def answer(self, request: Any) -> dict[str, Json]:
+        """Expand the requested ``states`` of a ``model``, and return the data that the page lacks.
 
-        The page `has` so many growths and texts. Raises LookupError, TypeError or ValueError for what no page
-        asks.
+        ``has`` counts the deltas and strings that the page already has. Raises LookupError, TypeError or
+        ValueError for a malformed request.
         """
-        table = self.tables[asked["model"]]
-        for locals_, messages in asked["states"]:
+        table = self.tables[request["model"]]
+        for locals_, messages in request["states"]:
             table.look(table.state_of(locals_, messages))
-        self._grow()
-        growths, texts = asked["has"]
-        return self._since(growths, texts)
+        self._collect_deltas()
+        deltas, texts = request["has"]
+        return self._since(deltas, texts)
 
-    def _since(self, growths: int, texts: int) -> dict[str, Json]:
-        return {"growths": self._growths[growths:], "texts": self._texts.in_both(texts)}
+    def _since(self, deltas: int, texts: int) -> dict[str, Json]:
+        return {"deltas": self._deltas[deltas:], "texts": self._texts.in_both(texts)}
 
-    def _grow(self) -> None:
-        for number, (drawing, table) in enumerate(zip(self._drawings, self.tables, strict=True)):
-            new = table.grown()
-            growth = drawing.grown(new, table.message_numbers)
+    def _collect_deltas(self) -> None:
+        for number, (encoder, table) in enumerate(zip(self._encoders, self.tables, strict=True)):
+            delta = table.grown()
+            encoded = encoder.grown(delta, table.message_numbers)
             if number < len(self.tables) - 1:
                 correct = self.tables[-1]
-                growth["correct"] = {
-                    "locals": [correct.number_local(*one) for one in new.locals],
-                    "messages": [correct.number_message(one) for one in new.messages],
+                encoded["correct"] = {
+                    "locals": [correct.number_local(*local) for local in delta.locals],
+                    "messages": [correct.number_message(message) for message in delta.messages],
                 }
-            self._growths.append([number, growth])
+            self._deltas.append([number, encoded])

@@ -1,10 +1,7 @@
-"""A gallery: a small site with a page for each trace of a folder, and an index with their pictures.
+"""Build a static site from a directory of traces: one page per trace, an index and an optional course.
 
-A course that is among them stands first (`seatrial.checker.render.html.course`).
-
-A trace that has the name of its mutant is in a room of that mutant's module, whose docstring is the title;
-any other in a room of its folder. Every trace is replayed while the site is made; one that shows nothing any
-more is refused. A file `captions.json` among the traces may say what some decide: that stands above them.
+A trace named after its mutant is listed under the docstring of the mutant's module; other traces are grouped
+by directory. Every trace is replayed, and rejected if it no longer reproduces.
 """
 
 import json
@@ -40,67 +37,67 @@ from seatrial.core.files import read_text
 INDEX = "index.html"
 
 CAPTIONS = "captions.json"
-"""The file, among the traces, of their captions: an object, by the place of a trace's file."""
+"""Optional file that maps relative trace paths to the captions shown above them."""
 
 BUG, TEXT, CLAIM, RUN = SOURCES = (
-    "a mistake found in real software",
-    "a mistake that a paper or a manual warns of",
+    "a bug found in real software",
+    "a bug that a paper or manual warns about",
     "a claim",
     "a run of the correct protocol",
 )
 
-MOST_STATES = 100_000
-"""How many states are searched for the page to play with of a trace: there are many traces."""
+MAX_STATES = 100_000
+"""State limit for each trace's play page. It is low because a gallery has many traces."""
 
-FEW = 5
-"""Up to so many entries of a process stand beside it in a narrow picture."""
+MAX_NARROW_ENTRIES = 5
+"""Maximum number of log entries that fit in a narrow picture."""
 
 
 @frozen
 class Piece:
-    """A trace in a gallery: the title of its room, its name, its narrative, and its caption if it has one."""
+    """A trace in the gallery. `topic` is the heading it is listed under."""
 
-    room: str
+    topic: str
     name: str
     narrative: Narrative
     claim: Caption | None = None
     play: tuple[str, str] | None = None
-    """The page on which one can go on from each of its steps, and its run as the address there has it."""
+    """The URL of the trace's play page, and its encoded run."""
 
     @property
     def page(self) -> str:
-        """The file of its page."""
+        """File name of the trace's page."""
         return f"{self.name}.html"
 
     @property
     def href(self) -> str:
-        """The page as a link to it, whatever its name."""
+        """URL of the trace's page."""
         return quote(self.page)
 
     @property
     def about(self) -> str | Said:
-        """What the mistake is, or the claim; without one, what the scenario is about."""
+        """The claim, or else the description of the mutant or scenario."""
         if self.claim is not None:
             return self.claim.statement
         return self.narrative.mistake or self.narrative.sentence
 
     @property
     def source(self) -> str:
-        """Where it is from, one of `SOURCES`."""
+        """The trace's origin, one of `SOURCES`."""
         if self.narrative.mutant is None:
             return RUN if self.claim is None else CLAIM
         return BUG if re.search(r"#\d", self.narrative.mistake_cites) else TEXT
 
     @property
     def is_wide(self) -> bool:
-        """Whether a process has so many entries that a picture of it needs more room."""
+        """Whether any log is too long for a narrow picture."""
         figures = (state.figure for state in self.narrative.moments[-1].states)
-        return any(figure is not None and len(figure.boxes) > FEW for figure in figures)
+        return any(figure is not None and len(figure.boxes) > MAX_NARROW_ENTRIES for figure in figures)
 
     @property
     def background(self) -> frozenset[str]:
         """The processes that a picture leaves out."""
-        return frozenset(one.id for one in self.narrative.processes if one.background)
+        return frozenset(process.id for process in self.narrative.processes if process.background)
 
     @property
     def finding(self) -> Said:
@@ -108,51 +105,51 @@ class Piece:
 
     @property
     def picture(self) -> Diagram:
-        """The run, drawn small."""
+        """The thumbnail diagram."""
         return lay_out(Page(self.narrative).run(), THUMBNAIL)
 
 
 def site_of(traces: Path, players: Mapping[str, str] = {}, drivers: Collection[str] = ()) -> dict[str, str]:
-    """Return the gallery of all traces in a folder, and in the folders in it: each page by its file's name.
+    """Return the gallery's pages by file name. `players` maps trace ids to play page URLs.
 
-    `players` are the files of pages to play with, by the ids of the traces that lead there.
-
-    Raises WrongUsage where there are none, and for one that does not show any more what it says.
+    Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
     """
     captions = captions_in(traces)
-    by_place = {
-        path.relative_to(traces).with_suffix("").as_posix(): _piece(path, traces, captions, players, drivers)
+    by_path = {
+        path.relative_to(traces).with_suffix("").as_posix(): _load_entry(
+            path, traces, captions, players, drivers
+        )
         for path in files_in(traces)
     }
-    pieces = by_place.values()
-    names = [piece.page for piece in pieces]
+    entries = by_path.values()
+    names = [entry.page for entry in entries]
     if INDEX in names:
         raise WrongUsage(f"{traces}: the page of index.json would replace the index; rename that file")
-    twice = next((name for name in names if names.count(name) > 1), None)
-    if twice is not None:
-        raise WrongUsage(
-            f"{traces}: two traces would be the page {twice} (expected files of different names)"
-        )
-    pages = {piece.page: trace_html(piece.narrative, INDEX, piece.claim, play=piece.play) for piece in pieces}
+    duplicate = next((name for name in names if names.count(name) > 1), None)
+    if duplicate is not None:
+        raise WrongUsage(f"{traces}: two traces would both be written to {duplicate}; rename one of them")
+    pages = {
+        entry.page: trace_html(entry.narrative, INDEX, entry.claim, play=entry.play) for entry in entries
+    }
     lessons = course_in(traces, drivers)
-    taught = {lesson.page: lesson_html(lesson, lessons, by_place) for lesson in lessons}
-    return {INDEX: index_of(pieces, lessons), **taught, **pages}
+    lesson_pages = {lesson.page: lesson_html(lesson, lessons, by_path) for lesson in lessons}
+    return {INDEX: index_of(entries, lessons), **lesson_pages, **pages}
 
 
-def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], pieces: Mapping[str, Piece]) -> str:
-    """Return the page of one of the lessons, which are about some pieces, by their places.
+def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], entries: Mapping[str, Piece]) -> str:
+    """Render a lesson. `entries` is keyed by relative path.
 
-    Raises WrongUsage if it is about a trace that is not there, or says of one what is not so.
+    Raises WrongUsage if one of its traces is missing or does not match the lesson.
     """
-    for place in lesson.traces:
-        if place not in pieces:
-            raise unknown(f"trace for the lesson {lesson.name}", place, pieces)
-    watched = [
-        (pieces[one.trace], [*moments_of(one, pieces[one.trace].narrative)], one.by_epoch)
-        for one in lesson.watch
+    for path in lesson.traces:
+        if path not in entries:
+            raise unknown(f"trace for the lesson {lesson.name}", path, entries)
+    walkthroughs = [
+        (entries[watch.trace], [*moments_of(watch, entries[watch.trace].narrative)], watch.by_epoch)
+        for watch in lesson.watch
     ]
-    asked = pieces[lesson.question.trace]
-    answer, why = answer_to(lesson.question, asked.narrative)
+    quiz = entries[lesson.question.trace]
+    answer, explanation = answer_to(lesson.question, quiz.narrative)
     return render(
         "lesson.html.jinja",
         lesson.title,
@@ -161,19 +158,19 @@ def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], pieces: Mapping[str, 
         lesson=lesson,
         lessons=lessons,
         number=lessons.index(lesson) + 1,
-        watched=watched,
-        asked=asked,
+        walkthroughs=walkthroughs,
+        quiz=quiz,
         answer=answer,
-        why=why,
+        explanation=explanation,
     )
 
 
 def players_of(
-    traces: Path, tell: Tell = untold, drivers: Collection[str] = ()
+    traces: Path, on_progress: Tell = untold, drivers: Collection[str] = ()
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the pages to play with of all traces of a folder, by file, and each trace's link, by its id.
+    """Return the play pages by file name, and their URLs by trace id.
 
-    There is one for each scenario, mutant and parameters, and none where the model does not fit a page.
+    Traces with the same scenario, mutant and parameters share a page. Models that are too large get none.
     """
     pages, players, tried = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
     for path in files_in(traces):
@@ -183,26 +180,26 @@ def players_of(
             tried[key] = f"play-{path.stem}.html"
             case = make_case(trace.scenario, trace.parameters, trace.mutant)
             with suppress(WrongUsage):
-                pages[tried[key]] = play_html(case, tell=tell, most=MOST_STATES)
+                pages[tried[key]] = play_html(case, tell=on_progress, most=MAX_STATES)
         if tried[key] in pages:
             players[trace.id] = quote(tried[key])
     return pages, players
 
 
-def to_play(lesson: Lesson, tell: Tell = untold) -> str:
-    """Return the page to play with of a lesson."""
+def to_play(lesson: Lesson, on_progress: Tell = untold) -> str:
+    """Render a lesson's exercise page."""
     task = lesson.task
     goal = Goal(task.goal, task.text, lesson.title, lesson.page)
-    return play_html(make_case(task.scenario, task.parameters, task.mutant), tell=tell, goal=goal)
+    return play_html(make_case(task.scenario, task.parameters, task.mutant), tell=on_progress, goal=goal)
 
 
-def index_of(pieces: Iterable[Piece], lessons: Sequence[Lesson] = ()) -> str:
-    """Return the page that leads to all others: mutants in the order of the catalogue, then others."""
-    place = {exhibit.name: number for number, exhibit in enumerate(exhibits())}
-    in_order = sorted(pieces, key=lambda one: (place.get(one.name, len(place)), one.name))
-    rooms: dict[str, list[Piece]] = {}
-    for piece in in_order:
-        rooms.setdefault(piece.room, []).append(piece)
+def index_of(entries: Iterable[Piece], lessons: Sequence[Lesson] = ()) -> str:
+    """Render the index: mutants in catalogue order, then the other traces."""
+    rank = {mutant.name: number for number, mutant in enumerate(exhibits())}
+    in_order = sorted(entries, key=lambda entry: (rank.get(entry.name, len(rank)), entry.name))
+    sections: dict[str, list[Piece]] = {}
+    for entry in in_order:
+        sections.setdefault(entry.topic, []).append(entry)
     title, *introduction = _heading(in_order)
     count = len(in_order)
     return render(
@@ -210,18 +207,20 @@ def index_of(pieces: Iterable[Piece], lessons: Sequence[Lesson] = ()) -> str:
         both(title),
         more=("gallery.css", "gallery.js"),
         lessons=lessons,
-        rooms=rooms,
+        sections=sections,
         introduction=introduction,
         count=count,
-        topics=[*rooms],
-        properties=sorted({one.narrative.property for one in in_order}),
-        sources=[one for one in SOURCES if one in {piece.source for piece in in_order}],
+        topics=[*sections],
+        properties=sorted({entry.narrative.property for entry in in_order}),
+        sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],
     )
 
 
-def _heading(pieces: Iterable[Piece]) -> Iterator[str]:
-    """Yield what a gallery of these is called, then what is said of it."""
-    kinds = {"claims" if one.claim else "mutants" if one.narrative.mutant else "runs" for one in pieces}
+def _heading(entries: Iterable[Piece]) -> Iterator[str]:
+    """Yield the gallery's title, then the sentences of its introduction."""
+    kinds = {
+        "claims" if entry.claim else "mutants" if entry.narrative.mutant else "runs" for entry in entries
+    }
     if "runs" in kinds:
         yield "A gallery of traces"
     elif len(kinds) > 1:
@@ -229,7 +228,7 @@ def _heading(pieces: Iterable[Piece]) -> Iterator[str]:
     else:
         yield "A gallery of mutants" if "mutants" in kinds else "A gallery of claims"
     if "mutants" in kinds:
-        yield "A mutant is a protocol with a mistake in one rule. Most were made in real systems."
+        yield "A mutant is a protocol with a bug in one rule. Many of these bugs occurred in real systems."
     if "claims" in kinds:
         yield "A claim is a statement about a system, and its trace decides it."
     if kinds >= {"mutants", "runs"}:
@@ -238,9 +237,9 @@ def _heading(pieces: Iterable[Piece]) -> Iterator[str]:
 
 
 def files_in(traces: Path) -> tuple[Path, ...]:
-    """Return the trace files of a folder, in the order of their names."""
+    """Return the trace files under a directory, sorted by path."""
     if not traces.is_dir():
-        raise WrongUsage(f"{traces} is no folder (expected one with trace files, as `traces` of a checkout)")
+        raise WrongUsage(f"{traces} is not a directory; pass a directory of trace files to --traces")
     # Archives made on macOS have a "._" file of metadata beside each file.
     found = tuple(
         sorted(
@@ -250,48 +249,48 @@ def files_in(traces: Path) -> tuple[Path, ...]:
         )
     )
     if not found:
-        raise WrongUsage(f"there is no trace in {traces} (expected files that end in .json)")
+        raise WrongUsage(f"there are no traces in {traces}; trace files must end in .json")
     return found
 
 
 def captions_in(traces: Path) -> Mapping[str, Caption]:
-    """Return the captions that a folder of traces has, by the places of their files."""
+    """Load a directory's captions, keyed by relative trace path."""
     file = traces / CAPTIONS
     if not file.exists():
         return {}
     try:
         return structure(json.loads(read_text(file)), dict[str, Caption])
     except (OSError, ValueError, AttributeError, BaseValidationError) as error:
-        raise WrongUsage(f"{file} is damaged (expected what seatrial claims --traces writes)") from error
+        raise WrongUsage(f"{file} is damaged; regenerate it with seatrial claims --traces") from error
 
 
-def _piece(
+def _load_entry(
     path: Path,
     traces: Path,
     captions: Mapping[str, Caption],
     players: Mapping[str, str],
     drivers: Collection[str],
 ) -> Piece:
-    """Replay a trace file, and return what the gallery shows of it."""
-    again = replay(path, driver=drivers)
-    trace = again.trace
-    if again.finding is None:
+    """Replay a trace file and return its gallery entry."""
+    replayed = replay(path, driver=drivers)
+    trace = replayed.trace
+    if replayed.finding is None:
         raise WrongUsage(
-            f"{path}: {trace.id} shows nothing any more: {holds(trace.property, again.kind)} (expected a "
-            f"trace that {shows(trace.property, again.kind, trace.loop)}: remove it, or hunt again)"
+            f"{path}: {trace.id} no longer reproduces: {holds(trace.property, replayed.kind)}. Remove it, or "
+            f"replace it with a trace that {shows(trace.property, replayed.kind, trace.loop)}."
         )
     caption = captions.get(path.relative_to(traces).as_posix())
-    play = (players[trace.id], run_in_address(again)) if trace.id in players else None
-    return Piece(_room(trace, path, traces), path.stem, narrate(again), caption, play)
+    play = (players[trace.id], run_in_address(replayed)) if trace.id in players else None
+    return Piece(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
 
 
-def _room(trace: Trace, path: Path, traces: Path) -> str:
-    """Return the title of a trace's room: the docstring of its mutant's module, or the name of its folder."""
+def _topic(trace: Trace, path: Path, traces: Path) -> str:
+    """Return a trace's heading: the docstring of its mutant's module, or its directory name."""
     if trace.mutant == path.stem:
         mutant = find_mutant(recorded_scenario(trace.scenario), trace.mutant)[0]
         module = sys.modules[mutant.protocol.__module__]
         title = " ".join((module.__doc__ or "").split("\n\n")[0].split()).rstrip(".:")
         if title:
             return title
-    folder = path.parent.relative_to(traces).as_posix()
-    return "Traces" if folder == "." else folder.replace("-", " ").capitalize()
+    directory = path.parent.relative_to(traces).as_posix()
+    return "Traces" if directory == "." else directory.replace("-", " ").capitalize()

@@ -1,4 +1,4 @@
-"""The state of every process: tables of its fields."""
+"""Arrange the fields of each process in tables."""
 
 from collections.abc import Iterator
 
@@ -7,15 +7,15 @@ from attrs import frozen
 from seatrial.checker.trace.narrative import Narrative, State
 
 Value = str | None
-"""A value of a field; None where a process has no such field."""
+"""A field's value, or None if the process has no such field."""
 
 
 @frozen
 class Table:
-    """Processes with about the same fields.
+    """A table of processes with similar fields.
 
-    `processes` and `cells` say the place of a process, and of a field in it. A row is a field with whether it
-    ever changes; `changes` says whether any does.
+    `processes` holds ``(index, name)`` pairs. Each row is ``(field name, whether it ever changes, cells)``,
+    and each cell ``(field index, initial value)``.
     """
 
     processes: tuple[tuple[int, str], ...]
@@ -27,44 +27,44 @@ class Table:
 
 
 class States:
-    """The fields of the processes of a narrative, by their places."""
+    """The fields of each process in a trace, by process index."""
 
     def __init__(self, narrative: Narrative) -> None:
         self._narrative = narrative
         self._values = [[state.values for state in moment.states] for moment in narrative.moments]
         self._fields = [
-            list(dict.fromkeys(name for values in self._values for name in values[place]))
-            for place in range(len(narrative.processes))
+            list(dict.fromkeys(name for values in self._values for name in values[index]))
+            for index in range(len(narrative.processes))
         ]
 
     def tables(self) -> Iterator[Table]:
-        """Yield the processes, those with about the same fields together."""
-        together: list[list[int]] = []
-        for place, fields in enumerate(self._fields):
-            for places in together:
-                theirs = self._fields[places[0]]
-                if 2 * len({*fields} & {*theirs}) > min(len(fields), len(theirs)):
-                    places.append(place)
+        """Yield one table per group of processes with similar fields."""
+        groups: list[list[int]] = []
+        for index, fields in enumerate(self._fields):
+            for indices in groups:
+                group_fields = self._fields[indices[0]]
+                if 2 * len({*fields} & {*group_fields}) > min(len(fields), len(group_fields)):
+                    indices.append(index)
                     break
             else:
-                together.append([place])
-        yield from map(self._table, together)
+                groups.append([index])
+        yield from map(self._table, groups)
 
-    def _table(self, places: list[int]) -> Table:
+    def _table(self, indices: list[int]) -> Table:
         rows = []
-        for name in dict.fromkeys(name for place in places for name in self._fields[place]):
+        for name in dict.fromkeys(name for index in indices for name in self._fields[index]):
             cells = tuple(
-                (self._fields[place].index(name), self._values[0][place].get(name))
-                if name in self._fields[place]
+                (self._fields[index].index(name), self._values[0][index].get(name))
+                if name in self._fields[index]
                 else None
-                for place in places
+                for index in indices
             )
-            changes = any(len({values[place].get(name) for values in self._values}) > 1 for place in places)
+            changes = any(len({values[index].get(name) for values in self._values}) > 1 for index in indices)
             rows.append((name, changes, cells))
         processes = self._narrative.processes
-        named = ((place, processes[place].name) for place in places)
+        named = ((index, processes[index].name) for index in indices)
         return Table(tuple(named), tuple(rows))
 
-    def values(self, place: int, state: State) -> tuple[Value, ...]:
-        """Return the values of a process, by its place, in the order of its fields."""
-        return tuple(map(state.values.get, self._fields[place]))
+    def values(self, index: int, state: State) -> tuple[Value, ...]:
+        """Return a process's values in field order."""
+        return tuple(map(state.values.get, self._fields[index]))

@@ -1,4 +1,4 @@
-"""What the page of a trace shows: its diagrams, its steps, and how its properties stand at each moment."""
+"""The view model of a trace page: headings, diagrams, steps and property statuses."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -16,44 +16,44 @@ from seatrial.checker.trace.narrative import Narrative, Standing, State
 from seatrial.core.property import Kind
 
 HOLDS, FAILS, NEVER = "1", "0", "2"
-"""How a property stands at a moment; of a liveness property that a loop violates, at the last: never."""
+"""A property's status at one step. NEVER marks the end of a loop that violates a liveness property."""
 
 
 class Page:
-    """What the template asks for, of one narrative."""
+    """The values that ``trace.html.jinja`` renders."""
 
     def __init__(
         self, narrative: Narrative, claim: Caption | None = None, play: tuple[str, str] | None = None
     ) -> None:
         self.narrative, self.claim, self.play = narrative, claim, play
-        self.names = frozenset(one.id for one in narrative.processes)
+        self.names = frozenset(process.id for process in narrative.processes)
         self.last = narrative.moments[-1].number
         self.steps = tuple(steps_of(narrative, narrative.moments, narrative.flights))
         self.states = States(narrative)
 
-    # What is said of the trace as a whole
+    # Summary
 
     @property
     def title(self) -> Said:
-        """What the page is about: what its headline asks, and the name of the mutant or the scenario."""
-        what = self.narrative.mutant or self.narrative.scenario
-        chinese = None if self.asked.chinese is None else f"{self.asked.chinese} — {what}"
-        return Said(f"{self.asked.english} — {what}", chinese)
+        """The headline, followed by the name of the mutant or scenario."""
+        name = self.narrative.mutant or self.narrative.scenario
+        chinese = None if self.headline.chinese is None else f"{self.headline.chinese} — {name}"
+        return Said(f"{self.headline.english} — {name}", chinese)
 
     @property
-    def asked(self) -> Said:
-        """What there is to see, without what comes of it: the claim, or the first sentence of the mistake."""
+    def headline(self) -> Said:
+        """The claim or the first sentence of the bug's description, without revealing the outcome."""
         if self.claim is not None:
             return self.claim.statement
-        said = both(self.narrative.mistake or self.narrative.property_sentence)
+        text = both(self.narrative.mistake or self.narrative.property_sentence)
         if not self.narrative.mistake:
-            return said
-        chinese = None if said.chinese is None else said.chinese.partition("。")[0] + "。"
-        return Said(said.english.partition(". ")[0].rstrip(".") + ".", chinese)
+            return text
+        chinese = None if text.chinese is None else text.chinese.partition("。")[0] + "。"
+        return Said(text.english.partition(". ")[0].rstrip(".") + ".", chinese)
 
     @property
     def found(self) -> str:
-        """What the trace found, or what its file says that it did."""
+        """The violation message, or the recorded one if the trace no longer reproduces."""
         return phrases.found(self.narrative.finding, is_there=self.narrative.is_there)
 
     def sentence(self, text: str) -> Said:
@@ -64,17 +64,17 @@ class Page:
         return phrases.gone(self.narrative)
 
     @property
-    def shows(self) -> str:
-        """What a run does to the property that stands behind these words."""
+    def outcome(self) -> str:
+        """The phrase that introduces the property's name."""
         narrative = self.narrative
         if not narrative.is_there:
-            return "It is about"
+            return "This trace was recorded for"
         if narrative.property_kind is Kind.SOMETIMES:
             return "This reaches the witness"
         if narrative.property_kind is not Kind.LIVENESS:
             return "This violates"
         if narrative.undetermined:
-            return "This leaves undetermined the liveness property"
+            return "This is inconclusive for the liveness property"
         return "This violates the liveness property"
 
     @property
@@ -87,19 +87,19 @@ class Page:
 
     @property
     def prevented(self) -> Iterable[str]:
-        """What could happen in a loop with the correct rule, each once."""
-        return dict.fromkeys(one.sentence for one in self.narrative.prevented)
+        """The distinct actions that the correct rule would enable in the loop."""
+        return dict.fromkeys(action.sentence for action in self.narrative.prevented)
 
     # Diagrams
 
     @property
     def breaks(self) -> int | None:
-        """The moment at which the trace violates its property; liveness and witnesses have none."""
+        """The violating step. None for liveness properties and witnesses."""
         narrative = self.narrative
         if narrative.property_kind in {Kind.LIVENESS, Kind.SOMETIMES} or not narrative.is_there:
             return None
-        standing = narrative.moments[-1].standing(narrative.property)
-        return self.last if standing is None else standing.since
+        status = narrative.moments[-1].standing(narrative.property)
+        return self.last if status is None else status.since
 
     def run(self) -> Run:
         narrative = self.narrative
@@ -110,19 +110,19 @@ class Page:
         return lay_out(self.run())
 
     def two_diagrams(self) -> tuple[Diagram, Diagram | None] | None:
-        """Return both runs from the moment before they diverge; that of the correct one if it goes on."""
+        """Lay out both runs from where they diverge. The second is None if the correct one is blocked."""
         narrative, divergence = self.narrative, self.narrative.divergence
         if divergence is None:
             return None
         shared, rest = narrative.moments[divergence.at - 1], narrative.moments[divergence.at :]
-        ours = Run(narrative.processes, (shared, *rest), narrative.flights, breaks=self.breaks)
+        mutated = Run(narrative.processes, (shared, *rest), narrative.flights, breaks=self.breaks)
         if not divergence.moments:
-            return lay_out(ours), None
-        theirs = Run(narrative.processes, (shared, *divergence.moments), divergence.flights)
-        return lay_out_beside(ours, theirs)
+            return lay_out(mutated), None
+        correct = Run(narrative.processes, (shared, *divergence.moments), divergence.flights)
+        return lay_out_beside(mutated, correct)
 
-    def beside(self) -> Iterator[tuple[StepView, StepView | None]]:
-        """Yield the steps from the divergence on, each with what the correct protocol makes of it."""
+    def paired_steps(self) -> Iterator[tuple[StepView, StepView | None]]:
+        """Pair each step from the divergence on with the correct protocol's version of it."""
         divergence = self.narrative.divergence
         assert divergence is not None, "there is a divergence"
         correct: dict[int, StepView] = {}
@@ -137,31 +137,31 @@ class Page:
     # Properties
 
     def violated(self, view: StepView) -> Iterator[Standing]:
-        """Yield what a step violates, a deadlock included."""
-        yield from (one for one in view.violated if self._is_told(one.property))
+        """Yield the properties that a step violates, including deadlock."""
+        yield from (status for status in view.violated if self._is_shown(status.property))
         narrative = self.narrative
         if view.moment.number == self.last and narrative.property == DEADLOCK and narrative.is_there:
             yield Standing(DEADLOCK, Kind.ALWAYS, holds=False, finding=narrative.finding)
 
     def standings(self, *, witnesses: bool) -> list[tuple[int, Standing, str, str | None]]:
-        """Return each property at the last moment: its place, how it stands at every one, what it says."""
+        """Return each property's index, final status, status history and final message."""
         return [
-            (place, standing, self._marks(place), self._finding(place, self.last))
-            for place, standing in enumerate(self.narrative.moments[-1].standings)
-            if (standing.kind is Kind.SOMETIMES and self.claim is None) is witnesses
-            if self._is_told(standing.property)
+            (index, status, self._marks(index), self._message(index, self.last))
+            for index, status in enumerate(self.narrative.moments[-1].standings)
+            if (status.kind is Kind.SOMETIMES and self.claim is None) is witnesses
+            if self._is_shown(status.property)
         ]
 
-    def _is_told(self, name: str) -> bool:
-        """Return whether the page tells of a property: that of a claim, only of the one that was checked."""
+    def _is_shown(self, name: str) -> bool:
+        """Return whether to show a property. A claim's page shows only the checked one."""
         return self.claim is None or name == self.narrative.property
 
-    def _marks(self, place: int) -> str:
-        """Return how a property stands at each moment."""
+    def _marks(self, index: int) -> str:
+        """Return a property's status history, one character per step."""
         narrative = self.narrative
-        marks = [HOLDS if moment.standings[place].holds else FAILS for moment in narrative.moments]
+        marks = [HOLDS if moment.standings[index].holds else FAILS for moment in narrative.moments]
         is_violated = narrative.property_kind is Kind.LIVENESS and narrative.loop is not None
-        is_this = narrative.moments[-1].standings[place].property == narrative.property
+        is_this = narrative.moments[-1].standings[index].property == narrative.property
         if is_violated and is_this and narrative.is_there:
             marks[-1] = NEVER
         return "".join(marks)
@@ -169,64 +169,66 @@ class Page:
     # For the script
 
     def data(self, script: str) -> Mapping[str, Any]:
-        """Return what the script needs: its words, the state of each process at each moment, …."""
+        """Return the JSON data for ``script.js``."""
         moments, flights = self.narrative.moments, list(self.narrative.flights)
         if self.narrative.divergence is not None:
             flights += self.narrative.divergence.flights
-        drawn: dict[tuple[Any, ...], int] = {}
+        distinct: dict[tuple[Any, ...], int] = {}
         states = [
             [
-                drawn.setdefault((self.states.values(place, state), *_figure(state)), len(drawn))
-                for place, state in enumerate(moment.states)
+                distinct.setdefault((self.states.values(index, state), *_figure(state)), len(distinct))
+                for index, state in enumerate(moment.states)
             ]
             for moment in moments
         ]
-        told = [text for values, *figure in drawn for text in (*values, *figure) if isinstance(text, str)]
-        places = {one.id: place for place, one in enumerate(self.narrative.processes)}
+        texts = [text for values, *figure in distinct for text in (*values, *figure) if isinstance(text, str)]
+        indices = {process.id: index for index, process in enumerate(self.narrative.processes)}
         return {
             **frame_data(self.title, script),
-            "meanings": _meanings([*told, *(one.text for one in flights)]),
-            "lanes": [(places[one.process], self.narrative.name(one.process)) for one in self.diagram.lanes],
-            "drawn": [*drawn],
+            "translations": _translations([*texts, *(flight.text for flight in flights)]),
+            "lanes": [
+                (indices[lane.process], self.narrative.name(lane.process)) for lane in self.diagram.lanes
+            ],
+            "drawn": [*distinct],
             "states": states,
             "play": self.play,
-            "standings": [self._standing(place) for place in range(len(moments[0].standings))],
+            "statuses": [self._encode_status(index) for index in range(len(moments[0].standings))],
         }
 
-    def _standing(self, place: int) -> tuple[str, str, dict[int, tuple[str, str | None]]]:
-        """Return a property's kind, how it stands at each moment, and what it says there."""
-        said = ((number, self._finding(place, number)) for number in range(self.last + 1))
-        findings = {number: both(finding) for number, finding in said if finding is not None}
-        told = {number: (one.english, one.chinese) for number, one in findings.items()}
-        return self.narrative.moments[0].standings[place].kind.value, self._marks(place), told
+    def _encode_status(self, index: int) -> tuple[str, str, dict[int, tuple[str, str | None]]]:
+        """Return a property's kind, status history and messages by step."""
+        by_step = ((number, self._message(index, number)) for number in range(self.last + 1))
+        messages = {number: both(message) for number, message in by_step if message is not None}
+        encoded = {number: (text.english, text.chinese) for number, text in messages.items()}
+        return self.narrative.moments[0].standings[index].kind.value, self._marks(index), encoded
 
-    def _finding(self, place: int, number: int) -> str | None:
-        """Return what a property says at a moment: why it is violated, how a witness is reached."""
-        if self._marks(place)[number] == NEVER:
+    def _message(self, index: int, number: int) -> str | None:
+        """Return a property's violation or witness message at a step."""
+        if self._marks(index)[number] == NEVER:
             return "The loop never satisfies it."
-        standing = self.narrative.moments[number].standings[place]
-        return standing.finding if not standing.holds or standing.kind is Kind.SOMETIMES else None
+        status = self.narrative.moments[number].standings[index]
+        return status.finding if not status.holds or status.kind is Kind.SOMETIMES else None
 
 
 def _figure(state: State) -> tuple[Any, ...]:
-    """Return how a process is drawn: whether it is down, and its line or the parts of its figure."""
-    one = state.figure
-    if one is None:
+    """Encode whether a process is down, and its summary or figure."""
+    figure = state.figure
+    if figure is None:
         return state.down, state.summary
-    boxes = tuple((box.text, box.epoch, box.is_final) for box in one.boxes)
-    return state.down, one.role, one.era, one.epoch, one.note, boxes, one.stands_out
+    boxes = tuple((box.text, box.epoch, box.is_final) for box in figure.boxes)
+    return state.down, figure.role, figure.era, figure.epoch, figure.note, boxes, figure.stands_out
 
 
 def frame_data(title: Said, script: str) -> dict[str, Any]:
-    """Return what the script of every page needs: the title, and the words that it uses, in Chinese."""
-    words = re.findall(r'\bwords\("([^"]+)"', script)
+    """Return the data that every page needs: its title and the translations for its script."""
+    messages = re.findall(r'\bgettext\("([^"]+)"', script)
     return {
-        "words": {word: both(word).chinese for word in words},
+        "messages": {message: both(message).chinese for message in messages},
         "title": [title.english, title.chinese or title.english],
     }
 
 
-def _meanings(texts: Iterable[str | None]) -> Mapping[str, str | None]:
-    """Return what values, lines and messages mean, unless themselves; None is no translation."""
-    told = ((text, both(text).chinese) for text in dict.fromkeys(texts) if text)
-    return {text: meaning for text, meaning in told if text != meaning}
+def _translations(texts: Iterable[str | None]) -> Mapping[str, str | None]:
+    """Map texts to their translations, or None if missing. Identical translations are omitted."""
+    pairs = ((text, both(text).chinese) for text in dict.fromkeys(texts) if text)
+    return {text: translation for text, translation in pairs if text != translation}

@@ -1,4 +1,4 @@
-"""What a page says in both of its languages: English, and Traditional Chinese by the catalogue."""
+"""Pair English text with its Traditional Chinese translation."""
 
 from attrs import frozen
 
@@ -9,7 +9,7 @@ CHINESE = "zh-Hant"
 """The language tag of Traditional Chinese, the second language of the page."""
 
 OPENS_IN = {"en": "en", "zh-TW": CHINESE}
-"""The language that a page opens in, by what a user asks for."""
+"""HTML language tags by command-line language."""
 
 
 @frozen
@@ -22,10 +22,10 @@ class Said:
 
 @frozen
 class Caption:
-    """What a page says above a trace that decides a statement.
+    """The header of a trace that decides a claim or answers a question.
 
-    `colour` is the verdict as a class of the page's style; `correct` is what holds instead, if that is known.
-    Where the statement is a question, `answer` answers it.
+    `colour` is the verdict's CSS class, `correct` the corrected claim if known, and `answer` the answer if
+    the statement is a question.
     """
 
     statement: Said
@@ -37,7 +37,7 @@ class Caption:
 
 
 def both(text: str | Said | None, *arguments: object) -> Said:
-    """Return a text, or a template with its arguments, in both languages; None says nothing."""
+    """Translate a text, or a template with its arguments. None gives an empty text."""
     if isinstance(text, Said):
         return text
     english = say(text, *arguments) if text and arguments else text or ""
@@ -45,8 +45,8 @@ def both(text: str | Said | None, *arguments: object) -> Said:
 
 
 def sentence(text: str, names: frozenset[str] = frozenset()) -> Said:
-    """Return a text in both languages, beginning as a sentence does, unless with one of the names."""
-    said = both(text)
+    """Translate a text and capitalize the English, unless it starts with one of `names`."""
+    pair = both(text)
     first = text.partition(" ")[0]
     is_word = first.isalpha() and len(first) > 1 and first not in names
-    return Said(text[0].upper() + text[1:], said.chinese) if is_word else said
+    return Said(text[0].upper() + text[1:], pair.chinese) if is_word else pair

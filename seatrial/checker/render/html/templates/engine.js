@@ -1,52 +1,51 @@
-// A model as its transition table: what is possible in a state, what it leads to, what the properties say.
-// A state has the local state of each process, and the messages in flight in their order; all are numbers.
-// `seatrial.checker.search.growing` says what a table has. Where it can grow, `ask` fetches what some states
-// lack; where it cannot, what is missing is impossible. Nothing here knows of a page.
+// Executes a model from its transition table; see `seatrial.checker.teaching.lazy_table` for the format.
+// A state holds one local state id per process and the sorted ids of the messages in flight. A live page loads
+// missing entries with `fetchStates`; on a static page, a missing entry means a disabled action. Uses no DOM.
 class Model {
-  constructor(model, ask = null) {
-    Object.assign(this, model, { ask, figures: [], messages: [], order: [], actions: [], answers: [], known: new Map(), lacks: false });
-    this.menu.forEach((kind) => { kind.actions = []; });
-    this.properties.forEach((one) => Object.assign(one, { classes: [], said: {} }));
+  constructor(model, fetchStates = null) {
+    Object.assign(this, model, { fetchStates, figures: [], messages: [], order: [], actions: [], reactions: [], resultCache: new Map(), incomplete: false });
+    this.actionKinds.forEach((kind) => { kind.actions = []; });
+    this.properties.forEach((item) => Object.assign(item, { classes: [], results: {} }));
     this.correct = { locals: [], messages: [] };
     this.start = { locals: this.first, messages: [] };
   }
 
-  // Add what a table has more than before.
-  grow({ figures, messages, order, actions, menu, reactions, classes, said, correct }) {
-    const add = (all, more) => more.forEach((one) => all.push(one));
+  // Add new entries to the table.
+  applyDelta({ figures, messages, order, actions, actionKinds, reactions, classes, results, correct }) {
+    const add = (all, more) => more.forEach((item) => all.push(item));
     add(this.figures, figures);
     add(this.messages, messages);
     add(this.actions, actions);
-    add(this.answers, figures.map(() => new Map()));
+    add(this.reactions, figures.map(() => new Map()));
     if (order || messages.length) this.order = order ?? [...this.messages.keys()];
     const [locals, events, afters, masks, sends] = reactions;
     locals.forEach((local, at) => {
       const [after, exceeds, sent] = [afters[at], masks[at], sends[at]];
       const passed = this.passes && after !== null ? -1 - sent.pop() : null;
-      this.answers[local].set(events[at], after === null ? null : { after, exceeds, sent, passed });
+      this.reactions[local].set(events[at], after === null ? null : { after, exceeds, sent, passed });
     });
-    this.menu.forEach((kind, place) => add(kind.actions, menu[place]));
-    this.properties.forEach((one, place) => {
-      add(one.classes, classes[place]);
-      Object.assign(one.said, said[place]);
+    this.actionKinds.forEach((kind, index) => add(kind.actions, actionKinds[index]));
+    this.properties.forEach((item, index) => {
+      add(item.classes, classes[index]);
+      Object.assign(item.results, results[index]);
     });
-    Object.entries(correct ?? {}).forEach(([what, numbers]) => add(this.correct[what], numbers));
+    Object.entries(correct ?? {}).forEach(([key, numbers]) => add(this.correct[key], numbers));
   }
 
-  // Ask for what the table lacks to take any step from these states, and to say what comes of it.
-  async know(states) {
-    const open = this.ask ? states.filter((one) => !this.knows(one)) : [];
-    if (open.length) await this.ask(this, open);
+  // Fetch the entries needed to take and evaluate every step from these states.
+  async load(states) {
+    const missing = this.fetchStates ? states.filter((item) => !this.isLoaded(item)) : [];
+    if (missing.length) await this.fetchStates(this, missing);
   }
 
-  knows(state) {
-    this.lacks = false;
-    this.findings(state);
-    this.steps(state).forEach((step) => this.findings(step, state));
-    return !this.lacks;
+  isLoaded(state) {
+    this.incomplete = false;
+    this.evaluate(state);
+    this.steps(state).forEach((step) => this.evaluate(step, state));
+    return !this.incomplete;
   }
 
-  // The state after an action, the bounds that it exceeds, and what is sent; null if it is not possible.
+  // Return an action's successor state, exceeded bounds and sent messages, or null if it is disabled.
   take(state, number) {
     const action = this.actions[number];
     const locals = state.locals.slice();
@@ -57,99 +56,99 @@ class Model {
     for (let part = 0; part < action.parts.length; part += 2) {
       const process = action.parts[part];
       const event = action.parts[part + 1];
-      const answer = this.answers[locals[process]].get(event < 0 ? passed + process : event);
-      if (!answer) {
-        this.lacks ||= answer === undefined;
+      const reaction = this.reactions[locals[process]].get(event < 0 ? passed + process : event);
+      if (!reaction) {
+        this.incomplete ||= reaction === undefined;
         return null;
       }
-      locals[process] = answer.after;
-      exceeds |= answer.exceeds;
-      passed = answer.passed;
-      sent.push(...answer.sent);
+      locals[process] = reaction.after;
+      exceeds |= reaction.exceeds;
+      passed = reaction.passed;
+      sent.push(...reaction.sent);
     }
     const [isBag, capacity, copies] = this.network;
     if (action.consumes) messages.splice(messages.indexOf(action.message), 1);
-    sent.forEach((one) => { if (isBag || !messages.includes(one)) messages.push(one); });
-    messages.sort((one, other) => this.order[one] - this.order[other]);
+    sent.forEach((item) => { if (isBag || !messages.includes(item)) messages.push(item); });
+    messages.sort((item, other) => this.order[item] - this.order[other]);
     if (capacity !== null && messages.length > capacity) exceeds |= 1;
-    if (isBag && copies !== null && messages.some((one, at) => messages[at + copies] === one)) exceeds |= 2;
+    if (isBag && copies !== null && messages.some((item, at) => messages[at + copies] === item)) exceeds |= 2;
     return { action: number, locals, messages, exceeds, sent };
   }
 
-  // All that is possible, in the model's order; what exceeds a bound is among it.
+  // Return the enabled steps in the model's order, including those that exceed a bound.
   steps(state) {
     const found = [];
     const messages = [...new Set(state.messages)];
     let isUrgent = false;
-    for (const { pace, about, actions } of this.menu) {
-      if (isUrgent && pace < 0) continue;
-      for (const number of about ? messages.map((one) => actions[one]) : actions) {
+    for (const { priority, perMessage, actions } of this.actionKinds) {
+      if (isUrgent && priority < 0) continue;
+      for (const number of perMessage ? messages.map((item) => actions[item]) : actions) {
         const step = number < 0 ? null : this.take(state, number);
         if (step) {
           found.push(step);
-          isUrgent ||= pace > 0;
+          isUrgent ||= priority > 0;
         }
       }
     }
     return found;
   }
 
-  // What the properties say of a state, and of the step to it: pairs of a property and a text.
-  findings(state, before = null) {
+  // Evaluate the properties on a state and the step that led to it. Returns [property, message] pairs.
+  evaluate(state, before = null) {
     const key = state.locals.join();
-    let found = this.known.get(key);
+    let found = this.resultCache.get(key);
     if (!found) {
-      const lacked = this.lacks;
-      this.lacks = false;
-      found = this.look(["one", "pair", "all"], state);
-      if (!this.ask || !this.lacks) this.known.set(key, found);
-      this.lacks ||= lacked;
+      const wasIncomplete = this.incomplete;
+      this.incomplete = false;
+      found = this.evaluateShapes(["one", "pair", "all"], state);
+      if (!this.fetchStates || !this.incomplete) this.resultCache.set(key, found);
+      this.incomplete ||= wasIncomplete;
     }
-    return [...found, ...this.look(["message", "step"], state, before)];
+    return [...found, ...this.evaluateShapes(["message", "step"], state, before)];
   }
 
-  look(shapes, { locals, messages }, before) {
+  evaluateShapes(shapes, { locals, messages }, before) {
     const found = [];
-    this.properties.forEach(({ shape, classes, said }, property) => {
+    this.properties.forEach(({ shape, classes, results }, property) => {
       if (!shapes.includes(shape)) return;
-      const mine = locals.map((one) => classes[one]).filter((one) => one >= 0);
+      const relevant = locals.map((item) => classes[item]).filter((item) => item >= 0);
       const keys = shape === "message" ? messages
-        : shape === "step" ? locals.flatMap((one, place) => (before && before.locals[place] !== one ? [`${before.locals[place]},${one}`] : []))
-          : shape === "all" ? [mine.join()]
-            : shape === "one" ? mine
-              : mine.flatMap((one, place) => [one, ...mine.filter((_, other) => other !== place).map((other) => `${one},${other}`)]);
+        : shape === "step" ? locals.flatMap((item, index) => (before && before.locals[index] !== item ? [`${before.locals[index]},${item}`] : []))
+          : shape === "all" ? [relevant.join()]
+            : shape === "one" ? relevant
+              : relevant.flatMap((item, index) => [item, ...relevant.filter((_, other) => other !== index).map((other) => `${item},${other}`)]);
       new Set(keys).forEach((key) => {
-        this.lacks ||= said[key] === undefined;
-        if (said[key] !== undefined && said[key] !== null) found.push([property, said[key]]);
+        this.incomplete ||= results[key] === undefined;
+        if (results[key] !== undefined && results[key] !== null) found.push([property, results[key]]);
       });
     });
     return found;
   }
 
-  // The shortest way from a state to a step of which `isGoal` is true: its actions, null if there is none. It
-  // looks at no more than `most` states, and exceeds only the bounds that are in `allowed`. It rests now and then,
-  // so that the page stays awake, and ends if `rest` returns false.
-  async way(from, isGoal, most, rest, allowed = 0) {
+  // Search breadth-first for a step that satisfies `isGoal`; `actions` is null if none is found. Visits at most
+  // `limit` states and exceeds only the `allowed` bounds. Calls `yieldToBrowser` periodically to keep the page
+  // responsive, and stops if it returns false.
+  async findPath(from, isGoal, limit, yieldToBrowser, allowed = 0) {
     const seen = new Set([`${from.locals};${from.messages}`]);
-    const queue = [{ state: from, action: null, up: null }];
+    const queue = [{ state: from, action: null, parent: null }];
     for (let at = 0; at < queue.length; at += 1) {
-      const isTired = at % 500 === 499 && !(await rest());
-      if (isTired || queue.length > most) return { actions: null, states: queue.length, isAll: false };
-      const { state: here } = queue[at];
-      if (this.ask && !this.knows(here)) await this.know(queue.slice(at, at + 500).map((one) => one.state));
-      for (const step of this.steps(here)) {
+      const cancelled = at % 500 === 499 && !(await yieldToBrowser());
+      if (cancelled || queue.length > limit) return { actions: null, states: queue.length, exhausted: false };
+      const { state: current } = queue[at];
+      if (this.fetchStates && !this.isLoaded(current)) await this.load(queue.slice(at, at + 500).map((item) => item.state));
+      for (const step of this.steps(current)) {
         const key = `${step.locals};${step.messages}`;
         if (step.exceeds & ~allowed || seen.has(key)) continue;
         seen.add(key);
         const state = { locals: step.locals, messages: step.messages };
-        queue.push({ state, action: step.action, up: queue[at] });
-        if (isGoal(this.findings(state, here))) {
+        queue.push({ state, action: step.action, parent: queue[at] });
+        if (isGoal(this.evaluate(state, current))) {
           const actions = [];
-          for (let one = queue.at(-1); one.up; one = one.up) actions.unshift(one.action);
-          return { actions, states: queue.length, isAll: false };
+          for (let item = queue.at(-1); item.parent; item = item.parent) actions.unshift(item.action);
+          return { actions, states: queue.length, exhausted: false };
         }
       }
     }
-    return { actions: null, states: queue.length, isAll: true };
+    return { actions: null, states: queue.length, exhausted: true };
   }
 }

@@ -1,18 +1,18 @@
-// The filters of a gallery: what does not match all of them is hidden, and a room in which all is.
+// Hides the gallery entries that do not match every filter, and any section left empty.
 (() => {
   "use strict";
-  const pieces = Array.from(document.querySelectorAll(".pieces > li"));
+  const entries = Array.from(document.querySelectorAll(".pieces > li"));
   const filters = Array.from(document.querySelectorAll(".filters [data-by]"));
-  const matches = (piece) => filters.every((filter) => {
-    const [wanted, has] = [filter.value.trim().toLowerCase(), filter.dataset.by];
-    if (has === "text") return wanted.split(/\s+/).every((word) => `${piece.textContent} ${piece.dataset.cites}`.toLowerCase().includes(word));
-    return wanted === "" || piece.dataset[has].toLowerCase() === wanted;
+  const matches = (entry) => filters.every((filter) => {
+    const [wanted, field] = [filter.value.trim().toLowerCase(), filter.dataset.by];
+    if (field === "text") return wanted.split(/\s+/).every((word) => `${entry.textContent} ${entry.dataset.cites}`.toLowerCase().includes(word));
+    return wanted === "" || entry.dataset[field].toLowerCase() === wanted;
   });
-  const choose = () => {
-    pieces.forEach((piece) => { piece.hidden = !matches(piece); });
-    document.querySelectorAll("section.room").forEach((room) => { room.hidden = !room.querySelector(".pieces > li:not([hidden])"); });
-    document.getElementById("found").textContent = pieces.filter((piece) => !piece.hidden).length;
+  const applyFilters = () => {
+    entries.forEach((entry) => { entry.hidden = !matches(entry); });
+    document.querySelectorAll("section.room").forEach((section) => { section.hidden = !section.querySelector(".pieces > li:not([hidden])"); });
+    document.getElementById("found").textContent = entries.filter((entry) => !entry.hidden).length;
   };
-  filters.forEach((filter) => filter.addEventListener("input", choose));
-  choose(); // a browser that goes back has kept what was chosen
+  filters.forEach((filter) => filter.addEventListener("input", applyFilters));
+  applyFilters(); // browsers restore form values when navigating back
 })();

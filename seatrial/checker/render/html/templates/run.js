@@ -1,5 +1,4 @@
-// A run that a reader makes on a model. It is made of moments: each knows the one before it, and all that were
-// tried after it, so that branches stay. Nothing here knows of a page.
+// The user's run, stored as a tree so that undone branches are kept. Uses no DOM.
 class Run {
   constructor(model, correct = null) {
     this.model = model;
@@ -7,87 +6,86 @@ class Run {
   }
 
   async begin() {
-    this.here = await this.moment(this.model.start);
-    this.first = this.here;
+    this.current = await this.createNode(this.model.start);
+    this.first = this.current;
   }
 
-  // `since` has for each property when it first said something, and what; `exceeds` the bounds left behind.
-  async moment(state, up = null, step = {}) {
-    await this.model.know([state]);
-    const exceeds = (up?.exceeds ?? 0) | (step.exceeds ?? 0);
-    const made = { ...step, state, up, exceeds, depth: up ? up.depth + 1 : 0, next: [], since: new Map(up?.since) };
-    this.model.findings(state, up?.state).forEach(([property, text]) => {
-      if (!made.since.has(property)) made.since.set(property, { depth: made.depth, text });
+  // `since` maps each violated or reached property to its first depth and message. `exceeds` is a mask of bounds.
+  async createNode(state, parent = null, step = {}) {
+    await this.model.load([state]);
+    const exceeds = (parent?.exceeds ?? 0) | (step.exceeds ?? 0);
+    const node = { ...step, state, parent, exceeds, depth: parent ? parent.depth + 1 : 0, next: [], since: new Map(parent?.since) };
+    this.model.evaluate(state, parent?.state).forEach(([property, text]) => {
+      if (!node.since.has(property)) node.since.set(property, { depth: node.depth, text });
     });
-    return made;
+    return node;
   }
 
-  async after(here, step) {
-    let next = here.next.find((each) => each.action === step.action);
+  async after(current, step) {
+    let next = current.next.find((item) => item.action === step.action);
     if (!next) {
-      const { locals, messages, ...traits } = step;
-      next = await this.moment({ locals, messages }, here, traits);
-      next.instead = await this.corrected(here.state, step);
-      here.next.push(next);
+      const { locals, messages, ...attributes } = step;
+      next = await this.createNode({ locals, messages }, current, attributes);
+      next.deviation = await this.findDeviation(current.state, step);
+      current.next.push(next);
     }
     return next;
   }
 
-  // Take steps from the start, as far as they go: each is found by what `isIt` says. Return the first that is not
-  // possible; none if all are.
-  async follow(wanted, isIt) {
-    let here = this.first;
+  // Replay the wanted steps from the initial state. Returns the first one that is not enabled, if any.
+  async follow(wanted, matches) {
+    let current = this.first;
     let missing;
-    for (const one of wanted) {
-      const step = this.steps(here).find((each, at) => this.isOpen(each) && isIt(each, at, one));
+    for (const target of wanted) {
+      const step = this.steps(current).find((item, at) => this.isAllowed(item) && matches(item, at, target));
       if (!step) {
-        missing = one;
+        missing = target;
         break;
       }
-      here = await this.after(here, step);
+      current = await this.after(current, step);
     }
-    this.go(here);
+    this.go(current);
     return missing;
   }
 
-  go(here) {
-    for (let each = here; each.up; each = each.up) each.up.last = each;
-    this.here = here;
+  go(current) {
+    for (let item = current; item.parent; item = item.parent) item.parent.last = item;
+    this.current = current;
   }
 
-  steps(here = this.here) { return this.model.steps(here.state); }
+  steps(current = this.current) { return this.model.steps(current.state); }
 
-  // A table that grows has no bounds.
-  isOpen(step) { return this.model.ask !== null || !step.exceeds; }
+  // Live pages ignore bounds.
+  isAllowed(step) { return this.model.fetchStates !== null || !step.exceeds; }
 
-  moments(here = this.here) { return here.up ? [...this.moments(here.up), here] : [here]; }
+  path(current = this.current) { return current.parent ? [...this.path(current.parent), current] : [current]; }
 
-  // The place of each step among those that were possible: what an address has.
-  get places() {
-    return this.moments().slice(1).map((each) => this.steps(each.up).findIndex((step) => step.action === each.action).toString(36)).join(".");
+  // The run as a URL fragment: each step's index among the enabled actions.
+  get encoded() {
+    return this.path().slice(1).map((item) => this.steps(item.parent).findIndex((step) => step.action === item.action).toString(36)).join(".");
   }
 
-  // What the correct protocol does instead with this action in this state; null if it does the same.
-  async corrected(before, step) {
+  // Return how the correct protocol's result for this step differs, or null if it is the same.
+  async findDeviation(before, step) {
     const { model, correct } = this;
     if (!correct) return null;
-    const there = ({ locals, messages }) => ({
-      locals: locals.map((each) => model.correct.locals[each]),
-      messages: messages.map((each) => model.correct.messages[each]).sort((some, other) => correct.order[some] - correct.order[other]),
+    const toCorrectIds = ({ locals, messages }) => ({
+      locals: locals.map((item) => model.correct.locals[item]),
+      messages: messages.map((item) => model.correct.messages[item]).sort((first, other) => correct.order[first] - correct.order[other]),
     });
-    const [state, reached] = [there(before), there(step)];
+    const [state, reached] = [toCorrectIds(before), toCorrectIds(step)];
     if ([...state.locals, ...state.messages].includes(-1)) return null;
-    await correct.know([state]);
-    const { says, parts } = model.actions[step.action];
-    const instead = correct.steps(state).find((each) => correct.actions[each.action].says === says);
-    if (!instead) return { sent: null };
-    if (`${instead.locals};${instead.messages}` === `${reached.locals};${reached.messages}`) return null;
-    const place = instead.locals.findIndex((each, at) => each !== reached.locals[at]);
-    const summary = place < 0 ? null : correct.figures[instead.locals[place]].summary;
+    await correct.load([state]);
+    const { description, parts } = model.actions[step.action];
+    const deviation = correct.steps(state).find((item) => correct.actions[item.action].description === description);
+    if (!deviation) return { sent: null };
+    if (`${deviation.locals};${deviation.messages}` === `${reached.locals};${reached.messages}`) return null;
+    const index = deviation.locals.findIndex((item, at) => item !== reached.locals[at]);
+    const summary = index < 0 ? null : correct.figures[deviation.locals[index]].summary;
     return {
-      place: place < 0 ? parts.at(-2) : place,
-      sent: instead.sent.map((each) => correct.messages[each][2]),
-      summary: summary === null || summary === model.figures[step.locals[place]].summary ? null : summary,
+      index: index < 0 ? parts.at(-2) : index,
+      sent: deviation.sent.map((item) => correct.messages[item][2]),
+      summary: summary === null || summary === model.figures[step.locals[index]].summary ? null : summary,
     };
   }
 }

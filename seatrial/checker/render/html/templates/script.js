@@ -1,212 +1,212 @@
-const make = (tag, traits = {}, ...inside) => {
-  const element = Object.assign(document.createElement(tag), traits);
-  element.append(...inside.filter((each) => each !== null));
+const createElement = (tag, attributes = {}, ...children) => {
+  const element = Object.assign(document.createElement(tag), attributes);
+  element.append(...children.filter((item) => item !== null));
   return element;
 };
-// A colour is an epoch, and an entry of a log is a box, as in the paper's figures.
-const inEpoch = (element, epoch) => {
+// As in the Raft paper, log entries are drawn as boxes and coloured by epoch.
+const withEpoch = (element, epoch) => {
   element.dataset.epoch = epoch % 6;
   return element;
 };
-const boxesOf = (boxes) => boxes.map(([text, epoch, isFinal]) => inEpoch(make("span", { className: isFinal ? "box final" : "box" }, text), epoch));
+const renderBoxes = (boxes) => boxes.map(([text, epoch, isFinal]) => withEpoch(createElement("span", { className: isFinal ? "box final" : "box" }, text), epoch));
 
 (() => {
   "use strict";
   const root = document.documentElement;
   const narrative = JSON.parse(document.getElementById("narrative").textContent);
-  const all = (selector) => Array.from(document.querySelectorAll(selector));
-  const one = (selector) => document.querySelector(selector);
+  const queryAll = (selector) => Array.from(document.querySelectorAll(selector));
+  const query = (selector) => document.querySelector(selector);
   root.classList.add("js");
 
-  // What a reader chose is kept where the browser allows it, and forgotten where it does not.
-  const recall = (name) => {
+  // Settings are saved if the browser allows it.
+  const loadSetting = (name) => {
     try { return localStorage.getItem(`seatrial-${name}`); } catch { return null; }
   };
-  const keep = (name, value) => {
-    try { localStorage.setItem(`seatrial-${name}`, value); } catch { /* a page in a file may keep nothing */ }
+  const saveSetting = (name, value) => {
+    try { localStorage.setItem(`seatrial-${name}`, value); } catch { /* storage may be disabled for file: URLs */ }
   };
 
-  let here = -1;
-  const paper = matchMedia("print");
-  // The words of the page itself, with what stands in their blanks.
-  const words = (text, ...values) => {
-    const said = (root.dataset.lang === "zh-Hant" && narrative.words[text]) || text;
-    return values.reduce((filled, value) => filled.replace("{}", value), said);
+  let current = -1;
+  const printMedia = matchMedia("print");
+  // Translate an interface message and fill its placeholders.
+  const gettext = (text, ...values) => {
+    const textSpan = (root.dataset.lang === "zh-Hant" && narrative.messages[text]) || text;
+    return values.reduce((filled, value) => filled.replace("{}", value), textSpan);
   };
 
-  // Without a prototype: a value may be called as one of its members.
-  const meanings = Object.assign(Object.create(null), narrative.meanings);
+  // No prototype, because a key may be "constructor" or "toString".
+  const translations = Object.assign(Object.create(null), narrative.translations);
 
-  // A value in the language of the page; one without a translation is English whatever the page speaks.
-  const write = (place, text, meaning) => {
+  // Set an element's text in the current language, falling back to English.
+  const write = (element, text, translation) => {
     const isChinese = root.dataset.lang === "zh-Hant";
-    place.textContent = (isChinese && meaning) || text;
-    if (isChinese && meaning === null) place.setAttribute("lang", "en");
-    else place.removeAttribute("lang");
+    element.textContent = (isChinese && translation) || text;
+    if (isChinese && translation === null) element.setAttribute("lang", "en");
+    else element.removeAttribute("lang");
   };
 
   // The language and the theme.
-  const speak = (language) => {
+  const setLanguage = (language) => {
     root.dataset.lang = language;
     root.lang = language;
     document.title = narrative.title[language === "zh-Hant" ? 1 : 0];
-    all("[data-speak]").forEach((button) => {
+    queryAll("[data-speak]").forEach((button) => {
       button.setAttribute("aria-pressed", String(button.dataset.speak === language));
     });
-    // What a message says when one points at it: an image has one title, in one language.
-    all("svg title").forEach((title) => {
+    // An SVG element has only one tooltip, so it must be rewritten.
+    queryAll("svg title").forEach((title) => {
       title.dataset.text ??= title.textContent;
-      write(title, title.dataset.text, meanings[title.dataset.text]);
+      write(title, title.dataset.text, translations[title.dataset.text]);
     });
-    if (here >= 0) {
+    if (current >= 0) {
       showState();
-      tell();
+      announceStep();
     }
   };
   const isDark = () => (root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches);
-  const dress = (theme) => {
+  const setTheme = (theme) => {
     if (theme) root.dataset.theme = theme;
-    one("#theme")?.setAttribute("aria-pressed", String(isDark()));
+    query("#theme")?.setAttribute("aria-pressed", String(isDark()));
   };
-  all("[data-speak]").forEach((button) => {
-    button.addEventListener("click", () => { speak(button.dataset.speak); keep("language", button.dataset.speak); });
+  queryAll("[data-speak]").forEach((button) => {
+    button.addEventListener("click", () => { setLanguage(button.dataset.speak); saveSetting("language", button.dataset.speak); });
   });
-  one("#theme")?.addEventListener("click", () => {
+  query("#theme")?.addEventListener("click", () => {
     const theme = isDark() ? "light" : "dark";
-    dress(theme);
-    keep("theme", theme);
+    setTheme(theme);
+    saveSetting("theme", theme);
   });
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => dress());
-  const opens = "opens" in root.dataset ? root.dataset.lang : null;
-  const spoken = opens || recall("language") || ((navigator.language || "").toLowerCase().startsWith("zh") ? "zh-Hant" : "en");
-  speak(spoken === "zh-Hant" ? spoken : "en");
-  dress(["light", "dark"].includes(recall("theme")) ? recall("theme") : null);
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => setTheme());
+  const forcedLanguage = "opens" in root.dataset ? root.dataset.lang : null;
+  const initialLanguage = forcedLanguage || loadSetting("language") || ((navigator.language || "").toLowerCase().startsWith("zh") ? "zh-Hant" : "en");
+  setLanguage(initialLanguage === "zh-Hant" ? initialLanguage : "en");
+  setTheme(["light", "dark"].includes(loadSetting("theme")) ? loadSetting("theme") : null);
 
-  // For a lecture: the whole screen, large letters, one sentence a step, and the keys of a presenter's remote.
+  // Lecture mode: full screen, large text, one sentence per step, and support for presentation remotes.
   const isLecture = () => root.classList.contains("lecture");
   const lecture = (on) => {
     root.classList.toggle("lecture", on);
-    one("#lecture").setAttribute("aria-pressed", String(on));
-    if (on) root.requestFullscreen?.().catch(() => { /* it is large all the same */ });
+    query("#lecture").setAttribute("aria-pressed", String(on));
+    if (on) root.requestFullscreen?.().catch(() => { /* lecture mode also works in a window */ });
     else if (document.fullscreenElement) document.exitFullscreen();
   };
-  one("#lecture")?.addEventListener("click", () => lecture(!isLecture()));
+  query("#lecture")?.addEventListener("click", () => lecture(!isLecture()));
   document.addEventListener("fullscreenchange", () => { if (!document.fullscreenElement && isLecture()) lecture(false); });
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && isLecture()) lecture(false); });
 
-  const slider = one("#slider");
+  const slider = query("#slider");
   if (!slider) return; // the index of a gallery has no steps
 
-  // A process at a moment: the values of its fields, and how it is drawn.
+  // A process's field values and figure after a step.
   const local = (number, process) => narrative.drawn[narrative.states[number][process]];
   const last = narrative.states.length - 1;
-  const cells = all("[data-cell]").map((cell) => [cell, ...cell.dataset.cell.split(".").map(Number)]);
-  const rows = all("#stage .row");
-  const marked = all("#stage [data-at]").map((part) => [part, Number(part.dataset.at), Number(part.dataset.since ?? part.dataset.at)]);
-  const steps = all(".step");
-  // What is shown is chosen here from now on: the browser need not look for the step that a link names.
+  const cells = queryAll("[data-cell]").map((cell) => [cell, ...cell.dataset.cell.split(".").map(Number)]);
+  const rows = queryAll("#stage .row");
+  const marked = queryAll("#stage [data-at]").map((part) => [part, Number(part.dataset.at), Number(part.dataset.since ?? part.dataset.at)]);
+  const steps = queryAll(".step");
+  // Remove the anchors, so that the browser does not scroll to them.
   steps.forEach((step) => step.removeAttribute("id"));
-  const quiet = matchMedia("(prefers-reduced-motion: reduce)");
-  const PACE = 4000; // how long a step is shown when the run plays by itself, in milliseconds
+  const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+  const AUTOPLAY_MS = 4000; // per step
 
-  // The processes that have a lane, each with its log as in the paper's figures, below the sentence of the step.
-  const said = (className, text) => {
-    const element = make("span", { className });
-    write(element, text, meanings[text]);
+  // Draw each process and its log below the step's description.
+  const textSpan = (className, text) => {
+    const element = createElement("span", { className });
+    write(element, text, translations[text]);
     return element;
   };
-  const figures = make("ul", { className: "figures" });
+  const figures = createElement("ul", { className: "figures" });
   const showFigures = () => {
     figures.replaceChildren(...narrative.lanes.map(([process, name]) => {
-      const [, down, line, era, age, note, boxes, standsOut] = local(here, process);
-      const item = make("li", {}, make("b", {}, name));
+      const [, down, line, era, age, note, boxes, standsOut] = local(current, process);
+      const item = createElement("li", {}, createElement("b", {}, name));
       item.classList.toggle("down", down);
-      item.classList.toggle("changed", local(here, process) !== local(Math.max(here - 1, 0), process));
+      item.classList.toggle("changed", local(current, process) !== local(Math.max(current - 1, 0), process));
       if (!boxes) {
-        item.append(said("line", line));
+        item.append(textSpan("line", line));
         return item;
       }
-      const log = make("span", { className: "boxes" }, ...boxesOf(boxes));
-      item.append(said(standsOut ? "role first" : "role", line), inEpoch(said("era", era), age), log, said("aside", note));
+      const log = createElement("span", { className: "boxes" }, ...renderBoxes(boxes));
+      item.append(textSpan(standsOut ? "role first" : "role", line), withEpoch(textSpan("era", era), age), log, textSpan("aside", note));
       return item;
     }));
-    steps[here].querySelector("h3").after(figures);
+    steps[current].querySelector("h3").after(figures);
   };
 
   const showState = () => {
     for (const [cell, process, field] of cells) {
-      const [value, before] = [here, Math.max(here - 1, 0)].map((number) => local(number, process)[0][field]);
+      const [value, before] = [current, Math.max(current - 1, 0)].map((number) => local(number, process)[0][field]);
       const text = value === null ? "–" : value;
       if (value !== before) {
         const mark = document.createElement("mark");
-        write(mark, text, meanings[text]);
+        write(mark, text, translations[text]);
         cell.removeAttribute("lang");
         cell.replaceChildren(mark);
       } else {
-        write(cell, text, meanings[text]);
+        write(cell, text, translations[text]);
       }
     }
     showFigures();
   };
 
-  // On paper all steps are told, and how things stand after the last of them.
-  const shown = () => (paper.matches || root.classList.contains("printed") ? last : here);
+  // A printout lists every step and shows the final status of the properties.
+  const shown = () => (printMedia.matches || root.classList.contains("printed") ? last : current);
   const showProperties = () => {
     const now = shown();
-    all(".moment").forEach((place) => {
-      place.textContent = now ? words("after step {}", now) : words("at the start");
+    queryAll(".moment").forEach((element) => {
+      element.textContent = now ? gettext("after step {}", now) : gettext("at the start");
     });
-    all("[data-property]").forEach((item) => {
-      const [kind, marks, findings] = narrative.standings[Number(item.dataset.property)];
+    queryAll("[data-property]").forEach((item) => {
+      const [kind, marks, messages] = narrative.statuses[Number(item.dataset.property)];
       const mark = marks[now];
       const off = mark !== "1";
-      const standing = kind === "sometimes" ? (off ? "unseen" : "holds")
-        : kind === "liveness" && mark === "0" ? "owed"
+      const status = kind === "sometimes" ? (off ? "unseen" : "holds")
+        : kind === "liveness" && mark === "0" ? "pending"
           : off ? "fails" : "holds";
-      item.classList.remove("unseen", "holds", "owed", "fails");
-      item.classList.add(standing);
-      item.querySelector(".sign").textContent = { unseen: "○", holds: "✓", owed: "…", fails: "✗" }[standing];
+      item.classList.remove("unseen", "holds", "pending", "fails");
+      item.classList.add(status);
+      item.querySelector(".sign").textContent = { unseen: "○", holds: "✓", pending: "…", fails: "✗" }[status];
       item.querySelector(".standing").textContent = {
-        holds: kind === "sometimes" ? words("reached") : words("holds"),
-        unseen: words("not reached yet"),
-        owed: words("pending"),
-        fails: words("violated"),
-      }[standing];
-      const said = item.querySelector(".finding");
-      const finding = findings[String(now)];
-      write(said, ...(finding || [""]));
-      said.hidden = !finding;
+        holds: kind === "sometimes" ? gettext("reached") : gettext("holds"),
+        unseen: gettext("not reached yet"),
+        pending: gettext("pending"),
+        fails: gettext("violated"),
+      }[status];
+      const paragraph = item.querySelector(".finding");
+      const message = messages[String(now)];
+      write(paragraph, ...(message || [""]));
+      paragraph.hidden = !message;
       item.querySelectorAll(".strip i").forEach((cell, number) => cell.classList.toggle("now", number === now));
     });
   };
-  // Not every browser tells both of the medium and of the printing.
+  // Some browsers fire only the print events, and others only the media query.
   const print = (printed) => {
     root.classList.toggle("printed", printed);
     showProperties();
   };
   addEventListener("beforeprint", () => print(true));
   addEventListener("afterprint", () => print(false));
-  paper.addEventListener("change", showProperties);
+  printMedia.addEventListener("change", showProperties);
 
-  const tell = () => {
-    const where = words("Step {} of {}", here, last);
-    one("#where").textContent = `${here} / ${last}`;
+  const announceStep = () => {
+    const where = gettext("Step {} of {}", current, last);
+    query("#where").textContent = `${current} / ${last}`;
     slider.setAttribute("aria-valuetext", where);
-    const sentence = steps[here].querySelector(".sentence");
-    one("#spoken").textContent = `${where}: ${sentence.innerText}`;
+    const sentence = steps[current].querySelector(".sentence");
+    query("#spoken").textContent = `${where}: ${sentence.innerText}`;
     showProperties();
   };
 
   const bringIntoView = () => {
-    const box = one("#stage .scroller");
-    const row = rows[here];
+    const box = query("#stage .scroller");
+    const row = rows[current];
     if (!box || !row) return;
     const outer = box.getBoundingClientRect();
     const inner = row.getBoundingClientRect();
     const middle = inner.top + inner.height / 2 - (outer.top + outer.height / 2);
-    const behavior = quiet.matches ? "auto" : "smooth";
-    // To the side only if the step is not in sight: the numbers of the steps are at the left.
-    const parts = marked.filter(([part, at]) => at === here).map(([part]) => part.getBoundingClientRect());
+    const behavior = reducedMotion.matches ? "auto" : "smooth";
+    // Scroll sideways only when necessary, to keep the step numbers visible.
+    const parts = marked.filter(([part, at]) => at === current).map(([part]) => part.getBoundingClientRect());
     const right = Math.max(...parts.map((part) => part.right)) + 20 - outer.left + box.scrollLeft;
     const side = Math.max(right - outer.width, 0);
     box.scrollTo({ top: box.scrollTop + middle, left: side, behavior });
@@ -214,79 +214,79 @@ const boxesOf = (boxes) => boxes.map(([text, epoch, isFinal]) => inEpoch(make("s
 
   const go = (number, { remember = true } = {}) => {
     const wanted = Math.min(Math.max(number, 0), last);
-    if (wanted === here) return;
-    here = wanted;
-    steps.forEach((step, place) => step.classList.toggle("now", place === here));
-    rows.forEach((row, place) => {
-      row.classList.toggle("now", place === here);
-      row.classList.toggle("ahead", place > here);
-      row.querySelector("a").toggleAttribute("aria-current", place === here);
-      if (place === here) row.querySelector("a").setAttribute("aria-current", "step");
+    if (wanted === current) return;
+    current = wanted;
+    steps.forEach((step, index) => step.classList.toggle("now", index === current));
+    rows.forEach((row, index) => {
+      row.classList.toggle("now", index === current);
+      row.classList.toggle("ahead", index > current);
+      row.querySelector("a").toggleAttribute("aria-current", index === current);
+      if (index === current) row.querySelector("a").setAttribute("aria-current", "step");
     });
     for (const [part, at, since] of marked) {
-      part.classList.toggle("now", at === here || (since === here && part.classList.contains("flight")));
-      part.classList.toggle("ahead", since > here);
+      part.classList.toggle("now", at === current || (since === current && part.classList.contains("flight")));
+      part.classList.toggle("ahead", since > current);
     }
-    slider.value = String(here);
-    root.classList.toggle("over", here === last);
-    if (narrative.play) one("#try").href = `${narrative.play[0]}#0/${narrative.play[1].split(".").slice(0, here).join(".")}`;
-    for (const [name, off] of [["first", here === 0], ["back", here === 0], ["on", here === last], ["end", here === last]]) {
-      one(`#${name}`).disabled = off;
+    slider.value = String(current);
+    root.classList.toggle("over", current === last);
+    if (narrative.play) query("#try").href = `${narrative.play[0]}#0/${narrative.play[1].split(".").slice(0, current).join(".")}`;
+    for (const [name, off] of [["first", current === 0], ["back", current === 0], ["on", current === last], ["end", current === last]]) {
+      query(`#${name}`).disabled = off;
     }
     showState();
-    tell();
+    announceStep();
     bringIntoView();
     if (remember) {
-      try { history.replaceState(null, "", `#step-${here}`); } catch { /* the step is shown all the same */ }
+      try { history.replaceState(null, "", `#step-${current}`); } catch { /* updating the URL is optional */ }
     }
   };
 
-  // A button that is switched off while it has the focus would lose it: its neighbour takes over.
-  const press = (name, step, other) => one(`#${name}`).addEventListener("click", () => {
+  // A disabled button loses the focus, so move it to the opposite button.
+  const bindButton = (name, step, other) => query(`#${name}`).addEventListener("click", () => {
     go(step());
-    if (one(`#${name}`).disabled) one(`#${other}`).focus();
+    if (query(`#${name}`).disabled) query(`#${other}`).focus();
   });
-  press("first", () => 0, "on");
-  press("back", () => here - 1, "on");
-  press("on", () => here + 1, "back");
-  press("end", () => last, "back");
+  bindButton("first", () => 0, "on");
+  bindButton("back", () => current - 1, "on");
+  bindButton("on", () => current + 1, "back");
+  bindButton("end", () => last, "back");
   slider.addEventListener("input", () => go(Number(slider.value)));
 
-  // In a lecture, the run can play by itself.
+  // Autoplay, in lecture mode.
   let clock = 0;
   const play = (on) => {
     clearInterval(clock);
-    clock = on ? setInterval(() => (isLecture() && here < last ? go(here + 1) : play(false)), PACE) : 0;
-    one("#play").setAttribute("aria-pressed", String(on));
+    clock = on ? setInterval(() => (isLecture() && current < last ? go(current + 1) : play(false)), AUTOPLAY_MS) : 0;
+    query("#play").setAttribute("aria-pressed", String(on));
   };
-  one("#play").addEventListener("click", () => play(!clock));
+  query("#play").addEventListener("click", () => play(!clock));
 
   document.addEventListener("keydown", (event) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     if (event.target instanceof Element && event.target.closest("input[type=range], select, textarea")) return;
-    const remote = isLecture() ? { PageDown: here + 1, PageUp: here - 1 } : {};
-    const wanted = { ArrowRight: here + 1, ArrowLeft: here - 1, Home: 0, End: last, ...remote }[event.key];
+    const remote = isLecture() ? { PageDown: current + 1, PageUp: current - 1 } : {};
+    const wanted = { ArrowRight: current + 1, ArrowLeft: current - 1, Home: 0, End: last, ...remote }[event.key];
     if (wanted === undefined) return;
     event.preventDefault();
     go(wanted);
   });
 
-  const named = () => {
+  const stepFromUrl = () => {
     const match = /^#step-(\d{1,6})$/.exec(location.hash);
     return match ? Number(match[1]) : null;
   };
-  addEventListener("hashchange", () => { const number = named(); if (number !== null) go(number, { remember: false }); });
+  addEventListener("hashchange", () => { const number = stepFromUrl(); if (number !== null) go(number, { remember: false }); });
   document.addEventListener("click", (event) => {
     const link = event.target instanceof Element ? event.target.closest('a[href^="#step-"]') : null;
     if (!link) return;
     event.preventDefault();
     go(Number(link.getAttribute("href").slice("#step-".length)));
   });
-  one("#unmoved")?.addEventListener("change", (event) => {
-    one(".state").classList.toggle("all", event.target.checked);
+  query("#unmoved")?.addEventListener("change", (event) => {
+    query(".state").classList.toggle("all", event.target.checked);
   });
-  go(named() ?? 0, { remember: false });
-  // A lecture changes the size of the diagram, and the whole screen once more, a moment later.
-  const box = one("#stage .scroller");
+  go(stepFromUrl() ?? 0, { remember: false });
+  // Lecture mode resizes the diagram, and entering full screen resizes it again.
+  const box = query("#stage .scroller");
   if (box) new ResizeObserver(bringIntoView).observe(box);
 })();
