@@ -25,7 +25,7 @@ ZOO = "zoo"
     "--traces",
     type=click.Path(path_type=Path),
     metavar="DIR",
-    help="Read traces from DIR. Default: ./traces if it exists, else the built-in traces.",
+    help="Read traces from DIR. [default: ./traces if it exists, else the built-in traces]",
 )
 @click.option(
     "--hunt", "regenerate", is_flag=True, help="Run every mutation test first and save its counterexample."

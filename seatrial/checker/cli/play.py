@@ -102,7 +102,7 @@ def trace_at(link: str, case: Case) -> Trace:
         before, (action, state, exceeded) = state, steps[int(index, 36)]
         if exceeded:
             raise WrongUsage(
-                f"invalid --run: step {number} exceeds the bound on {' and '.join(exceeded)}. Raise the bound."
+                f"invalid --run: step {number} exceeds the bound on {' and '.join(exceeded)}. Raise it."
             )
         actions.append(action)
     inspector = Inspector(case.checked)

@@ -31,7 +31,7 @@ class Growth:
     menu: list[list[int]] = Factory(list)
     reactions: list[list[int]] = Factory(list)
     classes: list[list[int]] = Factory(list)
-    result_count: list[dict[tuple[int, ...], str | None]] = Factory(list)
+    said: list[dict[tuple[int, ...], str | None]] = Factory(list)
     order: list[int] | None = None
 
 

@@ -164,7 +164,8 @@ def _too_large(case: Case, reason: str) -> WrongUsage:
         if case.parameters[parameter.name]
     )
     return WrongUsage(
-        f"{case.name} does not fit in a file: {reason}. Lower the bounds ({bounds}), or omit -o to play it live."
+        f"{case.name} does not fit in a file: {reason}. Lower the bounds ({bounds}), "
+        "or omit -o to play it live."
     )
 
 
