@@ -1,8 +1,8 @@
-"""One search on several machines: `head` leads it, each `node` has a part, only `on_ray` knows Ray.
+"""Distributed breadth-first search: a `coordinator` drives several `node` processes over a `transport`.
 
-Fingerprints travel, rows stay, and the order is kept. Each node has a stretch of the level: the first rows
-are node 0's, the next node 1's, and so on. What a row leads to is offered to the node that its fingerprint
-belongs to, with the key that it has in any search: the row in the level << 16 | the place of the action. That
-node keeps of each new fingerprint the least key; where a state was found first, it is built. So the next
-level is in stretches again, in the order of a single process, and the trace is the same, too.
+Each node holds a contiguous range of the current level and one hash partition of the visited set. It sends
+each successor's fingerprint to the owning node, with the step key ``row << 16 | action index``. The owner
+keeps the smallest key for each new fingerprint, and the node that sent that key builds the state. The next
+level is therefore in contiguous ranges again, and in the order of a single-process search, so the trace is
+the same. Rows move only for load balancing.
 """

@@ -1,4 +1,4 @@
-"""The head: a search that begins alone, and shares its levels out once they are large."""
+"""The coordinator of a distributed search. It searches locally until a level is worth distributing."""
 
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
@@ -30,23 +30,23 @@ LOG = getLogger("seatrial")
 T = TypeVar("T")
 
 LARGE = 20_000
-"""A level with so many rows is worth sharing: to start nodes takes seconds, and each shared level some ms."""
+"""Smaller levels do not repay the cost of starting the nodes and synchronizing them."""
 
 AT_ONCE = 1 << 17
-"""So many rows a node expands before it hands on what they lead to."""
+"""Rows that a node expands before it sends the successors to their owners."""
 
 ON_THE_WAY = 3
-"""So many times that may be on the way: it is in memory."""
+"""Limits the memory used by successors in transit."""
 
 UNEVEN = 1.25
-"""Rows move when a node has so many times its share."""
+"""Rows are rebalanced when a node holds this multiple of the average."""
 
 LOSSES = 3
-"""So many times a level is begun again because a node was lost."""
+"""How often a level is retried after losing a node."""
 
 
 class Head(Member, Exploration):
-    """The search that leads the others, and knows the result."""
+    """A search that delegates large levels to nodes and combines their results."""
 
     has_nodes = True
 
@@ -55,257 +55,266 @@ class Head(Member, Exploration):
         problem: Problem,
         limits: Limits,
         tell: Tell,
-        machines: Machines,
+        transport: Machines,
         *,
         until: str | None = None,
         store: Store | None = None,
     ) -> None:
-        how = problem.system, problem.properties, limits, tell, until, problem.symmetric
-        Exploration.__init__(self, *how, workers=1, store=store)
-        self.ask, self.pieces = Questions().ask, []
-        self._machines, self._is_shared = machines, False
-        self._begun: list[tuple[Array, Array, Array]] = []
-        """For each node: the rows, fingerprints and buckets that it begins with."""
-        self._marks: list[Json] = []
-        """Instead of these, the marks of what the nodes have kept."""
-        self._first = self._kept_at = 0
-        """The depths at which the search was shared out, and last kept by the nodes."""
-        self._at = -1
-        """The depth of what the nodes have found; -1: they have not started."""
+        arguments = problem.system, problem.properties, limits, tell, until, problem.symmetric
+        Exploration.__init__(self, *arguments, workers=1, store=store)
+        self.sync_queries, self.query_batches = Questions().sync_queries, []
+        self._transport, self._is_distributed = transport, False
+        self._initial: list[tuple[Array, Array, Array]] = []
+        """Each node's initial rows, fingerprints and buckets."""
+        self._records: list[Json] = []
+        """Each node's latest checkpoint record, which supersedes its initial data."""
+        self._split_depth = self._saved_depth = 0
+        """The depths at which the search was distributed, and at which the nodes last saved."""
+        self._node_depth = -1
+        """The depth that the nodes have reached, or -1 if they are not running."""
         self._held: list[list[int]] = []
         self._found: list[list[int]] = []
-        """Where the rows of each node begin, level by level: as it held them, and as it found them."""
+        """Each node's row offset in each level, after rebalancing (`_held`) and before (`_found`)."""
         self._combinations = 0
-        self._asked, self._left = set[tuple[int, int]](), list[Array]()
-        """What the nodes have asked the model each by itself, and what of it is left to be asked here."""
+        self._repeated, self._to_repeat = set[tuple[int, int]](), list[Array]()
+        """Model queries that nodes evaluated locally: those repeated here, and those still to repeat."""
         self._due = 0.0
 
     def run(self) -> Result:
         try:
             return super().run()
         finally:
-            self._machines.close()
+            self._transport.close()
 
     @property
     def states(self) -> int:
-        return super().states + sum(begins[-1] for begins in self._found[1:])
+        return super().states + sum(offsets[-1] for offsets in self._found[1:])
 
-    def _advance(self, level: Level, after: Level, done: int) -> None:
-        if not self._is_shared:
+    def _advance(self, level: Level, next_level: Level, done: int) -> None:
+        if not self._is_distributed:
             # Nodes cannot stop within a level, where a rebuild may have to be compared.
             if done or level.size < LARGE or (self.baseline and self.baseline.done):
-                super()._advance(level, after, done)
+                super()._advance(level, next_level, done)
                 return
-            self._share_out(level)
+            self._distribute(level)
         if self.store.is_due and monotonic() >= self._due:
-            self._keep(level, after, 0)
-        shares = self._on_nodes(self.depth, self._find_level)
-        self._learn(NO_QUESTION)
-        self._add_up(shares)
-        after.size = self._found[-1][-1]
-        if not after.size or self.watch.violated:
+            self._save_checkpoint(level, next_level, 0)
+        reports = self._on_nodes(self.depth, self._find_level)
+        self._memoize(NO_QUESTION)
+        self._merge_reports(reports)
+        next_level.size = self._found[-1][-1]
+        if not next_level.size or self.monitor.violated:
             digest = self.tables.digest()
             self._on_nodes(self.depth + 1, lambda: self._on_all("compare", digest))
 
-    def _share_out(self, level: Level) -> None:
-        """Let nodes have the rows of a level, and the visited set."""
-        self._machines.open(None)
-        self._is_shared = True
-        nodes, table = self._machines.nodes, self.store.visited.table
+    def _distribute(self, level: Level) -> None:
+        """Partition a level and the visited set among the nodes."""
+        self._transport.open(None)
+        self._is_distributed = True
+        nodes, table = self._transport.nodes, self.store.visited.table
         buckets = np.nonzero(table)[0].astype(np.uint16)
         visited = deal(table[table != 0], buckets, buckets, nodes)
         rows = np.array_split(np.concatenate([rows[:used] for _, rows, used in level.blocks()]), nodes)
-        self._begun = [(some, *mine[:2]) for some, mine in zip(rows, visited, strict=True)]
-        self._first = self._kept_at = self.depth
+        self._initial = [(chunk, *owned[:2]) for chunk, owned in zip(rows, visited, strict=True)]
+        self._split_depth = self._saved_depth = self.depth
         self._found = [[0, *accumulate(map(len, rows))]]
 
-    def _on_nodes(self, depth: int, do: Callable[[], T]) -> T:
-        """Return what `do` returns when the nodes have found a level; if one is lost, all begin again."""
+    def _on_nodes(self, depth: int, operation: Callable[[], T]) -> T:
+        """Bring the nodes to `depth` and call `operation`. If a node is lost, restart them all and retry."""
         for _ in range(LOSSES + 1):
             try:
-                if self._at < 0:
+                if self._node_depth < 0:
                     self._start()
-                while self._at < depth:
+                while self._node_depth < depth:
                     self._find_level()
-                return do()
+                return operation()
             except Lost as error:
-                self._at = -1
-                LOG.warning("a node of the cluster was lost (%s): all go on from what was kept last", error)
+                self._node_depth = -1
+                LOG.warning("a node of the cluster was lost (%s): resuming from the last saved level", error)
         raise WrongUsage(
-            f"the cluster has lost nodes {LOSSES + 1} times in one level (expected machines that stay, with "
-            "more memory)"
+            f"the cluster has lost nodes {LOSSES + 1} times in one level. "
+            "Check that the machines stay up and have enough memory"
         )
 
-    def _on_all(self, method: str, *given: Any) -> list[Any]:
-        """Return what a method returns on each of the nodes."""
-        return self._machines.get(
-            [self._machines.call(node, method, *given) for node in range(self._machines.nodes)]
+    def _on_all(self, method: str, *args: Any) -> list[Any]:
+        """Call a method on every node, and return the results."""
+        return self._transport.get(
+            [self._transport.call(node, method, *args) for node in range(self._transport.nodes)]
         )
 
     def _start(self) -> None:
-        """Start the nodes with what they had when that was last kept."""
-        parts: list[tuple[str, Json]] = []
+        """Start the nodes from their last checkpoint, or from their initial data."""
+        directories: list[tuple[str, Json]] = []
         if isinstance(self.store, Disk):
             path = self.store.folder.path.resolve()
-            marks = self._marks or [None] * self._machines.nodes
-            parts = [(str(path / f"node-{node}"), mark) for node, mark in enumerate(marks)]
-        self._machines.start(self.pieces, parts)
-        self.ask = self._machines.ask
-        self._on_all("prepare", self.tables.numbered.aliases, self.tables.digest())
-        for node, begun in enumerate(() if self._marks else self._begun):
-            self._machines.call(node, "begin", *begun)
-        self._at = self._kept_at
-        del self._found[self._at - self._first + 1 :], self._held[self._at - self._first :]
+            records = self._records or [None] * self._transport.nodes
+            directories = [(str(path / f"node-{node}"), record) for node, record in enumerate(records)]
+        self._transport.start(self.query_batches, directories)
+        self.sync_queries = self._transport.sync_queries
+        self._on_all("prepare", self.tables.hasher.aliases, self.tables.digest())
+        for node, initial in enumerate(() if self._records else self._initial):
+            self._transport.call(node, "begin", *initial)
+        self._node_depth = self._saved_depth
+        del (
+            self._found[self._node_depth - self._split_depth + 1 :],
+            self._held[self._node_depth - self._split_depth :],
+        )
 
     def _find_level(self) -> list[Share]:
-        """Let the nodes find the next level, and return what each of them has found."""
-        call, get, nodes = self._machines.call, self._machines.get, range(self._machines.nodes)
-        held = self._even_out()
-        offered, dealt = list[list[Any]](), list[list[Any]]()
+        """Compute the next level on the nodes, and return their reports."""
+        call, get, nodes = self._transport.call, self._transport.get, range(self._transport.nodes)
+        held = self._rebalance()
+        in_flight, partitions = list[list[Any]](), list[list[Any]]()
 
-        def hand_on() -> None:
-            offered.append([call(node, "offer", *[parts[node] for parts in dealt]) for node in nodes])
+        def forward() -> None:
+            in_flight.append([call(node, "submit", *[parts[node] for parts in partitions]) for node in nodes])
 
         for begin in range(0, max(map(sub, held[1:], held)), AT_ONCE):
-            if self._at == self.depth and self._limit_reached(max(0, held[-1] - begin * len(nodes)), 0):
+            if self._node_depth == self.depth and self._limit_reached(
+                max(0, held[-1] - begin * len(nodes)), 0
+            ):
                 break
             expanded = [call(node, "expand", begin, begin + AT_ONCE, parts=len(nodes)) for node in nodes]
-            hand_on()  # all have the next rows to expand while what came of the last ones is on its way
-            dealt = expanded
-            if len(offered) > ON_THE_WAY:
-                get(offered.pop(0))
-        hand_on()
+            forward()  # overlap the transfer of the previous batch with the expansion of this one
+            partitions = expanded
+            if len(in_flight) > ON_THE_WAY:
+                get(in_flight.pop(0))
+        forward()
         self._catch_up()  # while the nodes work
-        won = [call(node, "settle", held[:-1], parts=len(nodes)) for node in nodes]
-        shares: list[Share] = get([call(node, "build_mine", *[keys[node] for keys in won]) for node in nodes])
+        new_keys = [call(node, "deduplicate", held[:-1], parts=len(nodes)) for node in nodes]
+        reports: list[Share] = get(
+            [call(node, "finish_level", *[keys[node] for keys in new_keys]) for node in nodes]
+        )
         self._held.append(held)
-        self._found.append([0, *accumulate(share.new for share in shares)])
-        self._at += 1
-        return shares
+        self._found.append([0, *accumulate(report.new for report in reports)])
+        self._node_depth += 1
+        return reports
 
-    def _even_out(self) -> list[int]:
-        """Let each node hold the rows that it found last, or as many as others; return where they begin."""
-        call, nodes = self._machines.call, self._machines.nodes
+    def _rebalance(self) -> list[int]:
+        """Rebalance the newest level if necessary, and return each node's row offset."""
+        call, nodes = self._transport.call, self._transport.nodes
         found, total = self._found[-1], self._found[-1][-1]
         is_even = max(map(sub, found[1:], found)) <= UNEVEN * total / nodes + LARGE // nodes
         if is_even:
             for node, begin in enumerate(found[:-1]):
-                call(node, "stay", begin)
+                call(node, "start_level", begin)
             return found
         held = [total * node // nodes for node in range(nodes + 1)]
-        given: list[list[Any]] = [[] for _ in range(nodes)]
-        for giver, taker in product(range(nodes), repeat=2):
-            first, last = max(found[giver], held[taker]), min(found[giver + 1], held[taker + 1])
+        transfers: list[list[Any]] = [[] for _ in range(nodes)]
+        for sender, receiver in product(range(nodes), repeat=2):
+            first, last = max(found[sender], held[receiver]), min(found[sender + 1], held[receiver + 1])
             if first < last:
-                given[taker].append(call(giver, "give", first - found[giver], last - found[giver]))
-        for node, pieces in enumerate(given):
-            call(node, "hold", held[node], *pieces)
+                transfers[receiver].append(
+                    call(sender, "export_rows", first - found[sender], last - found[sender])
+                )
+        for node, chunks in enumerate(transfers):
+            call(node, "import_rows", held[node], *chunks)
         return held
 
-    def _add_up(self, shares: Sequence[Share]) -> None:
-        """Add what the nodes have found in a level to what is known."""
-        for share in shares:
-            self.transitions += share.transitions
-            self.bounds |= share.bounds
-            self.orbits += share.orbits
-            taken = resized(share.taken, (max(len(share.taken), len(self.taken)),))
+    def _merge_reports(self, reports: Sequence[Share]) -> None:
+        """Merge the nodes' reports into the search's totals."""
+        for report in reports:
+            self.transitions += report.transitions
+            self.bounds |= report.bounds
+            self.orbits += report.orbits
+            taken = resized(report.taken, (max(len(report.taken), len(self.taken)),))
             taken[: len(self.taken)] += self.taken
             self.taken = taken
             if self.stuck is None:
-                self.stuck = share.stuck
-            self.watch.violated |= share.violated
-            self.watch.witnesses = {**share.witnesses, **self.watch.witnesses}
-            self.inspector.asked |= share.asked
-            self._left.append(share.plain)
-            if self.watch.journal is not None:
-                self.watch.journal.extend(share.arguments)
-        self._combinations = sum(share.combinations for share in shares)
+                self.stuck = report.stuck
+            self.monitor.violated |= report.violated
+            self.monitor.witnesses = {**report.witnesses, **self.monitor.witnesses}
+            self.inspector.asked |= report.asked
+            self._to_repeat.append(report.plain)
+            if self.monitor.journal is not None:
+                self.monitor.journal.extend(report.arguments)
+        self._combinations = sum(report.combinations for report in reports)
 
     def _catch_up(self) -> None:
-        """Ask the model what the nodes have asked: how often a rule was wrong, say, is counted here."""
-        self._learn(NO_QUESTION)
-        while self._left:
-            new = unknown_in(map(tuple, self._left.pop().tolist()), self._asked)
+        """Repeat the nodes' model queries here, where rule calls are counted for the report."""
+        self._memoize(NO_QUESTION)
+        while self._to_repeat:
+            new = unknown_in(map(tuple, self._to_repeat.pop().tolist()), self._repeated)
             if new:
-                self._learn_alone(np.array(new, np.int64))
+                self._memoize_locally(np.array(new, np.int64))
 
-    # What a violation needs
+    # Trace reconstruction
 
-    def _first_bad(self, level: Level, after: Level) -> Step | None:
-        if not self._is_shared:
-            return super()._first_bad(level, after)
-        if not self.watch.violated:
+    def _first_violation(self, level: Level, next_level: Level) -> Step | None:
+        if not self._is_distributed:
+            return super()._first_violation(level, next_level)
+        if not self.monitor.violated:
             return None
-        steps = self._on_nodes(self.depth + 1, lambda: self._on_all("first_bad"))
+        steps = self._on_nodes(self.depth + 1, lambda: self._on_all("first_violation"))
         return next((step for step in steps if step is not None), None)
 
-    def _path(self, depth: int, place: int) -> list[int]:
-        if not self._is_shared or depth <= self._first:
-            return super()._path(depth, place)
-        machines, level = self._machines, depth - self._first
+    def _path(self, depth: int, index: int) -> list[int]:
+        if not self._is_distributed or depth <= self._split_depth:
+            return super()._path(depth, index)
+        transport, level = self._transport, depth - self._split_depth
 
         def origin() -> tuple[int, int]:
             found = self._found[level]
-            node = bisect_right(found, place) - 1
-            ((parent, action),) = machines.get([machines.call(node, "origin", level, place - found[node])])
+            node = bisect_right(found, index) - 1
+            ((parent, action),) = transport.get([transport.call(node, "origin", level, index - found[node])])
             return self._held[level - 1][node] + parent, action
 
         parent, action = self._on_nodes(self.depth + 1, origin)
         return [*self._path(depth - 1, parent), action]
 
-    # What a later run needs
+    # Checkpoints
 
-    def _keep(self, level: Level, after: Level, done: int) -> None:
-        if self._is_shared and self.store.keeps and not self.watch.violated:
+    def _save_checkpoint(self, level: Level, next_level: Level, done: int) -> None:
+        if self._is_distributed and self.store.is_persistent and not self.monitor.violated:
             self._catch_up()
-            self._marks = self._on_nodes(self.depth, self._marks_of_all)
-            self._kept_at = self.depth
-        super()._keep(level, after, done)
+            self._records = self._on_nodes(self.depth, self._save_nodes)
+            self._saved_depth = self.depth
+        super()._save_checkpoint(level, next_level, done)
 
-    def _marks_of_all(self) -> list[Json]:
-        """Let all nodes write down what they have, and see to it that this does not take much of the time."""
-        began = monotonic()
-        marks = self._on_all("keep")
-        self._due = monotonic() + DEAREST * (monotonic() - began)
-        return marks
+    def _save_nodes(self) -> list[Json]:
+        """Checkpoint every node, and schedule the next checkpoint so that saving takes little of the run."""
+        started = monotonic()
+        records = self._on_all("save_checkpoint")
+        self._due = monotonic() + DEAREST * (monotonic() - started)
+        return records
 
     def _sizes(self) -> list[Json]:
-        return [*super()._sizes(), *(begins[-1] for begins in self._found[1:])]
+        return [*super()._sizes(), *(offsets[-1] for offsets in self._found[1:])]
 
-    def _known(self) -> dict[str, Json]:
-        shared: Json = [self._first, self._found, self._held, self._marks, self._combinations]
-        return {**super()._known(), "shared": shared if self._marks else None}
+    def _snapshot(self) -> dict[str, Json]:
+        shared: Json = [self._split_depth, self._found, self._held, self._records, self._combinations]
+        return {**super()._snapshot(), "shared": shared if self._records else None}
 
     def _resume(self) -> tuple[Level, Level, int]:
-        level, after, done = super()._resume()
-        self.pieces = [*self.store.questions()]
-        self.ask = Questions(self.pieces).ask
-        shared = self.store.kept and self.store.kept["search"].get("shared")
+        level, next_level, done = super()._resume()
+        self.query_batches = [*self.store.queries()]
+        self.sync_queries = Questions(self.query_batches).sync_queries
+        shared = self.store.saved and self.store.saved["search"].get("shared")
         if shared:
-            self._first, self._found, self._held, self._marks, self._combinations = shared
-            self._check_shares(level)
-            self._kept_at = self.depth
+            self._split_depth, self._found, self._held, self._records, self._combinations = shared
+            self._check_partitions(level)
+            self._saved_depth = self.depth
             if level.size:
-                self._machines.open(len(self._marks))
-                self._is_shared = True
-        return level, after, done
+                self._transport.open(len(self._records))
+                self._is_distributed = True
+        return level, next_level, done
 
-    def _check_shares(self, level: Level) -> None:
-        """Raise WrongUsage unless the stored offsets match the nodes' rows: the kernels check no index."""
+    def _check_partitions(self, level: Level) -> None:
+        """Raise WrongUsage unless the stored offsets match the nodes' rows: kernels do no bounds checking."""
         assert isinstance(self.store, Disk)
-        sizes = [stored["size"] for mark in self._marks for stored in mark["levels"][-1:]]
+        sizes = [stored["size"] for record in self._records for stored in record["levels"][-1:]]
         if (
-            {len(offsets) for offsets in (*self._found, *self._held)} != {len(self._marks) + 1}
+            {len(offsets) for offsets in (*self._found, *self._held)} != {len(self._records) + 1}
             or self._found[-1:] != [[0, *accumulate(sizes)]]
             or sum(sizes) != level.size
-            or (level.size and not len(self._found) - 1 == len(self._held) == self.depth - self._first)
+            or (level.size and not len(self._found) - 1 == len(self._held) == self.depth - self._split_depth)
         ):
-            raise self.store.folder.damaged("the shares of the nodes do not match")
+            raise self.store.folder.damaged("the partitions of the nodes do not match")
 
     def _result(self, violation: Violation | None) -> Result:
         result = super()._result(violation)
-        if not self._is_shared:
+        if not self._is_distributed:
             return result
         self._catch_up()
         risk = collision_probability(self.states, self.transitions, self._combinations)
-        return evolve(result, workers=self._machines.nodes, collision_probability=risk)
+        return evolve(result, workers=self._transport.nodes, collision_probability=risk)

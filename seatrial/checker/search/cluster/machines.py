@@ -1,4 +1,4 @@
-"""What a search needs of machines: whatever provides it can share a search out."""
+"""The interface between a distributed search and the framework that runs its nodes."""
 
 from collections.abc import Sequence
 from typing import Any, Protocol
@@ -7,30 +7,32 @@ from seatrial.checker.search.compiled.arrays import Array
 from seatrial.core.encoding import Json
 
 
-class Lost(Exception):  # noqa: N818  # it is no error: the search goes on
-    """A node is gone."""
+class Lost(Exception):
+    """A node has died or is unreachable. The coordinator recovers by restarting all nodes."""
 
 
 class Machines(Protocol):
-    """Where the nodes run, and how they are reached.
-
-    `open` gets so many nodes, or one for each free core. `start` begins with new ones: they know these
-    questions, and each has its part of a folder, if there is one: a path, and a mark. `call` lets a node do
-    something, in the order of the calls, and returns a promise at once, or one for each of the `parts` of
-    what is returned. Promises may be given to other calls: nodes send each other what they stand for. `get`
-    waits for them. `call` and `get` raise Lost if a node is gone.
-    """
+    """Starts search nodes and calls their methods. `call` and `get` may raise `NodeLostError`."""
 
     nodes: int
 
-    def open(self, nodes: int | None) -> None: ...
+    def open(self, nodes: int | None) -> None:
+        """Set the number of nodes. None selects one per free core."""
 
-    def start(self, pieces: Sequence[Array], parts: Sequence[tuple[str, Json]]) -> None: ...
+    def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
+        """Replace all nodes and the query log. `directories` is empty, or has a path and record per node."""
 
-    def ask(self, known: int, missing: Array) -> Sequence[Array]: ...
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        """Call `QueryLog.sync_queries` on the shared log."""
 
-    def call(self, node: int, method: str, *given: Any, parts: int = 0) -> Any: ...
+    def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
+        """Queue a method call and return a future, or one future for each of the result's `parts`.
 
-    def get(self, promises: list[Any]) -> list[Any]: ...
+        A node runs its calls in order. A future passed as an argument is resolved directly between nodes.
+        """
 
-    def close(self) -> None: ...
+    def get(self, futures: list[Any]) -> list[Any]:
+        """Wait for futures and return their values."""
+
+    def close(self) -> None:
+        """Stop the nodes."""

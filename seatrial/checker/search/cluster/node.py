@@ -1,4 +1,4 @@
-"""A node: one process of several that search together."""
+"""A worker process in a distributed search, and the query log that keeps ids consistent across nodes."""
 
 from array import array
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -24,42 +24,41 @@ from seatrial.core.property import Kind, Property
 from seatrial.core.system import System
 
 REMEMBERED = 256
-"""In each bucket, so many of the fingerprints that were dealt out are remembered, not to send them again."""
+"""Entries per bucket in the cache that avoids sending a fingerprint twice."""
 
 NO_QUESTION: Array = np.empty((0, 2), np.int64)
 
 Ask = Callable[[int, Array], Sequence[Array]]
-"""Adds questions to those of all nodes, and returns all pieces that came after the first so many."""
+"""The signature of `QueryLog.sync_queries`."""
 
 Offer = tuple[Array, Array, Array]
-"""Fingerprints, their buckets, and the keys that they were found with."""
+"""Fingerprints, their buckets, and the keys of the steps that reach them."""
 
 
 NOTHING: Offer = np.empty(0, np.uint64), np.empty(0, np.uint16), np.empty(0, np.int64)
 
 
 class Questions:
-    """What the nodes ask the model and get something new for, in one order.
+    """A totally ordered log of the model queries, (local state, event), that assign new ids.
 
-    Each node asks all of it, and so gives the same numbers to the local states and messages of the answers:
-    rows mean the same everywhere.
+    Every node evaluates the whole log in order, so all assign the same ids and can exchange rows.
     """
 
-    def __init__(self, pieces: Iterable[Array] = ()) -> None:
-        self._pieces = [*pieces]
-        self._asked = {pair for piece in self._pieces for pair in map(tuple, piece.tolist())}
+    def __init__(self, batches: Iterable[Array] = ()) -> None:
+        self._batches = [*batches]
+        self._seen = {pair for batch in self._batches for pair in map(tuple, batch.tolist())}
 
-    def ask(self, known: int, missing: Array) -> Sequence[Array]:
-        """Add pairs of a local state and an event that are new; return all pieces but the `known`."""
-        new = unknown_in(map(tuple, missing.tolist()), self._asked)
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        """Append the new queries in `missing`, and return all batches after the first `known`."""
+        new = unknown_in(map(tuple, missing.tolist()), self._seen)
         if new:
-            self._pieces.append(np.array(new, np.int64))
-        return self._pieces[known:]
+            self._batches.append(np.array(new, np.int64))
+        return self._batches[known:]
 
 
 @frozen
 class Problem:
-    """What is searched for what, and whether renamed states count as one."""
+    """The system and the properties to check, and whether to use symmetry reduction."""
 
     system: System
     properties: Sequence[Property]
@@ -68,20 +67,20 @@ class Problem:
     @classmethod
     def again(
         cls,
-        anew: Callable[[], tuple[System, Sequence[Property]]],
+        factory: Callable[[], tuple[System, Sequence[Property]]],
         kinds: Sequence[tuple[str, Kind]],
         *,
         symmetric: bool,
     ) -> "Problem":
-        """Return a problem on another machine: these of the properties there, each as this kind."""
-        system, known = anew()
-        stated = {one.name: one for one in known}
-        return cls(system, [evolve(stated[name], kind=kind) for name, kind in kinds], symmetric)
+        """Recreate a problem on another machine, with the property names and kinds in `kinds`."""
+        system, known = factory()
+        by_name = {prop.name: prop for prop in known}
+        return cls(system, [evolve(by_name[name], kind=kind) for name, kind in kinds], symmetric)
 
 
 @frozen
 class Share:
-    """What a node has found in a level, and what is added up over all nodes."""
+    """One node's results for a level, which the coordinator merges."""
 
     new: int
     transitions: int
@@ -93,182 +92,190 @@ class Share:
     violated: frozenset[str]
     witnesses: Mapping[str, str]
     asked: frozenset[str]
-    plain: Array
-    """What only this node asked the model: pairs of a local state and an event."""
+    is_local: Array
+    """The (local state, event) pairs that this node evaluated without the shared log."""
     arguments: Sequence[int]
-    """The journal of its `Watch`, for the checkpoint of the head."""
+    """The journal of the node's `PropertyMonitor`, for the coordinator's checkpoint."""
 
 
 class Member(Expansion):
-    """A search, or a part of one, whose tables are like those of others."""
+    """A level expander whose tables follow the shared query log."""
 
-    ask: Ask
-    pieces: list[Array]
+    sync_queries: Ask
+    query_batches: list[Array]
 
-    def _learn(self, missing: Array) -> None:
-        for piece in self.ask(len(self.pieces), missing):
-            self._learn_alone(piece)
-            self.pieces.append(piece)
+    def _memoize(self, missing: Array) -> None:
+        for batch in self.sync_queries(len(self.query_batches), missing):
+            self._memoize_locally(batch)
+            self.query_batches.append(batch)
 
-    def _learn_alone(self, missing: Array) -> None:
-        """Ask what the others need not: all that it leads to has a number."""
-        super()._learn(missing)
+    def _memoize_locally(self, missing: Array) -> None:
+        """Evaluate queries without adding them to the shared log."""
+        super()._memoize(missing)
 
 
 class Node(Member):
-    """A stretch of each level, and those visited states that belong to the node of this `number`.
+    """Holds a contiguous range of each level and one partition of the visited set.
 
-    Its methods are called in turns, for each level: `give` and `hold`, `expand` and `offer`, `settle`,
-    `build_mine`. With a `part`, it can `keep` what it has in a folder, and goes on from the mark there.
+    For each level, the coordinator calls `start_level` (or `export_rows` and `import_rows` to rebalance),
+    `expand` and `submit`, `deduplicate`, and `finish_level`. With a `directory`, the node can write
+    checkpoints and resume from them.
     """
 
-    def __init__(self, number: int, nodes: int, problem: Problem, ask: Ask, part: Part | None = None) -> None:
-        store = Store() if part is None else Disk(part, ALL)
+    def __init__(
+        self, index: int, nodes: int, problem: Problem, sync_queries: Ask, directory: Part | None = None
+    ) -> None:
+        store = Store() if directory is None else Disk(directory, ALL)
         super().__init__(problem.system, problem.properties, store, 1, symmetric=problem.symmetric)
-        self.ask, self.pieces, self._part = ask, [], part
-        self._number, self._nodes, self._begin_at = number, nodes, 0
-        self.crew.workers[0].recent = np.zeros((BUCKETS, REMEMBERED), np.uint64)
-        self._candidates = Candidates()
-        self._mine: list[Offer] = []
-        self._plain = [NO_QUESTION]
+        self.sync_queries, self.query_batches, self._directory = sync_queries, [], directory
+        self._index, self._nodes, self._offset = index, nodes, 0
+        self.pool.workers[0].recent = np.zeros((BUCKETS, REMEMBERED), np.uint64)
+        self._pending = Candidates()
+        self._own: list[Offer] = []
+        self._local_queries = [NO_QUESTION]
         self._held = self._found = Level(len(self.system.processes))
 
     def prepare(self, aliases: Mapping[Numbers, Numbers], digest: str) -> None:
-        """Build the same tables as the head, which has these aliases and this digest; load stored rows."""
-        self.tables.numbered.add_aliases(aliases)
+        """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
+        self.tables.hasher.add_aliases(aliases)
         self.tables.row_of(self.system.initial(), len(self.system.processes))
         self.compare(digest)
-        if isinstance(self.store, Disk) and self.store.kept:
-            self._found = self.store.restore_level(self.store.kept["levels"][-1], self.tables)
+        if isinstance(self.store, Disk) and self.store.saved:
+            self._found = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
 
     def compare(self, digest: str) -> None:
-        """Raise WrongUsage unless the tables are those of the head, whose digest this is."""
-        self._learn(NO_QUESTION)
+        """Raise WrongUsage unless the tables match the coordinator's digest."""
+        self._memoize(NO_QUESTION)
         if self.tables.digest() != digest:
             raise WrongUsage(
-                "invalid --cluster: the model answers otherwise there (expected the same seatrial, Python "
-                "and model on all machines, and a model that always answers the same question alike)"
+                "invalid --cluster: the model behaves differently on a node. Use the same seatrial, Python "
+                "and model on all machines, and make sure that the model is deterministic"
             )
 
-    def _learn(self, missing: Array) -> None:
-        plain = np.array([self.tables.is_plain(*pair) for pair in missing.tolist()], np.bool_)
-        if not plain.all() or not len(plain):
-            super()._learn(missing[~plain])
-        if plain.any():
-            self._plain.append(missing[plain])
-            self._learn_alone(missing[plain])
+    def _memoize(self, missing: Array) -> None:
+        is_local = np.array([self.tables.needs_no_new_ids(*pair) for pair in missing.tolist()], np.bool_)
+        if not is_local.all() or not len(is_local):
+            super()._memoize(missing[~is_local])
+        if is_local.any():
+            self._local_queries.append(missing[is_local])
+            self._memoize_locally(missing[is_local])
 
-    def begin(self, rows: Array, prints: Array, buckets: Array) -> None:
-        """Take rows as found last, and fingerprints as visited."""
-        self.store.begin(prints, buckets)
+    def begin(self, rows: Array, fingerprints: Array, buckets: Array) -> None:
+        """Load the initial rows and visited fingerprints."""
+        self.store.begin(fingerprints, buckets)
         self._found = self.store.level(rows.shape[1])
         _append(self._found, rows)
 
-    def keep(self) -> Any:
-        """Write down what was found here, and return the mark to go on from."""
-        assert self._part is not None
-        self.store.keep([self._found], {}, {})
-        return self._part.mark
+    def save_checkpoint(self) -> Any:
+        """Write a checkpoint, and return the record to resume from."""
+        assert self._directory is not None
+        self.store.save_checkpoint([self._found], {}, {})
+        return self._directory.mark
 
-    def give(self, begin: int, end: int) -> Array:
-        """Return some of the rows that were found last."""
+    def export_rows(self, begin: int, end: int) -> Array:
+        """Return a range of the newest level's rows."""
         blocks = self._found.blocks(begin)
-        return np.concatenate([rows[max(0, begin - at) : end - at] for at, rows, _ in blocks if at < end])
+        return np.concatenate(
+            [rows[max(0, begin - offset) : end - offset] for offset, rows, _ in blocks if offset < end]
+        )
 
-    def hold(self, begin: int, *pieces: Array) -> None:
-        """Have these rows of the level from now on, of which the first is row `begin`."""
-        self._found = Level(max((rows.shape[1] for rows in pieces), default=self._found.width))
-        for rows in pieces:
+    def import_rows(self, begin: int, *chunks: Array) -> None:
+        """Replace this node's rows after rebalancing, then call `start_level`."""
+        self._found = Level(max((rows.shape[1] for rows in chunks), default=self._found.width))
+        for rows in chunks:
             _append(self._found, rows)
-        self.stay(begin)
+        self.start_level(begin)
 
-    def stay(self, begin: int) -> None:
-        """Have the rows that were found here, of which the first is row `begin` of the level."""
-        self._learn(NO_QUESTION)
-        self.watch.journal = array("i") if self.store.keeps else None
-        self._begin_at, self._held = begin, self._found
+    def start_level(self, begin: int) -> None:
+        """Prepare to expand this node's rows, which start at index `begin` of the whole level."""
+        self._memoize(NO_QUESTION)
+        self.monitor.journal = array("i") if self.store.is_persistent else None
+        self._offset, self._held = begin, self._found
         self._found = self._level(self._held.width)
         self.transitions, self.bounds, self.orbits, self.stuck = 0, 0, 0, None
-        self.taken, self.visits, self._plain = np.zeros(0, np.int64), np.zeros(0, np.int64), [NO_QUESTION]
+        self.taken, self.visits, self._local_queries = (
+            np.zeros(0, np.int64),
+            np.zeros(0, np.int64),
+            [NO_QUESTION],
+        )
 
     def expand(self, begin: int, end: int) -> list[Offer]:
-        """Take every action of some rows; return what that leads to, for each other node what is its own."""
-        dealt = [[NOTHING] * self._nodes]
+        """Expand a range of rows, and return the successors by owner. This node's own are retained."""
+        partitions = [[NOTHING] * self._nodes]
         end = min(end, self._held.size)
         assert CHUNK % ROWS == 0, "a batch is within one block"
-        for at in range(begin, end, ROWS):
-            first = at // CHUNK * CHUNK
-            self._expand(self._held, self._found, first, at - first, min(end, at + ROWS) - first)
-            (worker,) = self.crew.workers
-            keys = worker.steps.keys[: worker.found] + (self._begin_at + first << 16)
-            offers = deal(worker.steps.prints, worker.steps.buckets, keys, self._nodes)
-            self._mine.append(offers[self._number])
-            offers[self._number] = NOTHING
-            dealt.append(offers)
+        for offset in range(begin, end, ROWS):
+            first = offset // CHUNK * CHUNK
+            self._expand(self._held, self._found, first, offset - first, min(end, offset + ROWS) - first)
+            (worker,) = self.pool.workers
+            keys = worker.steps.keys[: worker.found] + (self._offset + first << 16)
+            successors = deal(worker.steps.fingerprints, worker.steps.buckets, keys, self._nodes)
+            self._own.append(successors[self._index])
+            successors[self._index] = NOTHING
+            partitions.append(successors)
             self._count(first)
-            self.watch.look(self.crew.workers)
-        return [joined(offers) for offers in zip(*dealt, strict=True)]
+            self.monitor.look(self.pool.workers)
+        return [joined(successors) for successors in zip(*partitions, strict=True)]
 
-    def offer(self, *offers: Offer) -> None:
-        """Take what belongs to this node: it is new unless it was visited."""
-        for prints, buckets, keys in (*self._mine, *offers):
-            self._candidates.offer(self.store.visited.table, (prints, buckets, keys, len(keys)))
-        self._mine = []
+    def submit(self, *successors: Offer) -> None:
+        """Add successors that this node owns to the pending table, unless they are visited."""
+        for fingerprints, buckets, keys in (*self._own, *successors):
+            self._pending.submit(self.store.visited.table, (fingerprints, buckets, keys, len(keys)))
+        self._own = []
 
-    def settle(self, begins: Sequence[int]) -> list[Array]:
-        """Return the keys of what is new here, for each node those of its rows; they begin at `begins`."""
-        keys = self._candidates.settle(self.store.begin)
-        return np.split(keys, np.searchsorted(keys, np.array(begins[1:], np.uint64) << np.uint64(16)))
+    def deduplicate(self, offsets: Sequence[int]) -> list[Array]:
+        """Return the keys of the new states, split by source node according to the row `offsets`."""
+        keys = self._pending.deduplicate(self.store.begin)
+        return np.split(keys, np.searchsorted(keys, np.array(offsets[1:], np.uint64) << np.uint64(16)))
 
-    def build_mine(self, *keys: Array) -> Share:
-        """Build the states that were found first from the rows here."""
-        mine = np.sort(np.concatenate(keys)) - np.uint64(self._begin_at << 16)
-        self.build(self._held, self._found, mine)
+    def finish_level(self, *keys: Array) -> Share:
+        """Build the new states that this node discovered, and report on the level."""
+        own_keys = np.sort(np.concatenate(keys)) - np.uint64(self._offset << 16)
+        self.build(self._held, self._found, own_keys)
         return Share(
             self._found.size,
             self.transitions,
             self.bounds,
             self.orbits,
             self.counted(),
-            None if self.stuck is None else self._begin_at + self.stuck,
-            self.watch.combinations,
-            frozenset(self.watch.violated),
-            self.watch.witnesses,
+            None if self.stuck is None else self._offset + self.stuck,
+            self.monitor.combinations,
+            frozenset(self.monitor.violated),
+            self.monitor.witnesses,
             frozenset(self.inspector.asked),
-            np.concatenate(self._plain),
-            self.watch.journal or (),
+            np.concatenate(self._local_queries),
+            self.monitor.journal or (),
         )
 
-    def first_bad(self) -> Step | None:
-        """Return the first step from the rows here that violates a property."""
-        origin = partial(self.origins.of, len(self.origins.starts) - 1)
-        step = self.watch.first_bad(self._held, self._found, origin)
-        return None if step is None else (self._begin_at + step[0], step[1])
+    def first_violation(self) -> Step | None:
+        """Return the first violating step from this node's rows."""
+        origin = partial(self.predecessors.of, len(self.predecessors.starts) - 1)
+        step = self.monitor.first_violation(self._held, self._found, origin)
+        return None if step is None else (self._offset + step[0], step[1])
 
-    def origin(self, level: int, place: int) -> Step:
-        """Return where a state came from that was found here: a row of those held then, and the action."""
-        return self.origins.of(level, place)
+    def origin(self, level: int, index: int) -> Step:
+        """Return the parent's index on this node and the action index for a state discovered here."""
+        return self.predecessors.of(level, index)
 
 
 def _append(level: Level, rows: Array) -> None:
-    """Put rows behind those of a level that is at least as wide."""
-    at, done = level.reserve(len(rows)), 0
+    """Append rows to a level that is at least as wide."""
+    offset, done = level.reserve(len(rows)), 0
     while done < len(rows):
-        block, begin, count = level.stretch(at + done, len(rows) - done)
+        block, begin, count = level.span(offset + done, len(rows) - done)
         block[begin : begin + count, : rows.shape[1]] = rows[done : done + count]
         block[begin : begin + count, rows.shape[1] :] = -1
         done += count
 
 
-def joined(offers: Iterable[Offer]) -> Offer:
-    """Return several offers as one."""
-    prints, buckets, keys = zip(*offers, strict=True)
-    return np.concatenate(prints), np.concatenate(buckets), np.concatenate(keys)
+def joined(successors: Iterable[Offer]) -> Offer:
+    fingerprints, buckets, keys = zip(*successors, strict=True)
+    return np.concatenate(fingerprints), np.concatenate(buckets), np.concatenate(keys)
 
 
-def deal(prints: Array, buckets: Array, keys: Array, nodes: int) -> list[Offer]:
-    """Return for each node the steps that are to be offered to it."""
-    # By bits that do not say where in a bucket a state is; of least sums, the highest are mostly 0.
-    owners = (prints[: len(keys)] >> HALF & np.uint64(0xFFFF)) * np.uint64(nodes) >> np.uint64(16)
+def deal(fingerprints: Array, buckets: Array, keys: Array, nodes: int) -> list[Offer]:
+    """Split successors by the node that owns their fingerprint."""
+    # Use the middle bits: the low ones select the slot, and symmetry reduction biases the high ones to 0.
+    owners = (fingerprints[: len(keys)] >> HALF & np.uint64(0xFFFF)) * np.uint64(nodes) >> np.uint64(16)
     chosen = (np.flatnonzero(owners == node) for node in range(nodes))
-    return [(prints[those], buckets[those], keys[those]) for those in chosen]
+    return [(fingerprints[indices], buckets[indices], keys[indices]) for indices in chosen]

@@ -1,7 +1,6 @@
-"""Nodes as actors of Ray: this is the only file that knows it.
+"""Run search nodes as Ray actors. No other module imports Ray.
 
-What is beyond one machine is Ray's: it finds the machines, starts the actors, and moves the arrays that they
-return from one to another. Another transport, MPI say, is another `Machines`.
+Ray discovers the machines, schedules the actors and transfers arrays between them.
 """
 
 import os
@@ -22,37 +21,39 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.modules import as_typed, load_module
 
-# Ray writes on the screen how workers ended, between the lines of a report; it reads this when it is loaded.
+# Keep Ray's worker exit messages out of the report. Ray reads this variable on import.
 os.environ.setdefault("RAY_DEDUP_LOGS_SKIP_REGEX", ".")
 
 import ray
 from ray.exceptions import RayError, RayTaskError
 
 PATIENCE = 5.0
-"""So many seconds a machine has to answer, and actors that were ended to free their cores."""
+"""Seconds to wait for a machine to respond, or for killed actors to release their cores."""
 
 
 QUIET: dict[str, Any] = {"logging_level": "ERROR", "log_to_driver": False}
 
 
 class Actor:
-    """A node where Ray starts it."""
+    """A Ray actor that wraps a `SearchNode`."""
 
     def __init__(
         self,
-        number: int,
+        index: int,
         nodes: int,
         make: Callable[[], Problem],
-        questions: Any,
-        part: tuple[str, Json] | None,
+        queries: Any,
+        location: tuple[str, Json] | None,
     ) -> None:
-        folder = None if part is None else Part(Path(part[0]), part[1])
-        self._node = Node(number, nodes, make(), lambda *new: ray.get(questions.ask.remote(*new)), folder)
+        directory = None if location is None else Part(Path(location[0]), location[1])
+        self._node = Node(
+            index, nodes, make(), lambda *new: ray.get(queries.sync_queries.remote(*new)), directory
+        )
 
-    def do(self, parts: int, method: str, *given: Any) -> Any:
-        """Return what a method of the node returns; of one part, the part."""
-        found = getattr(self._node, method)(*given)
-        return found[0] if parts == 1 else found
+    def invoke(self, parts: int, method: str, *args: Any) -> Any:
+        """Call a method of the node. Ray does not unpack a result with a single part, so do that here."""
+        result = getattr(self._node, method)(*args)
+        return result[0] if parts == 1 else result
 
 
 def _make_after_loading(files: Sequence[str], make: Callable[[], Problem]) -> Problem:
@@ -64,12 +65,12 @@ def _make_after_loading(files: Sequence[str], make: Callable[[], Problem]) -> Pr
 
 
 class OnRay:
-    """The machines of a cluster of Ray, with a node for each free core; each can `make` the problem."""
+    """A `Transport` with one node per free core of a Ray cluster. Each calls `make` to build the problem."""
 
     def __init__(self, address: str, make: Callable[[], Problem]) -> None:
         files = [str(sys.modules[name].__file__) for name in [*sys.modules] if as_typed(name) != name]
         self._address, self._make = address, partial(_make_after_loading, files, make)
-        self._actors, self._questions = list[Any](), cast("Any", None)
+        self._actors, self._query_log = list[Any](), cast("Any", None)
         self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
         self.nodes = 0
         if not self._is_local:
@@ -79,83 +80,83 @@ class OnRay:
     def open(self, nodes: int | None) -> None:
         if self._is_local and not ray.is_initialized():
             ray.init("local", num_cpus=int(self._address[6:]), include_dashboard=False, **QUIET)
-        free = int(_free())
+        free = int(_free_cores())
         if not free:
             ray.shutdown()
             raise WrongUsage(
-                f"invalid --cluster: {self._address} has no free core (expected 1 or more: see ray status)"
+                f"invalid --cluster: {self._address} has no free core. Check its load with ray status"
             )
         self.nodes = nodes or free
 
-    def start(self, pieces: Sequence[Array], parts: Sequence[tuple[str, Json]]) -> None:
-        self._end()
-        until = monotonic() + PATIENCE
-        while (free := _free()) < self.nodes and monotonic() < until:
+    def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
+        self._kill_actors()
+        deadline = monotonic() + PATIENCE
+        while (free := _free_cores()) < self.nodes and monotonic() < deadline:
             sleep(0.1)
-        # Where a machine is gone, several nodes share a core.
-        share = min(1.0, int(100 * free / self.nodes) / 100)
-        self._questions = ray.remote(Questions).options(num_cpus=0).remote(pieces)
-        actor = ray.remote(Actor).options(num_cpus=share, scheduling_strategy="SPREAD")
-        theirs: Sequence[tuple[str, Json] | None] = parts or [None] * self.nodes
-        how = self.nodes, self._make, self._questions
-        self._actors = [actor.remote(number, *how, part) for number, part in enumerate(theirs)]
+        # After a machine is lost, several nodes may have to share a core.
+        cpus = min(1.0, int(100 * free / self.nodes) / 100)
+        self._query_log = ray.remote(Questions).options(num_cpus=0).remote(query_batches)
+        actor = ray.remote(Actor).options(num_cpus=cpus, scheduling_strategy="SPREAD")
+        per_node: Sequence[tuple[str, Json] | None] = directories or [None] * self.nodes
+        arguments = self.nodes, self._make, self._query_log
+        self._actors = [actor.remote(index, *arguments, location) for index, location in enumerate(per_node)]
 
-    def ask(self, known: int, missing: Array) -> Sequence[Array]:
-        pieces: list[Sequence[Array]] = self.get([self._questions.ask.remote(known, missing)])
-        return pieces[0]
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        query_batches: list[Sequence[Array]] = self.get([self._query_log.sync_queries.remote(known, missing)])
+        return query_batches[0]
 
-    def call(self, node: int, method: str, *given: Any, parts: int = 0) -> Any:
-        promise = self._actors[node].do.options(num_returns=parts or 1).remote(parts, method, *given)
-        return [promise] if parts == 1 else promise
+    def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
+        future = self._actors[node].invoke.options(num_returns=parts or 1).remote(parts, method, *args)
+        return [future] if parts == 1 else future
 
-    def get(self, promises: list[Any]) -> list[Any]:
+    def get(self, futures: list[Any]) -> list[Any]:
         try:
-            found: list[Any] = ray.get(promises)
+            result: list[Any] = ray.get(futures)
         except RayError as error:
             cause = error.cause if isinstance(error, RayTaskError) else error
             if isinstance(cause, RayError):
                 raise Lost(type(cause).__name__) from None
             raise cause from None
-        return found
+        return result
 
-    def _end(self) -> None:
-        for actor in [*self._actors, self._questions]:
+    def _kill_actors(self) -> None:
+        for actor in [*self._actors, self._query_log]:
             if actor is not None:
                 ray.kill(actor)
 
     def close(self) -> None:
-        self._end()
+        self._kill_actors()
         ray.shutdown()
 
 
-def _free() -> float:
-    """Return how many cores nobody uses."""
+def _free_cores() -> float:
+    """Return the number of idle cores in the cluster."""
     return float(ray.available_resources().get("CPU", 0))
 
 
 def _connect(address: str) -> None:
-    """Connect to a cluster that runs. Raises WrongUsage, within seconds, if there is none."""
+    """Connect to a running cluster. Raises WrongUsage within seconds if there is none."""
     remote = re.fullmatch(r"([^:/]+):(\d+)", address)
     if remote is None and address != "auto":
         raise WrongUsage(
-            f"invalid --cluster: {address} (expected auto, an address such as 10.0.0.1:6379, or local:3)"
+            f"invalid --cluster: {address}. Use auto, an address such as 10.0.0.1:6379, or local:3"
         )
     try:
         if remote:
-            _greet(remote[1], int(remote[2]))
+            _probe(remote[1], int(remote[2]))
         ray.init(address, **QUIET)
     except (OSError, RuntimeError, ValueError) as error:
-        why = getattr(error, "strerror", None) or " ".join(str(error).split()).partition(". ")[0]
+        reason = getattr(error, "strerror", None) or " ".join(str(error).split()).partition(". ")[0]
         raise WrongUsage(
-            f"invalid --cluster: {address}: {why} (expected a cluster, as ray start --head begins one, with "
-            "the same Ray and Python)"
+            f"invalid --cluster: {address}: {reason}. Start a cluster with ray start --head, using the same "
+            "versions of Ray and Python"
         ) from error
 
 
-def _greet(host: str, port: int) -> None:
-    """Raise OSError if nobody is at an address who speaks HTTP/2, as Ray does: it would ask for minutes."""
-    with socket.create_connection((host, port), PATIENCE) as wire:
+def _probe(host: str, port: int) -> None:
+    """Raise OSError unless the address speaks HTTP/2. Ray itself would keep retrying for minutes."""
+    with socket.create_connection((host, port), PATIENCE) as connection:
         settings = b"\0\0\0\4\0\0\0\0\0"
-        wire.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings)
-        if wire.recv(4)[3:] != settings[3:4]:
-            raise OSError("no Ray is there")
+        connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings)
+        if connection.recv(4)[3:] != settings[3:4]:
+            raise OSError("not a Ray server")

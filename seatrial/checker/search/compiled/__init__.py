@@ -1,9 +1,7 @@
-"""The compiled engine: the reference search again, over integers, in machine code.
+"""The compiled engine: the reference search's algorithm, run in machine code over integer tables.
 
-Each local state, message and action of a system gets a small number the first time that it is met
-(`tables`); a state is a row of numbers; each reaction is asked of the model once and looked up ever
-after. The `kernels` turn rows into rows; `search` drives them level by level, calling the model only
-for what the tables lack, and `watch` holds the properties against what they meet. `walks` walks at random
-over the same tables. Fingerprints derive from content (`fingerprints`), so that they are the same
-on every machine, and a `symmetry` is a second set of them.
+`tables` interns local states, messages and actions, and memoizes the model's reactions, so a global state
+becomes a row of integer ids. The `kernels` compute successor rows. `search` drives them level by level and
+calls the model only on a table miss, and `monitor` evaluates the properties. `fingerprints` are hashes of
+content, so they are equal on every machine. See docs/engine.md.
 """

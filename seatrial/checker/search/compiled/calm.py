@@ -1,9 +1,9 @@
-"""Calm search: breadth first over whole exchanges, for mistakes that need many actions and few surprises.
+"""Macro-step search: find bugs that need long runs but few message delays.
 
-A step is an action and all that follows from it: messages arrive at once, and so do the answers. Only some
-processes are reached during a step, and every choice of them is tried; what is sent to others is lost. So
-many messages of a run may be *late*: they arrive in any later step. Of the states of one depth that look
-alike one is kept, so a calm search that finds nothing shows nothing.
+This breadth-first search treats an action and all the deliveries that it triggers as one *macro step*. It
+tries each choice of processes that are reachable during the step; messages to the others are lost. A bounded
+number of messages per run may be delayed to a later step. Only one of the equivalent states at each depth is
+expanded, so the search can find a violation but cannot prove that there is none.
 """
 
 from collections.abc import Callable, Hashable, Sequence
@@ -22,19 +22,25 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeySet
-from seatrial.checker.search.compiled.kernels.calm import EVENT, LOCAL, MOST_CHOICES, TASK, Looks
+from seatrial.checker.search.compiled.kernels.calm import (
+    EVENT,
+    LOCAL,
+    MAX_CHOICES,
+    TASK_SIZE,
+    EquivalenceClasses,
+)
 from seatrial.checker.search.compiled.kernels.exchange import (
-    A_MESSAGE,
-    A_PAIR,
-    A_STEP,
-    ABOUT,
-    MARKS,
-    MOST_ACTIONS,
+    CHECK_HEADER,
+    CHECK_MESSAGE,
+    CHECK_PAIR,
+    CHECK_STEP,
+    HISTORY_HEADER,
+    MAX_ACTIONS,
     ORIGIN,
     TAKEN,
-    Exchange,
+    MacroStep,
 )
-from seatrial.checker.search.compiled.kernels.program import MOST_PARTS, MOST_SENDS
+from seatrial.checker.search.compiled.kernels.program import MAX_PARTS, MAX_SENDS
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.inspection import Inspector, Observations
@@ -47,10 +53,10 @@ from seatrial.core.property import Property
 from seatrial.core.system import System
 
 ROOM = 64
-"""So many messages at most are on their way in a step."""
+"""The maximum number of messages in flight during a macro step."""
 
 AT_ONCE = 1 << 15
-"""So many states, tasks left and pieces of news at most between two looks at the clock."""
+"""The maximum number of new states, deferred tasks or queued checks between two polls of the limits."""
 
 ROWS_PER_CALL = 64
 """A kernel cannot be interrupted, so it gets a level in slices. Their size does not affect the result."""
@@ -80,10 +86,10 @@ def search_calmly(
     tell: Tell = untold,
     look: Callable[[Any], Any] = lambda _: None,
 ) -> Calm:
-    """Search with so many late messages at most, until a property is violated or nothing new is found.
+    """Search with up to `late` delayed messages, until a violation is found or no new state is.
 
-    `look` returns of a local state, and of a message, what states must have in common to look
-    alike; None: all but the names.
+    `abstraction` maps a local state or a message to an equivalence key. If it returns None, values that
+    differ only in their names are equivalent.
     """
     budget = Budget(limits)
     try:
@@ -95,54 +101,63 @@ def search_calmly(
 
 class _Search:
     def __init__(
-        self, system: System, properties: Sequence[Property], late: int, look: Callable[[Any], Hashable]
+        self,
+        system: System,
+        properties: Sequence[Property],
+        late: int,
+        abstraction: Callable[[Any], Hashable],
     ) -> None:
-        self.system, self.late, self.look = system, late, look
-        self.inspector = Inspector([stated for stated in properties if not stated.is_witness], refuses=True)
+        self.system, self.late, self.abstraction = system, late, abstraction
+        self.inspector = Inspector([prop for prop in properties if not prop.is_witness], refuses=True)
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
-        processes, parts = len(system.processes), MOST_PARTS
-        marks = MARKS + MOST_ACTIONS
+        processes, parts = len(system.processes), MAX_PARTS
+        history_size = HISTORY_HEADER + MAX_ACTIONS
         self.width = processes + late
-        self.known, self.made = KeySet(), KeySet(self.width + marks)
-        self.news = KeySet(ABOUT + marks + processes)
-        self.exchange = Exchange(
-            here=np.zeros((1, processes + ROOM), np.int32),
+        self.visited, self.successors = KeySet(), KeySet(self.width + history_size)
+        self.checks = KeySet(CHECK_HEADER + history_size + processes)
+        self.step = MacroStep(
+            row=np.zeros((1, processes + ROOM), np.int32),
             current=np.zeros(processes, np.int32),
-            sends=np.zeros(MOST_SENDS, np.int32),
+            sends=np.zeros(MAX_SENDS, np.int32),
             used=np.zeros(parts, np.int32),
             result=np.zeros(3, np.int64),
-            alike=np.zeros(processes, np.uint64),
+            classes=np.zeros(processes, np.uint64),
             reached=np.zeros(processes, np.int64),
-            marks=np.zeros(marks, np.int32),
-            at=np.zeros(3, np.int64),
-            choices=np.zeros(MOST_CHOICES, np.int64),
-            options=np.zeros(MOST_CHOICES, np.int64),
+            history=np.zeros(history_size, np.int32),
+            counts=np.zeros(3, np.int64),
+            choices=np.zeros(MAX_CHOICES, np.int64),
+            options=np.zeros(MAX_CHOICES, np.int64),
         )
-        first = np.zeros((1, self.width + marks), np.int32)
+        first = np.zeros((1, self.width + history_size), np.int32)
         first[0, : self.width] = self.tables.row_of(system.initial(), self.width)
         self.levels = [first]
-        self.cursor, self.tasks = np.zeros(TASK, np.int64), np.zeros((0, TASK), np.int64)
-        # Each action may show a step and messages; the state after the last, each pair and each view.
-        self.news_a_step = MOST_ACTIONS * (MOST_PARTS + ROOM) + 2 * processes**2 + len(self.tables.views)
+        self.cursor, self.tasks = np.zeros(TASK_SIZE, np.int64), np.zeros((0, TASK_SIZE), np.int64)
+        # Each action can queue local steps and messages, and the final state every pair and every view.
+        self.max_checks_per_step = (
+            MAX_ACTIONS * (MAX_PARTS + ROOM) + 2 * processes**2 + len(self.tables.views)
+        )
         self.steps = 0
-        self.numbers: dict[Hashable, int] = {}
-        self.looks = Looks(
-            np.zeros((0, 2), np.uint64), np.zeros((0, 2), np.uint64), np.zeros(0, np.int64), self._twins()
+        self.class_ids: dict[Hashable, int] = {}
+        self.classes = EquivalenceClasses(
+            np.zeros((0, 2), np.uint64),
+            np.zeros((0, 2), np.uint64),
+            np.zeros(0, np.int64),
+            self._find_peers(),
         )
 
-    def run(self, budget: Budget, tell: Tell) -> Calm:
-        began, states = monotonic(), 1
+    def run(self, budget: Budget, on_progress: Tell) -> Calm:
+        started, states = monotonic(), 1
         violation, stopped_by, interrupted = None, None, False
         try:
             while len(self.levels[-1]) and violation is None and stopped_by is None:
                 with held_back():
-                    violation = budget.call(self._go_on)
+                    violation = budget.call(self._expand_batch)
                 if not len(self.tasks) and self.cursor[0] == len(self.levels[-1]):
-                    self.levels.append(self.made.take()[1])
+                    self.levels.append(self.successors.take()[1])
                     self.cursor[:] = 0
                     states += len(self.levels[-1])
-                found, seconds = states + int(self.made.state[1]), monotonic() - began
-                tell(Progress(found, self.steps, len(self.levels), 0, seconds))
+                found, seconds = states + int(self.successors.sizes[1]), monotonic() - started
+                on_progress(Progress(found, self.steps, len(self.levels), 0, seconds))
                 stopped_by = budget.reached(found, len(self.levels))
         except STOPPED as error:
             stopped_by = stop_reason(error)
@@ -150,91 +165,95 @@ class _Search:
             stopped_by, interrupted = "the search was interrupted", True
         if violation is not None:
             stopped_by = None
-        depth, seconds = len(self.levels) - 1, monotonic() - began
+        depth, seconds = len(self.levels) - 1, monotonic() - started
         return Calm(self.late, states, depth, seconds, violation, stopped_by, interrupted)
 
-    def _go_on(self) -> Violation | None:
-        """Take steps from states of the last level, as far as there is room; return a violation."""
-        self._look_at_values()
-        self.made.make_room(AT_ONCE)
-        self.news.make_room(AT_ONCE + self.news_a_step)
-        self.known.take()
-        self.known.make_room(len(self.made.pending))
-        again, count = np.zeros((AT_ONCE, TASK), np.int64), np.zeros(2, np.int64)
+    def _expand_batch(self) -> Violation | None:
+        """Expand the last level until a buffer is full. Return a violation if one is found."""
+        self._classify_new_values()
+        self.successors.reserve(AT_ONCE)
+        self.checks.reserve(AT_ONCE + self.max_checks_per_step)
+        self.visited.take()
+        self.visited.reserve(len(self.successors.pending))
+        deferred, count = np.zeros((AT_ONCE, TASK_SIZE), np.int64), np.zeros(2, np.int64)
         left, end, level = 0, int(self.cursor[0]), self.levels[-1]
         while True:
             end = min(end + ROWS_PER_CALL, len(level))
-            left += kernels.calm(
-                self.tables.program, self.exchange, self.looks, level[:end], self.cursor, self.tasks,
-                self.late, len(self.levels), self.news_a_step,
-                again[left:], self.known.arrays, self.made.arrays, self.news.arrays, count,
+            left += kernels.expand_macro_steps(
+                self.tables.program, self.step, self.classes, level[:end], self.cursor, self.tasks,
+                self.late, len(self.levels), self.max_checks_per_step,
+                deferred[left:], self.visited.arrays, self.successors.arrays, self.checks.arrays, count,
             )  # fmt: skip
             if self.cursor[0] < end or end == len(level):
                 break
-        self.tasks = np.concatenate([again[:left], self.tasks[count[0] :]])
+        self.tasks = np.concatenate([deferred[:left], self.tasks[count[0] :]])
         self.steps += int(count[1])
-        missing = again[:left][again[:left, LOCAL] >= 0]
+        missing = deferred[:left][deferred[:left, LOCAL] >= 0]
         if len(missing):
             self.tables.fill(missing[:, [LOCAL, EVENT]])
-        return self._look_at_news()
+        return self._run_checks()
 
-    def _twins(self) -> Array:
-        """Return for each action without a message the last one that is the same at another process."""
-        twins, last = [], dict[Hashable, int]()
-        for number, action in enumerate(self.tables.actions):
+    def _find_peers(self) -> Array:
+        """Map each static action to the previous one that differs only in its process, or to -1."""
+        peers, last = [], dict[Hashable, int]()
+        for index, action in enumerate(self.tables.actions):
             (_, event), *others = action.parts
-            same = action.kind, event, tuple(others)
-            twins.append(last.get(same, -1))
-            last[same] = number
-        return np.array(twins, np.int64)
+            signature = action.kind, event, tuple(others)
+            peers.append(last.get(signature, -1))
+            last[signature] = index
+        return np.array(peers, np.int64)
 
-    def _look_at_values(self) -> None:
-        """Note how each new local state and message looks, and where a message goes."""
-        tables, looks, places = self.tables, self.looks, self.system.processes
-        messages = tables.messages[len(looks.destinations) :]
-        going = np.array([places.index(one.destination) for one in messages], np.int64)
-        self.looks = Looks(
-            np.concatenate([looks.of_locals, self._numbers_of(tables.locals[len(looks.of_locals) :])]),
-            np.concatenate([looks.of_messages, self._numbers_of(messages)]),
-            np.concatenate([looks.destinations, going]),
-            looks.twins,
+    def _classify_new_values(self) -> None:
+        """Compute the equivalence classes of new local states and messages, and message destinations."""
+        tables, classes, processes = self.tables, self.classes, self.system.processes
+        messages = tables.messages[len(classes.destinations) :]
+        destinations = np.array([processes.index(message.destination) for message in messages], np.int64)
+        self.classes = EquivalenceClasses(
+            np.concatenate(
+                [classes.local_states, self._classify(tables.locals[len(classes.local_states) :])]
+            ),
+            np.concatenate([classes.messages, self._classify(messages)]),
+            np.concatenate([classes.destinations, destinations]),
+            classes.peers,
         )
 
-    def _numbers_of(self, values: Sequence[Any]) -> Array:
-        """Return two numbers for each value: as it looks, and in all but its names."""
+    def _classify(self, values: Sequence[Any]) -> Array:
+        """Return two class ids per value: under the abstraction, and with only names ignored."""
         found = []
         for value in values:
-            look, nameless = self.look(value), _without_names(value)
-            both = nameless if look is None else look, (look, nameless)
-            found.append([self.numbers.setdefault(one, len(self.numbers)) for one in both])
+            key, nameless = self.abstraction(value), _without_names(value)
+            keys = nameless if key is None else key, (key, nameless)
+            found.append([self.class_ids.setdefault(each, len(self.class_ids)) for each in keys])
         return np.array(found, np.uint64).reshape(-1, 2)
 
-    def _look_at_news(self) -> Violation | None:
-        """Ask the properties about what was met for the first time; return the first violation."""
+    def _run_checks(self) -> Violation | None:
+        """Evaluate the queued property checks, and return the first violation."""
         tables = self.tables
-        for row in self.news.take()[1].tolist():
-            if any(one.is_violation for one in self._said(row)):
-                at, taken = row[ABOUT + ORIGIN], row[ABOUT + TAKEN]
-                aids = row[ABOUT + MARKS :][:taken]
+        for row in self.checks.take()[1].tolist():
+            if any(observation.is_violation for observation in self._evaluate(row)):
+                index, taken = row[CHECK_HEADER + ORIGIN], row[CHECK_HEADER + TAKEN]
+                action_ids = row[CHECK_HEADER + HISTORY_HEADER :][:taken]
                 for level in reversed(self.levels):
-                    origin = level[at, self.width :].tolist()
-                    aids[:0] = origin[MARKS:][: origin[TAKEN]]
-                    at = origin[ORIGIN]
-                # What was lost in a set and sent again was one message, not two: then the run may not fail.
-                found = replayed(self.system, self.inspector, [tables.actions[aid] for aid in aids])
-                if found is not None:
-                    return found
+                    origin = level[index, self.width :].tolist()
+                    action_ids[:0] = origin[HISTORY_HEADER:][: origin[TAKEN]]
+                    index = origin[ORIGIN]
+                # A set network merges a lost message with its retransmission, so the replay may pass.
+                violation = replayed(
+                    self.system, self.inspector, [tables.actions[action_id] for action_id in action_ids]
+                )
+                if violation is not None:
+                    return violation
         return None
 
-    def _said(self, row: Sequence[int]) -> Observations:
+    def _evaluate(self, row: Sequence[int]) -> Observations:
         tables, inspector = self.tables, self.inspector
-        what, one, other = row[:ABOUT]
-        if what == A_STEP:
-            old, new = tables.locals[one], tables.locals[other]
+        kind, first, second = row[:CHECK_HEADER]
+        if kind == CHECK_STEP:
+            old, new = tables.locals[first], tables.locals[second]
             return inspector.of_local_step(old, new) + inspector.of_one(new)
-        if what == A_MESSAGE:
-            return inspector.of_message(tables.messages[one])
-        if what == A_PAIR:
-            return inspector.of_pair(tables.faces[one], tables.faces[other])
-        local_states = tuple(tables.locals[number] for number in row[-len(self.system.processes) :])
-        return inspector.of_all(tables.views[one], local_states)
+        if kind == CHECK_MESSAGE:
+            return inspector.of_message(tables.messages[first])
+        if kind == CHECK_PAIR:
+            return inspector.of_pair(tables.projections[first], tables.projections[second])
+        local_states = tuple(tables.locals[index] for index in row[-len(self.system.processes) :])
+        return inspector.of_all(tables.views[first], local_states)

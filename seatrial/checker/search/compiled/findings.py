@@ -1,4 +1,4 @@
-"""What a property says of all that occurs in a system, as a table: each answer by what the property sees."""
+"""Tabulate a property's results, so that a web page can check it without running Python."""
 
 from collections.abc import Hashable, Iterator
 from itertools import permutations
@@ -12,93 +12,95 @@ from seatrial.core.process import Local
 from seatrial.core.property import Property, Shape
 
 Question = tuple[tuple[int, ...], tuple[Any, ...]]
-"""A key, and the local states or the message that it stands for."""
+"""A table key, and the local states or the message that it represents."""
 
 
 class Findings:
-    """What a property says. It sees the same of all local states of a class.
+    """A property's memoized results, over classes of local states that it cannot distinguish.
 
-    `classes` has the class of each local state, -1 for none. The keys of `said` are classes: of one process,
-    of two different ones, of all that have one, by the property's shape. For a step they are the local states
-    before and after it, for a message its number. None: it was asked, and said nothing.
+    `classes` gives each local state's class, or -1 if the property does not apply. `messages` maps a key to
+    the violation or witness message, or to None. Depending on the property's shape, a key holds the classes
+    of one, two or all processes, the local state ids before and after a step, or a message id.
     """
 
-    def __init__(self, stated: Property) -> None:
-        self.stated = stated
+    def __init__(self, prop: Property) -> None:
+        self.stated = prop
         self.classes: list[int] = []
         self.examples: list[Local] = []
-        """For each class, a local state that has it."""
+        """A representative local state for each class."""
         self.said: dict[tuple[int, ...], str | None] = {}
-        self._inspector = Inspector((stated,))
-        self._numbers: dict[Hashable, int] = {}
+        self._inspector = Inspector((prop,))
+        self._class_ids: dict[Hashable, int] = {}
 
     def put(self, local: Local) -> None:
-        """Give the next local state its class."""
+        """Classify the local state with the next id."""
         if self.stated.shape in {Shape.MESSAGE, Shape.STEP}:
             return
         if not isinstance(local, self.stated.of):
             self.classes.append(-1)
             return
-        seen = self.stated.sees(local) if self.stated.sees else local
-        self.classes.append(self._numbers.setdefault(seen, len(self._numbers)))
-        if len(self._numbers) > len(self.examples):
+        projection = self.stated.sees(local) if self.stated.sees else local
+        self.classes.append(self._class_ids.setdefault(projection, len(self._class_ids)))
+        if len(self._class_ids) > len(self.examples):
             self.examples.append(local)
 
-    def ask(self, key: tuple[int, ...], given: tuple[Any, ...]) -> str | None:
-        """Return what the property says of local states, or of a message, and note it for their key."""
+    def ask(self, key: tuple[int, ...], arguments: tuple[Any, ...]) -> str | None:
+        """Evaluate the property on local states or a message, memoizing the result under `key`."""
         if key not in self.said:
-            look = self._inspector
+            inspector = self._inspector
             match self.stated.shape, len(key):
                 case Shape.MESSAGE, _:
-                    found = look.of_message(*given)
+                    observations = inspector.of_message(*arguments)
                 case Shape.STEP, _:
-                    found = look.of_local_step(*given)
+                    observations = inspector.of_local_step(*arguments)
                 case Shape.ALL, _:
-                    found = look.of_all((self.stated,), given)
+                    observations = inspector.of_all((self.stated,), arguments)
                 case _, 1:
-                    found = look.of_one(*given)
+                    observations = inspector.of_one(*arguments)
                 case _:
-                    found = look.of_pair(*given)
-            self.said[key] = found[0].finding if found else None
+                    observations = inspector.of_pair(*arguments)
+            self.said[key] = observations[0].finding if observations else None
         return self.said[key]
 
     @property
     def was_asked(self) -> bool:
-        """Return whether there was something that the property speaks of."""
+        """Whether the property applied to any argument."""
         return bool(self._inspector.asked)
 
 
 def findings_of(stated: Property, table: TransitionTable) -> Findings | None:
-    """Ask a property about everything that occurs; None if nothing occurs that it speaks of."""
+    """Evaluate a property on every argument in a table. Return None if it applies to none."""
     findings = Findings(stated)
     for local in table.locals:
         findings.put(local)
-    for key, given in _occurring(findings, table):
-        findings.ask(key, given)
+    for key, arguments in _arguments(findings, table):
+        findings.ask(key, arguments)
     return findings if findings.was_asked else None
 
 
-def _occurring(findings: Findings, table: TransitionTable) -> Iterator[Question]:
-    """Yield what a property is to be asked about."""
+def _arguments(findings: Findings, table: TransitionTable) -> Iterator[Question]:
+    """Yield the arguments on which the property must be evaluated."""
     shape, examples = findings.stated.shape, findings.examples
     if shape is Shape.MESSAGE:
-        yield from (((number,), (one,)) for number, one in enumerate(table.messages))
+        yield from (((index,), (message,)) for index, message in enumerate(table.messages))
         return
     if shape is Shape.STEP:
         for before, reactions in enumerate(table.reactions):
             for after in sorted({after for _, after, exceeds, *_ in reactions if not exceeds} - {before}):
                 yield (before, after), (table.locals[before], table.locals[after])
         return
-    classes, places = np.array(findings.classes), range(len(table.within))
+    classes, processes = np.array(findings.classes), range(len(table.within))
     if shape is Shape.ALL:
-        for row in table.together(classes, places).tolist():
-            mine = tuple(one for one in row if one >= 0)
-            yield mine, tuple(examples[one] for one in mine)
+        for row in table.together(classes, processes).tolist():
+            key = tuple(class_id for class_id in row if class_id >= 0)
+            yield key, tuple(examples[class_id] for class_id in key)
         return
-    yield from (((one,), (example,)) for one, example in enumerate(examples))
+    yield from (((class_id,), (example,)) for class_id, example in enumerate(examples))
     if shape is Shape.PAIR:
         pairs = {
-            tuple(pair) for two in permutations(places, 2) for pair in table.together(classes, two).tolist()
+            tuple(pair)
+            for indices in permutations(processes, 2)
+            for pair in table.together(classes, indices).tolist()
         }
-        for one, other in sorted(pair for pair in pairs if min(pair) >= 0):
-            yield (one, other), (examples[one], examples[other])
+        for class_id, other_id in sorted(pair for pair in pairs if min(pair) >= 0):
+            yield (class_id, other_id), (examples[class_id], examples[other_id])

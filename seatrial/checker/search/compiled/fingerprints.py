@@ -1,9 +1,8 @@
-"""Fingerprints: 64-bit numbers that derive from content, not from the order of discovery.
+"""State fingerprints that depend only on content, not on the order of discovery.
 
-The fingerprint of a state is the sum (modulo 2^64) of the numbers of its local states and messages. They
-have a second number each: of the lower half of the sum of these, the highest 12 bits are the bucket of the
-state.
-A successor's costs a few additions; the order of messages does not matter, and copies count.
+Each local state and message has a primary and a secondary hash. A state's fingerprint is the sum of its
+primary hashes modulo 2^64, and 12 bits of the sum of its secondary hashes select its bucket in the visited
+set. A sum can be updated incrementally, ignores message order, and counts duplicates.
 """
 
 import json
@@ -17,66 +16,66 @@ from seatrial.core.encoding import encode, fields_of
 from seatrial.core.errors import WrongUsage
 
 BITS = 64 + 12
-"""Of what tells a state: its fingerprint, and its bucket."""
+"""The bits that identify a state: its fingerprint and its bucket."""
 
 MAX_WORDS = 1000
-"""The most strings and enum members in the vocabulary of a checkpoint."""
+"""The maximum number of strings and enum members in a checkpoint's vocabulary."""
 
 Numbers = tuple[int, int]
-"""What a value adds to the fingerprint of a state, and to the sum that gives its bucket."""
+"""A value's primary and secondary hash."""
 
 
 class Numbered:
-    """Numbers of values by their content: 64 bits of BLAKE2b over a text, the first of them never 0.
+    """Hash values with BLAKE2b over a canonical serialization. The primary hash is never 0.
 
-    The text of each part is remembered: most values differ from others in one of their parts.
+    Serializations are memoized, because most values share all but one field with another.
 
-    The text has class names in it. So that stored fingerprints survive a renaming, a resumed search `adopt`s
-    the numbers that the stored one wrote to its `journal`.
+    They include class names. So that stored fingerprints survive a renamed class, a resumed search calls
+    `adopt` with the hashes that the original search wrote to its `journal`.
     """
 
     def __init__(self) -> None:
         self._values: dict[int, object] = {}
         self._texts = _Texts()
         self.journal: array[int] | None = None
-        """If set, receives both numbers of each new value."""
+        """If set, receives both hashes of each new value."""
         self.aliases: dict[Numbers, Numbers] = {}
-        """Adopted numbers, by the numbers of the value's text, where the two differ."""
+        """Maps computed hashes to adopted ones, where they differ."""
         self._reserved: set[Numbers] = set()
         self._seen: set[int] = set()
         self._stored: Iterator[Numbers] = iter(())
 
     def adopt(self, stored: Iterable[Numbers]) -> None:
-        """Give the next new values these numbers, in order."""
+        """Assign these hashes to the next new values, in order."""
         self._stored = iter(stored)
 
     def add_aliases(self, aliases: Mapping[Numbers, Numbers]) -> None:
-        """Use other numbers for some values."""
+        """Override the hashes of some values."""
         self.aliases.update(aliases)
         self._reserved.update(aliases.values())
 
     def number_of(self, *values: Hashable) -> int:
-        """Return a number of some frozen values that is never stored."""
+        """Return a hash of immutable values that is never written to a checkpoint."""
         return _hash(self._texts.of(values))[0]
 
     def numbers_of(self, *values: Hashable) -> Numbers:
-        """Return two numbers of some frozen values that do not depend on each other."""
-        own = _hash(self._texts.of(values))
-        if self.journal is not None and own[0] not in self._seen:
-            self._seen.add(own[0])
+        """Return two independent hashes of immutable values."""
+        computed = _hash(self._texts.of(values))
+        if self.journal is not None and computed[0] not in self._seen:
+            self._seen.add(computed[0])
             stored = next(self._stored, None)
             if stored is None:
-                self.journal.extend(self._resolve(own))
-            elif stored != own:
-                self.add_aliases({own: stored})
-        return self._resolve(own) if self.aliases else own
+                self.journal.extend(self._resolve(computed))
+            elif stored != computed:
+                self.add_aliases({computed: stored})
+        return self._resolve(computed) if self.aliases else computed
 
-    def _resolve(self, numbers: Numbers) -> Numbers:
-        if numbers in self.aliases:
-            return self.aliases[numbers]
-        while numbers in self._reserved:  # a new value has the text that an adopted one used to have
-            numbers = _hash(f"#{numbers}")
-        return numbers
+    def _resolve(self, hashes: Numbers) -> Numbers:
+        if hashes in self.aliases:
+            return self.aliases[hashes]
+        while hashes in self._reserved:  # a new value has the text that an adopted one used to have
+            hashes = _hash(f"#{hashes}")
+        return hashes
 
     def vocabulary(self, initial: Iterable[Hashable]) -> set[int]:
         """Return hashes of the names in the values so far, or none if there are too many to store.
@@ -88,13 +87,15 @@ class Numbered:
         words = self._texts.words
         return {_hash(text)[0] for text in (classes, *words)} if len(words) <= MAX_WORDS else set()
 
-    def check(self, number: int, value: object) -> None:
-        """Raise WrongUsage if another value has this number: both look the same when written down."""
-        other = self._values.setdefault(number, value)
+    def check(self, primary: int, value: object) -> None:
+        """Raise WrongUsage if a different value has this hash, which means that both serialize
+        identically.
+        """
+        other = self._values.setdefault(primary, value)
         if other is not value and other != value:
             raise WrongUsage(
-                f"two values that differ look the same when written down: {value} and {other} (expected "
-                "classes with names of their own, or --engine reference)"
+                f"{value} and {other} differ but have the same serialization. "
+                "Give their classes distinct names, or use --engine reference"
             )
 
 
@@ -104,7 +105,7 @@ def _hash(text: str) -> Numbers:
 
 
 class _Texts(dict[tuple[type, Any], str]):
-    """The text of each value that was seen, by its class and itself."""
+    """Memoized serializations, keyed by type and value."""
 
     def __init__(self) -> None:
         self.classes: set[tuple[str, ...]] = set()
@@ -117,7 +118,7 @@ class _Texts(dict[tuple[type, Any], str]):
             self.classes.add((kind.__name__, *names))
             text = f"{kind.__name__}({self.of([getattr(value, name) for name in names])})"
         elif isinstance(value, frozenset):
-            text = f"{{{','.join(sorted([self[type(one), one] for one in value]))}}}"
+            text = f"{{{','.join(sorted([self[type(item), item] for item in value]))}}}"
         elif isinstance(value, tuple):
             text = f"[{self.of(value)}]"
         else:
@@ -132,11 +133,11 @@ class _Texts(dict[tuple[type, Any], str]):
 
 
 def collision_probability(states: int, transitions: int, combinations: int = 0) -> float:
-    """Estimate, as TLC does, how likely it is that something was missed, as it looked like something known.
+    """Estimate the probability that a hash collision hid a state or a property argument.
 
-    Each of the transitions that found a known state may instead have found a new one whose
-    fingerprint and bucket were taken: states x (transitions - states) / 2^76, the optimistic figure.
-    Combinations of local states that a property over all processes was asked about are told by 64 bits.
+    This is TLC's optimistic estimate: any transition to a known state may really have reached a new one with
+    the same hash, which gives states x (transitions - states) / 2^76. The `combinations` of local states on
+    which global properties were evaluated have 64-bit hashes, and add a birthday term.
     """
     missed_states = states * max(transitions + 1 - states, 0) / 2**BITS
     return float(missed_states + combinations**2 / 2**65)

@@ -1,7 +1,7 @@
-"""The graph of a system, by the compiled search: the rows of all states are kept, and expanded once more.
+"""Build the state graph for liveness checking with the compiled engine.
 
-The search itself keeps no steps: most lead to states that are known. Once it is over, every row is given
-its number by its fingerprint, and a second look at all rows writes down where each step leads.
+The search stores states but no edges. Afterwards, the states are indexed by fingerprint and expanded a second
+time to record the edges.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,7 +11,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap
-from seatrial.checker.search.compiled.kernels.expand import FORBIDDEN
+from seatrial.checker.search.compiled.kernels.expand import PRUNED
 from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.store.memory import Store
 from seatrial.checker.search.compiled.worker import ROWS, Worker
@@ -32,39 +32,36 @@ def explored(
     workers: int = 1,
     store: Store | None = None,
 ) -> tuple[Result, Graph | None]:
-    """Search a space, and return the graph of it if it was exhausted and nothing is violated."""
-    exploration = Exploration(system, properties, limits, tell, None, False, workers, store)  # noqa: FBT003  # not symmetric
-    exploration.keeps_rows = True
-    return with_graph(exploration.run(), limits, partial(_graph_of, exploration))
+    """Run a search. Return its result, and the graph if it completed without a violation."""
+    search = Exploration(system, properties, limits, tell, None, False, workers, store)  # noqa: FBT003  # not symmetric
+    search.keeps_rows = True
+    return with_graph(search.run(), limits, partial(_build_graph, search))
 
 
-def _graph_of(exploration: Exploration) -> Graph:
-    tables, levels = exploration.tables, exploration.levels
+def _build_graph(search: Exploration) -> Graph:
+    tables, levels = search.tables, search.levels
     size = sum(level.size for level in levels)
-    numbers = KeyMap(np.int32)
-    numbers.make_room(size)
-    for first, rows in _blocks(exploration):
-        numbers.put(tables.prints_of(rows)[0], np.arange(first, first + len(rows), dtype=np.int32))
+    indices = KeyMap(np.int32)
+    indices.reserve(size)
+    for first, rows in _blocks(search):
+        indices.put(tables.fingerprint_rows(rows)[0], np.arange(first, first + len(rows), dtype=np.int32))
 
     degrees = np.zeros(size + 1, np.int64)
-    targets, labels, forbidden = [], [], []
+    targets, labels, pruned = [], [], []
     worker = Worker(len(tables.system.processes), len(tables.views))
-    worker.notice_forbidden()
-    for first, rows in _blocks(exploration):
+    worker.record_all_steps()
+    for first, rows in _blocks(search):
         for begin in range(0, len(rows), ROWS):
             worker.begin(begin, min(len(rows), begin + ROWS))
-            while not worker.is_done:  # for lack of room only
+            while not worker.is_done:  # repeats only if a buffer was full
                 worker.expand(tables.program, rows)
             found = worker.found
             targets.append(np.empty(found, np.int32))
-            kernels.values_of(numbers.keys, numbers.values, worker.steps.prints, found, targets[-1])
-            labels.append(worker.steps.aids[:found].copy())
+            kernels.get_values(indices.keys, indices.values, worker.steps.fingerprints, found, targets[-1])
+            labels.append(worker.steps.action_ids[:found].copy())
             np.add.at(degrees, (worker.steps.keys[:found] >> 16) + first + 1, 1)
-            forbidden.append(np.add(worker.forbidden[: worker.counters[FORBIDDEN]], (first, 0)))
+            pruned.append(np.add(worker.pruned[: worker.counters[PRUNED]], (first, 0)))
             worker.watched.take()
-
-    def ask(stated: LivenessProperty, goal: Goal) -> Array:
-        return _ask(exploration, stated, goal)
 
     return Graph(
         system=tables.system,
@@ -72,37 +69,37 @@ def _graph_of(exploration: Exploration) -> Graph:
         targets=np.concatenate(targets),
         labels=np.concatenate(labels),
         levels=np.repeat(np.arange(len(levels), dtype=np.int32), [level.size for level in levels]),
-        forbidden=np.concatenate(forbidden),
+        forbidden=np.concatenate(pruned),
         actions=tables.actions,
-        ask=ask,
+        ask=partial(_evaluate_goal, search),
     )
 
 
-def _blocks(exploration: Exploration) -> Iterator[tuple[int, Array]]:
-    """Yield the number of the first state of each block, and its rows."""
+def _blocks(search: Exploration) -> Iterator[tuple[int, Array]]:
+    """Yield the index of each block's first state, and its rows."""
     start = 0
-    for level in exploration.levels:
+    for level in search.levels:
         for first, block, used in level.blocks():
             yield start + first, block[:used]
         start += level.size
 
 
-def _ask(exploration: Exploration, stated: LivenessProperty, goal: Goal) -> Array:
-    """Ask a goal once for each combination of what the property sees; return where it is reached."""
-    processes = len(exploration.system.processes)
-    seen = [seen_by(stated, (local,)) for local in exploration.tables.locals]
-    by_number = [(), *dict.fromkeys(one for one in seen if one)]
-    numbers = {one: number for number, one in enumerate(by_number)}
-    number_of = np.array([numbers[one] for one in seen], np.int64)
-    is_reached = cache(lambda numbers: goal(tuple(one for n in numbers for one in by_number[n])) is None)
+def _evaluate_goal(search: Exploration, prop: LivenessProperty, goal: Goal) -> Array:
+    """Return a mask of the states that satisfy a goal, evaluating it once per combination of projections."""
+    processes = len(search.system.processes)
+    projections = [seen_by(prop, (local,)) for local in search.tables.locals]
+    distinct = [(), *dict.fromkeys(filter(None, projections))]
+    ids = {projection: index for index, projection in enumerate(distinct)}
+    id_by_local = np.array([ids[projection] for projection in projections], np.int64)
+    is_reached = cache(lambda key: goal(tuple(value for index in key for value in distinct[index])) is None)
     reached = []
-    for _, rows in _blocks(exploration):
-        seen_in_row = number_of[rows[:, :processes]]
-        # Number the combinations, process by process: to compare numbers is much faster than rows.
-        which = np.zeros(len(rows), np.int64)
-        for place in range(processes):
-            _, which = np.unique(which * len(by_number) + seen_in_row[:, place], return_inverse=True)
-        _, examples = np.unique(which, return_index=True)
-        answers = [is_reached(combination) for combination in map(tuple, seen_in_row[examples].tolist())]
-        reached.append(np.array(answers, bool)[which])
+    for _, rows in _blocks(search):
+        projected = id_by_local[rows[:, :processes]]
+        # Group the rows one column at a time: `np.unique` is much faster on integers than on rows.
+        groups = np.zeros(len(rows), np.int64)
+        for process in range(processes):
+            _, groups = np.unique(groups * len(distinct) + projected[:, process], return_inverse=True)
+        _, examples = np.unique(groups, return_index=True)
+        results = [is_reached(combination) for combination in map(tuple, projected[examples].tolist())]
+        reached.append(np.array(results, bool)[groups])
     return np.concatenate(reached)

@@ -1,7 +1,7 @@
-"""Renaming: which states are the same but for the names of interchangeable processes and values.
+"""Symmetry reduction: identify states that differ only by a permutation of interchangeable ids.
 
-A system names groups of ids that can be exchanged throughout. A renaming is applied to any frozen
-value by walking it: whatever is of the class of a group and equals a member is exchanged.
+A system declares groups of such ids. A renaming recurses through an immutable value, and replaces every
+string whose type and value match a group member.
 """
 
 from collections import Counter
@@ -19,57 +19,54 @@ from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import System
 
 MOST = 5040
-"""More renamings than this (seven servers) are refused."""
+"""The maximum number of renamings: 7!, for seven servers."""
 
 MANY = 120
-"""More renamings than those of five servers save memory, but no time: each value is renamed by each.
-
-With 120, a second covers twice as many states of `ongaro` as without symmetry (the canonical ones counted
-with all that they stand for); with the 720 of six servers, a quarter.
-"""
+"""Above 5! renamings, the reduction saves memory but not time, since every value is hashed under each."""
 
 
 class Renaming:
-    """An exchange of the members of groups; the first of `renamings` changes nothing."""
+    """A permutation of the ids within each group."""
 
     def __init__(self, names: Mapping[tuple[type, str], str]) -> None:
         self._names = names
-        self.of: Callable[[Any], Any] = cache(self._of) if names else lambda value: value
+        self.of: Callable[[Any], Any] = cache(self._apply) if names else lambda value: value
 
     def process(self, process: str) -> str:
-        """Return what a process is called now."""
+        """Return the new name of a process."""
         return self._names.get((type(process), process), process)
 
-    def _of(self, value: Any) -> Any:
+    def _apply(self, value: Any) -> Any:
         if isinstance(value, str):
             return self._names.get((type(value), value), value)
         if not isinstance(value, Enum) and fields_of(type(value)) is not None:
-            return with_each(value, self._of)
+            return with_each(value, self._apply)
         if isinstance(value, tuple):
-            return tuple(self._of(item) for item in value)
+            return tuple(self._apply(item) for item in value)
         if isinstance(value, frozenset):
-            return frozenset(self._of(item) for item in value)
+            return frozenset(self._apply(item) for item in value)
         return value
 
 
 def renamings(system: System, *, symmetric: bool) -> tuple[Renaming, ...]:
-    """Return the renamings to search under: all of the system's, or only the one that changes nothing."""
+    """Return the system's renamings, identity first, or only the identity if not `symmetric`."""
     if not symmetric:
         return (Renaming({}),)
     if not any(len(group) > 1 for group in system.symmetries):
         raise WrongUsage(
-            "invalid --symmetry: this system has no interchangeable ids or values (expected none)"
+            "--symmetry does not apply: this system has no interchangeable ids or values. Omit it"
         )
     if how_many(system) > MOST:
         raise WrongUsage(
-            f"invalid --symmetry: it has {how_many(system):,} renamings here (expected at most {MOST:,})"
+            f"--symmetry supports at most {MOST:,} renamings, but this system has {how_many(system):,}. "
+            "Omit it, or use fewer interchangeable ids"
         )
     choices = [list(permutations(group)) for group in system.symmetries]
     return tuple(_renaming(system.symmetries, chosen) for chosen in product(*choices))
 
 
 def how_many(system: System) -> int:
-    """Return how many renamings a system has."""
+    """Return the size of the system's symmetry group."""
     return prod(factorial(len(group)) for group in system.symmetries)
 
 
@@ -86,29 +83,26 @@ def _renaming(groups: Sequence[Sequence[str]], chosen: Sequence[Sequence[str]]) 
 def check_symmetric(
     system: System, others: Sequence[Renaming], process: ProcessId, local: Local, event: Event
 ) -> Outcome | None:
-    """Return how a process reacts.
-
-    Raises WrongUsage if it reacts otherwise once all is renamed: a rule looks at a name, say.
-    """
-    here = system.reaction(process, local, event)
-    if here and isinstance(here[0].local, Failure):
-        return here[0]  # its text has names in it, and reaching it ends the search
-    for names in others:
-        renamed = ProcessId(names.process(process))
-        there = system.reaction(renamed, names.of(local), names.of(event))
-        if (here and _bare(names.of(here[0]))) != (there and _bare(there[0])):
+    """Return a process's reaction. Raises WrongUsage unless it commutes with each renaming in `others`."""
+    original = system.reaction(process, local, event)
+    if original and isinstance(original[0].local, Failure):
+        return original[0]  # the error text contains names, and reaching it ends the search anyway
+    for renaming in others:
+        renamed = ProcessId(renaming.process(process))
+        permuted = system.reaction(renamed, renaming.of(local), renaming.of(event))
+        if (original and _unordered(renaming.of(original[0]))) != (permuted and _unordered(permuted[0])):
             raise WrongUsage(
                 f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different "
-                "ways, as if their names mattered (expected none for this system)"
+                "ways, so they are not interchangeable. Omit --symmetry"
             )
-        if here and there and bool(here[1]) != bool(there[1]):
+        if original and permuted and bool(original[1]) != bool(permuted[1]):
             raise WrongUsage(
-                f"invalid --symmetry: the limit on {(here[1] or there[1])[0]} does not apply alike to "
+                f"invalid --symmetry: the limit on {(original[1] or permuted[1])[0]} does not apply alike to "
                 f"{process} and {renamed}; give them the same limit, or omit --symmetry"
             )
-    return here and here[0]
+    return original and original[0]
 
 
-def _bare(outcome: Outcome) -> tuple[Local, Counter[Message], Event]:
-    """Return an outcome without the order in which messages are sent: it follows the names."""
+def _unordered(outcome: Outcome) -> tuple[Local, Counter[Message], Event]:
+    """Return an outcome without its send order, which depends on the names."""
     return outcome.local, Counter(outcome.sends), outcome.passes

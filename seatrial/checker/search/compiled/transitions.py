@@ -1,7 +1,7 @@
-"""The transition table of a system: all that can happen within its bounds, as numbers.
+"""Export all of a system's reactions within its bounds as a table of integers.
 
-A search visits every state once; what it asked of the model is then the whole system, and far smaller than
-its states. A page steps through it without the model (`seatrial.checker.render.html.play`).
+The table is far smaller than the state space, and lets the `seatrial play` page step through the system
+without running the model.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,114 +25,116 @@ from seatrial.core.system import Action, System
 
 @frozen
 class TransitionTable:
-    """The values of a system by their numbers, and what it does.
+    """A system's interned values and reactions.
 
-    `numbers` has the number of a local state by the place of its process and itself; `locals` are those
-    values in this order. `messages` are in their order, so that a state's messages are sorted numbers.
-
-    `reactions` has for each local state what it answers to events, each as ``[event, next local state, mask
-    of exceeded bounds, *messages sent]``; what is missing is refused. Where parts of an action pass events
-    on, the number e that this one has at the first process is at the end, as -1 - e: at the others it has the
-    next ones. `parts` has for each action ``[process, event, …]``; -1 is the event passed on. `menu` has for
-    each kind of action its static actions, or the action for each message (-1: none).
+    Attributes:
+        local_ids: Maps (process index, local state) to an index into `locals`.
+        messages: In sort order, so that a state's message ids are sorted too.
+        parts: For each action, ``[process, event, ...]``. Event -1 is passed on by the previous part.
+        actions_by_kind: For each kind, its static actions, or its action for each message (-1 if none).
+        reactions: For each local state, its enabled reactions as ``[event, next local state, mask of exceeded
+            bounds, *sent messages]``. If the system passes events between parts, each ends with ``-1 - e``,
+            where ``e + i`` is the passed event's id at process ``i``.
     """
 
     system: System
-    numbers: dict[tuple[int, Local], int]
+    ids: dict[tuple[int, Local], int]
     locals: list[Local]
     messages: list[Message]
     message_numbers: dict[Message, int]
     actions: list[Action]
     parts: list[list[int]]
-    menu: list[list[int]]
+    actions_by_kind: list[list[int]]
     reactions: list[list[list[int]]]
     bounds: dict[str, int]
     """The bit of each bound in a mask."""
-    within: list[Array]
+    bounded_locals: list[Array]
     """The local states of each process that are within the bounds."""
     rows: Array | None
-    """int32 [rows, processes]: how they occur together; None: as they may, in any way."""
+    """int32 [rows, processes]: the reachable combinations of local states. None allows all of them."""
 
-    def together(self, classes: Array, places: Sequence[int]) -> Array:
-        """Return how classes of local states occur together at some processes: [combinations, places]."""
+    def together(self, classes: Array, processes: Sequence[int]) -> Array:
+        """Return the combinations of local state classes that occur at these processes, one per row."""
         if self.rows is not None:
-            return np.unique(classes[self.rows[:, places]], axis=0)
-        return np.array([*product(*(np.unique(classes[self.within[place]]) for place in places))])
+            return np.unique(classes[self.rows[:, processes]], axis=0)
+        return np.array([*product(*(np.unique(classes[self.within[index]]) for index in processes))])
 
 
 MOST_ASKED, MOST_TOGETHER = 50_000, 200_000
-"""Up to so many questions to the model, and combinations that a property sees, a table needs no search."""
+"""Up to this many reactions and property arguments, a table is built without a search."""
 
 
 def transition_table(
     system: System, properties: Sequence[Property], limits: Limits = Limits(), tell: Tell = untold
 ) -> TransitionTable | None:
-    """Return the table of a system, for those properties; None if a search was needed, and not finished.
+    """Build a system's table. Return None if that needed a search, and a limit stopped it.
 
-    Without a search, the table may have more than can occur.
+    A table built without a search may contain unreachable entries.
     """
     tables = Tables(system, (), renamings(system, symmetric=False))
-    within = _closed(tables)
-    if within is not None and all(_are_few(stated, tables, within) for stated in properties):
-        return _table_of(tables, [*map(np.array, within)], None)
+    bounded_locals = _closure(tables)
+    if bounded_locals is not None and all(
+        _is_enumerable(prop, tables, bounded_locals) for prop in properties
+    ):
+        return _export(tables, [*map(np.array, bounded_locals)], None)
     warm(system, ())
-    exploration = Exploration(system, (), limits, tell, None, False, 1)  # noqa: FBT003  # not symmetric
-    exploration.keeps_rows = True
-    if exploration.run().stopped_by:
+    search = Exploration(system, (), limits, tell, None, False, 1)  # noqa: FBT003  # not symmetric
+    search.keeps_rows = True
+    if search.run().stopped_by:
         return None
-    blocks = (block[:used] for level in exploration.levels for _, block, used in level.blocks())
+    blocks = (block[:used] for level in search.levels for _, block, used in level.blocks())
     rows = np.concatenate([block[:, : len(system.processes)] for block in blocks])
     rows = np.unique(rows, axis=0)
-    return _table_of(exploration.tables, [*map(np.unique, rows.T)], rows)
+    return _export(search.tables, [*map(np.unique, rows.T)], rows)
 
 
-def _are_few(stated: Property, tables: Tables, within: list[list[int]]) -> bool:
-    """Return whether a property can be asked of all combinations of what it sees of the processes."""
-    if stated.shape is not Shape.ALL:
+def _is_enumerable(prop: Property, tables: Tables, bounded_locals: list[list[int]]) -> bool:
+    """Return whether a property has few enough argument combinations to evaluate them all."""
+    if prop.shape is not Shape.ALL:
         return True
-    of_each = ([tables.locals[one] for one in some] for some in within)
-    seen = (
-        {stated.sees(one) if stated.sees else one for one in some if isinstance(one, stated.of)}
-        for some in of_each
+    by_process = ([tables.locals[local] for local in ids] for ids in bounded_locals)
+    projections = (
+        {prop.sees(local) if prop.sees else local for local in states if isinstance(local, prop.of)}
+        for states in by_process
     )
-    return prod(max(1, len(some)) for some in seen) <= MOST_TOGETHER
+    return prod(max(1, len(distinct)) for distinct in projections) <= MOST_TOGETHER
 
 
-def _closed(tables: Tables) -> list[list[int]] | None:
-    """Put every event to every local state within the bounds, until nothing new comes of it.
+def _closure(tables: Tables) -> list[list[int]] | None:
+    """Apply every event to every local state within the bounds, up to a fixed point.
 
-    Return the local states of each process; None if there is too much to ask. That is so, too, where an
-    action passes events on: they are for one process only.
+    Returns each process's local states. Returns None if there are too many reactions, or if actions pass
+    events between parts, since such an event is valid for only one process.
     """
     if (tables.program.parts[:, 1] == PASSED).any():
         return None
     first = tables.system.initial_locals
     tables.row_of(tables.system.initial(), len(first))
-    within = [{tables.numbers[place, local]} for place, local in enumerate(first)]
+    bounded_locals = [{tables.numbers[index, local]} for index, local in enumerate(first)]
     events: list[list[int]] = [[] for _ in first]
-    asked: set[tuple[int, int]] = set()
+    evaluated: set[tuple[int, int]] = set()
     known = 0
     while True:
         for number, (process, event) in enumerate(tables.events[known:], known):
-            if event is not None:  # which stands for an event that is passed on
+            if event is not None:  # None is the placeholder for a passed event
                 events[tables.system.processes.index(process)].append(number)
         known = len(tables.events)
-        pairs = (product(*both) for both in zip(within, events, strict=True))
-        missing = set(chain.from_iterable(pairs)) - asked
+        pairs = (product(*operands) for operands in zip(bounded_locals, events, strict=True))
+        missing = set(chain.from_iterable(pairs)) - evaluated
         if not missing:
-            return [sorted(some) for some in within]
-        asked |= missing
-        if len(asked) > MOST_ASKED:
+            return [sorted(ids) for ids in bounded_locals]
+        evaluated |= missing
+        if len(evaluated) > MOST_ASKED:
             return None
         tables.fill(np.array(sorted(missing)))
-        places = [place for place, _ in tables.numbers]
+        processes = [index for index, _ in tables.numbers]
         for _, _, outcome in _reactions(tables):
             after, exceeds, *_ = tables.program.outcomes[outcome].tolist()
             if not exceeds:
-                within[places[after]].add(after)
+                bounded_locals[processes[after]].add(after)
 
 
-def _table_of(tables: Tables, within: list[Array], rows: Array | None) -> TransitionTable:
+def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> TransitionTable:
     system, program = tables.system, tables.program
     rank = program.rank.tolist()
     passes = bool((program.parts[:, 1] == PASSED).any())
@@ -142,13 +144,13 @@ def _table_of(tables: Tables, within: list[Array], rows: Array | None) -> Transi
         sent = [rank[message] for message in program.sent[first:last].tolist()]
         passed = [-1 - int(program.sent[last])] if passes else []
         reactions[local].append([event, after, mask, *sent, *passed])
-    acts = program.actions[: len(tables.actions)]
-    numbers = {id(action): number for number, action in enumerate(tables.actions)}
+    action_rows = program.actions[: len(tables.actions)]
+    ids = {id(action): number for number, action in enumerate(tables.actions)}
     messages = [tables.messages[old] for old in tables.in_order]
-    menu = []
+    actions_by_kind = []
     for static, about in system.menu:
-        offered = static if about is None else map(about, messages)
-        menu.append([-1 if action is None else numbers[id(action)] for action in offered])
+        actions = static if about is None else map(about, messages)
+        actions_by_kind.append([-1 if action is None else ids[id(action)] for action in actions])
     return TransitionTable(
         system=system,
         numbers=tables.numbers,
@@ -156,25 +158,25 @@ def _table_of(tables: Tables, within: list[Array], rows: Array | None) -> Transi
         messages=messages,
         message_numbers={message: number for number, message in enumerate(messages)},
         actions=tables.actions,
-        parts=[program.parts[first:last, :2].ravel().tolist() for first, last, *_ in acts.tolist()],
-        menu=menu,
+        parts=[program.parts[first:last, :2].ravel().tolist() for first, last, *_ in action_rows.tolist()],
+        menu=actions_by_kind,
         reactions=reactions,
         bounds=tables.bounds,
-        within=within,
+        within=bounded_locals,
         rows=rows,
     )
 
 
 def _reactions(tables: Tables) -> Iterator[tuple[int, int, int]]:
-    """Yield each local state, event and outcome that is known and not refused."""
+    """Yield (local state, event, outcome) for each memoized reaction that is enabled."""
     program = tables.program
-    columns: dict[int, dict[int, int]] = {}  # by process and column, the event
+    columns: dict[int, dict[int, int]] = {}  # process -> column -> event
     for event, (process, _) in enumerate(tables.events):
         if program.slots[event] >= 0:
             columns.setdefault(tables.system.processes.index(process), {})[int(program.slots[event])] = event
-    of = [place for place, _ in tables.numbers]
+    owners = [index for index, _ in tables.numbers]
     for local, column in zip(*(found.tolist() for found in np.nonzero(program.dense >= 0)), strict=True):
-        yield local, columns[of[local]][column], int(program.dense[local, column])
+        yield local, columns[owners[local]][column], int(program.dense[local, column])
     for key, outcome in zip(program.map_keys.tolist(), program.map_values.tolist(), strict=True):
         if key and outcome >= 0:
             yield (key - 1) >> 32, (key - 1) & 0xFFFFFFFF, outcome

@@ -1,8 +1,7 @@
-"""Simulation: random walks over the tables, for depths that no exhaustive search reaches.
+"""Random simulation on the compiled engine, for depths that exhaustive search cannot reach.
 
-Nothing is remembered of where a walk was, so nothing is ever exhausted: a simulation that finds nothing
-is *incomplete*. Each run is drawn from the seed and its number alone; the first run that fails is the
-same whatever the machine.
+There is no visited set, so a simulation that finds no violation is *incomplete*. Each run depends only on the
+seed and its index, so the first failing run is the same on every machine.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -20,26 +19,26 @@ from seatrial.checker.search.budget import (
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap, both, resized
 from seatrial.checker.search.compiled.kernels.walk import (
-    A_LOCAL,
-    A_MESSAGE,
-    A_PAIR,
-    AN_ALL,
-    AN_OUTCOME,
+    CHECK_GLOBAL,
+    CHECK_LOCAL,
+    CHECK_MESSAGE,
+    CHECK_OUTCOME,
+    CHECK_PAIR,
+    CHECKS,
     DONE,
     EVENT,
     LOCAL,
-    MISSES,
-    NARROW,
-    NEWS,
     RUN,
     SEEN,
-    STATE,
+    STATE_SIZE,
+    STATUS,
     STEP,
+    TABLE_MISS,
     TAKEN,
+    TOO_NARROW,
     VIEW,
-    WHY,
     WIDTH,
-    news_a_step,
+    max_checks_per_step,
 )
 from seatrial.checker.search.compiled.limits import check_witnesses
 from seatrial.checker.search.compiled.symmetry import renamings
@@ -56,10 +55,10 @@ from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 
 LOOK_UP_EVERY = 0.1
-"""Seconds, about, between two looks at the clock: a time limit and Ctrl-C are soon noticed."""
+"""The target duration of a batch of runs, short enough to notice a time limit or Ctrl-C promptly."""
 
 LEFT_OUT = 0.25
-"""The probability with which `Strategy.SWARM` leaves a kind out."""
+"""The probability that `Strategy.SWARM` omits an action kind from a run."""
 
 AfterBatch = Callable[[Callable[[], Mapping[str, int]]], bool]
 """Called between batches with a function that counts the runs per witness. Returns True to end the walk."""
@@ -75,10 +74,10 @@ def walk(
     memory: int | None = None,
     after_batch: AfterBatch = lambda _: False,
 ) -> Simulation:
-    """Walk at random until a property is violated, or all runs are walked.
+    """Perform random runs until a property is violated or the plan is complete.
 
-    With a `folder`, the runs are counted there; a simulation that finds some in it goes on behind them.
-    `memory` is the memory limit in bytes; None selects the default.
+    With a `checkpoint`, progress is saved there and earlier progress is resumed. `memory` is the memory limit
+    in bytes; None selects the default.
     """
     budget = Budget(Limits(seconds=plan.seconds, memory=memory), has_checkpoint=folder is not None)
     try:
@@ -89,87 +88,89 @@ def walk(
 
 
 class _Walker:
-    def __init__(  # what `walk` is called with
+    def __init__(
         self,
         system: System,
         properties: Sequence[Property],
         plan: Plan,
-        tell: Tell,
-        folder: Folder | None = None,
+        on_progress: Tell,
+        checkpoint: Folder | None = None,
     ) -> None:
-        self.began, self.folder = monotonic(), folder
-        self.system, self.plan, self.tell = system, plan, tell
+        self.started, self.folder = monotonic(), checkpoint
+        self.system, self.plan, self.tell = system, plan, on_progress
         self.inspector = Inspector(properties, refuses=True)
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
-        witnesses = [stated.name for stated in properties if stated.is_witness]
+        witnesses = [prop.name for prop in properties if prop.is_witness]
         check_witnesses(len(witnesses))
-        self.bit = {name: 1 << place for place, name in enumerate(witnesses)}
+        self.bit = {name: 1 << index for index, name in enumerate(witnesses)}
         first = system.initial()
         self.first_row = self.tables.row_of(first, len(first.locals) + max(8, len(first.messages)))
-        self.of_first = self.inspector.of_world(first)
-        self.pairs, self.alls, self.steps = KeyMap(np.int64), KeyMap(np.int64), KeyMap(np.int64)
+        self.initial_observations = self.inspector.of_world(first)
+        self.pairs, self.combinations, self.steps = KeyMap(np.int64), KeyMap(np.int64), KeyMap(np.int64)
         self.local_bits, self.message_bits, self.outcome_bits = np.zeros((3, 64), np.int64)
         self.run_bits: Array = np.zeros(plan.runs, np.int64)
         self.kinds: Array = np.zeros(len(system.kinds), np.int64)
         self.record: Array = np.zeros(plan.steps, np.int32)
-        room = news_a_step(len(system.processes), len(self.tables.views))
-        self.news: Array = np.zeros((room, 2), np.int64)
-        self.state: Array = np.zeros(STATE, np.int64)
+        capacity = max_checks_per_step(len(system.processes), len(self.tables.views))
+        self.checks: Array = np.zeros((capacity, 2), np.int64)
+        self.state: Array = np.zeros(STATE_SIZE, np.int64)
         self.rows: Array = np.zeros((2, len(self.first_row)), np.int32)
-        is_wrong = any(one.is_violation for one in self.of_first)
-        self.failure: tuple[int, int] | None = (0, 0) if is_wrong else None
-        # The last says whether a weight is the whole kind's, or each action's. (Three columns, if there is no
-        # kind at all, too.)
-        whole, seldom = float(plan.strategy is Strategy.KINDS), {**usual_weights(system), **plan.weights}
+        is_violated = any(observation.is_violation for observation in self.initial_observations)
+        self.failure: tuple[int, int] | None = (0, 0) if is_violated else None
+        # Columns: weight in even runs, weight in odd runs, and whether it is per kind or per action.
+        per_kind, odd_weights = (
+            float(plan.strategy is Strategy.KINDS),
+            {**usual_weights(system), **plan.weights},
+        )
         names = [kind.name for kind in system.kinds]
-        weights = [(plan.weights.get(name, 1.0), seldom.get(name, 1.0), whole) for name in names]
+        weights = [(plan.weights.get(name, 1.0), odd_weights.get(name, 1.0), per_kind) for name in names]
         self.weights: Array = np.array(weights, np.float64).reshape(-1, 3)
         self.runs_before, self.reached_before, self.seconds_before = 0, dict.fromkeys(self.bit, 0), 0.0
-        self.source = "" if folder is None else source_digest(folder.options.values())
+        self.source = "" if checkpoint is None else source_digest(checkpoint.options.values())
         self.baseline: SimulationMark | None = None
-        """Runs stored by other source code. They are walked again, and must give the same counts."""
-        if folder is not None and folder.mark is not None:
-            self._resume(folder)
+        """Runs saved by a different version of the source. Repeating them must give the same counts."""
+        if checkpoint is not None and checkpoint.mark is not None:
+            self._resume(checkpoint)
 
-    def _resume(self, folder: Folder) -> None:
-        kept = folder.parse(folder.mark, SimulationMark)
-        if not self._is_current(kept):
-            self.baseline, runs = kept, kept["runs"]
-            folder.announce_repeat(kept["seconds"])
-            folder.begin_rebuild()
-            kept = folder.mark and folder.parse(folder.mark, SimulationMark)
-            if not kept or not self._is_current(kept) or kept["runs"] >= runs:
+    def _resume(self, checkpoint: Folder) -> None:
+        record = checkpoint.parse(checkpoint.mark, SimulationMark)
+        if not self._is_current(record):
+            self.baseline, runs = record, record["runs"]
+            checkpoint.announce_repeat(record["seconds"])
+            checkpoint.begin_rebuild()
+            record = checkpoint.mark and checkpoint.parse(checkpoint.mark, SimulationMark)
+            if not record or not self._is_current(record) or record["runs"] >= runs:
                 return
-        self.state[RUN] = self.runs_before = kept["runs"]
-        self.kinds[:] = kept["kinds"]
-        self.reached_before, self.seconds_before = kept["reached"], kept["seconds"]
-        self.inspector.asked.update(kept["asked"])
+        self.state[RUN] = self.runs_before = record["runs"]
+        self.kinds[:] = record["kinds"]
+        self.reached_before, self.seconds_before = record["reached"], record["seconds"]
+        self.inspector.asked.update(record["asked"])
 
-    def _is_current(self, kept: SimulationMark) -> bool:
-        stored = kept.get("source"), len(kept["kinds"]), kept["reached"].keys()
+    def _is_current(self, record: SimulationMark) -> bool:
+        stored = record.get("source"), len(record["kinds"]), record["reached"].keys()
         return stored == (self.source, len(self.kinds), self.bit.keys())
 
     def _compare_with_baseline(self) -> None:
         """Raise WrongUsage if the stored runs now go differently; accept them once all are repeated."""
-        stored, folder, runs = self.baseline, self.folder, int(self.state[RUN])
-        if stored is None or folder is None:
+        stored, checkpoint, runs = self.baseline, self.folder, int(self.state[RUN])
+        if stored is None or checkpoint is None:
             return
         if self.failure is not None:
-            raise folder.refuse(f"run {self.failure[0] + 1:,}, which had passed, now violates a property")
+            raise checkpoint.refuse(f"run {self.failure[0] + 1:,}, which had passed, now violates a property")
         if runs < stored["runs"]:
             return
         if [*filter(None, stored["kinds"])] != [*filter(None, self.kinds.tolist())]:
-            raise folder.refuse(f"its transitions or bounds give other steps in the first {runs:,} runs")
+            raise checkpoint.refuse(f"its transitions or bounds give other steps in the first {runs:,} runs")
         if (stored["reached"], {*stored["asked"]}) != (self._reached(runs), self.inspector.asked):
-            raise folder.refuse(f"its properties give other answers in the first {runs:,} runs")
+            raise checkpoint.refuse(f"its properties give other answers in the first {runs:,} runs")
         self.baseline = None
-        folder.finish_rebuild()
-        self._keep(folder)
+        checkpoint.finish_rebuild()
+        self._save_checkpoint(checkpoint)
 
-    def _keep(self, folder: Folder) -> None:
-        """Write down how many runs are walked, and what came of them."""
-        seconds, runs = self.seconds_before + monotonic() - self.began, int(self.state[RUN])
-        kept: dict[str, Json] = {
+    def _save_checkpoint(self, checkpoint: Folder) -> None:
+        """Save the number of completed runs and their statistics."""
+        seconds, runs = self.seconds_before + monotonic() - self.started, int(self.state[RUN])
+        record: dict[str, Json] = {
             "source": self.source,
             "runs": runs,
             "kinds": self.kinds.tolist(),
@@ -177,11 +178,11 @@ class _Walker:
             "seconds": seconds,
             "asked": sorted(self.inspector.asked),
         }
-        folder.write(kept, {"runs": runs, "steps": int(self.kinds.sum()), "seconds": round(seconds)})
+        checkpoint.write(record, {"runs": runs, "steps": int(self.kinds.sum()), "seconds": round(seconds)})
 
     def _reached(self, runs: int) -> dict[str, int]:
-        """Return in how many of the first runs each witness was reached."""
-        reached = self.run_bits[self.runs_before : runs] | self._bits(self.of_first)
+        """Count, for each witness, how many of the first `runs` runs reached it."""
+        reached = self.run_bits[self.runs_before : runs] | self._bits(self.initial_observations)
         return {
             name: self.reached_before[name] + int(np.count_nonzero(reached & bit))
             for name, bit in self.bit.items()
@@ -189,24 +190,26 @@ class _Walker:
 
     def run(self, budget: Budget, after_batch: AfterBatch) -> Simulation:
         plan, state, stopped_by, interrupted = self.plan, self.state, None, False
-        at_once, seconds = 1, 0.0
+        batch_size, seconds = 1, 0.0
         self._compare_with_baseline()
         try:
             while state[RUN] < plan.runs and self.failure is None and stopped_by is None:
                 last = min(plan.runs, self.baseline["runs"]) if self.baseline else plan.runs
                 with held_back():
-                    budget.call(partial(self._walk, min(last, int(state[RUN]) + at_once)))
+                    budget.call(partial(self._walk, min(last, int(state[RUN]) + batch_size)))
                 self._compare_with_baseline()
-                took, seconds = monotonic() - self.began - seconds, monotonic() - self.began
-                at_once = max(1, int(at_once * min(2.0, LOOK_UP_EVERY / took if took > 0 else 2.0)))
+                elapsed, seconds = monotonic() - self.started - seconds, monotonic() - self.started
+                batch_size = max(
+                    1, int(batch_size * min(2.0, LOOK_UP_EVERY / elapsed if elapsed > 0 else 2.0))
+                )
                 self.tell(Progress(int(state[RUN]), int(state[TAKEN]), plan.steps, plan.runs, seconds))
                 paused = monotonic()
                 is_ended = self.failure is None and after_batch(partial(self._reached, int(state[RUN])))
-                self.began += monotonic() - paused
+                self.started += monotonic() - paused
                 stopped_by = budget.reached()
                 is_last = is_ended or stopped_by is not None or state[RUN] == plan.runs
                 if self.folder is not None and self.failure is None and (is_last or self.folder.is_due):
-                    self._keep(self.folder)
+                    self._save_checkpoint(self.folder)
                 if is_ended:
                     break
         except STOPPED as error:
@@ -216,11 +219,11 @@ class _Walker:
         runs, violation = int(state[RUN]), None
         if self.failure is not None:
             stopped_by, interrupted, runs = None, False, self.failure[0] + 1
-            violation = self.inspector.violation_of(self.system, self._actions_of(*self.failure))
+            violation = self.inspector.violation_of(self.system, self._replay_run(*self.failure))
         return Simulation(
             runs=runs,
             steps=int(self.kinds.sum()),
-            seconds=self.seconds_before + monotonic() - self.began,
+            seconds=self.seconds_before + monotonic() - self.started,
             kinds={kind.name: int(count) for kind, count in zip(self.system.kinds, self.kinds, strict=True)},
             witnesses=self._reached(runs),
             asked=frozenset(self.inspector.asked),
@@ -230,95 +233,95 @@ class _Walker:
             interrupted=interrupted,
         )
 
-    def _walk(self, upto: int) -> None:
-        """Walk up to a run, with a halt for whatever is missing; then look at what is new."""
+    def _walk(self, end: int) -> None:
+        """Run the kernel up to run `end`, serving its requests for reactions, space and property checks."""
         while True:
-            self._make_room()
-            self._call(upto, self.plan.steps)
-            if self.state[WHY] == NARROW:
+            self._reserve()
+            self._call(end, self.plan.steps)
+            if self.state[STATUS] == TOO_NARROW:
                 width = len(self.system.processes) + int(self.state[WIDTH]) + 4
                 self.first_row = resized(self.first_row, (width,), -1)
                 self.rows = resized(self.rows, (2, width), -1)
-            elif self.state[WHY] == MISSES:
+            elif self.state[STATUS] == TABLE_MISS:
                 self.tables.fill(np.array([[self.state[LOCAL], self.state[EVENT]]]))
-            self._look_at_news()
-            if self.state[WHY] == DONE or self.failure is not None:
+            self._run_checks()
+            if self.state[STATUS] == DONE or self.failure is not None:
                 return
 
-    def _call(self, upto: int, steps: int) -> None:
+    def _call(self, end: int, steps: int) -> None:
         kernels.walk(
-            self.tables.program, self.first_row, self.rows, upto, steps, self.plan.seed,
+            self.tables.program, self.first_row, self.rows, end, steps, self.plan.seed,
             self.weights, LEFT_OUT if self.plan.strategy is Strategy.SWARM else 0.0,
             self.local_bits, self.message_bits, self.outcome_bits,
-            self.pairs.keys, self.pairs.values, self.alls.keys, self.alls.values,
+            self.pairs.keys, self.pairs.values, self.combinations.keys, self.combinations.values,
             self.steps.keys, self.steps.values,
-            self.news, self.run_bits, self.kinds, self.record, self.state,
+            self.checks, self.run_bits, self.kinds, self.record, self.state,
         )  # fmt: skip
 
-    def _make_room(self) -> None:
-        for keys in (self.pairs, self.alls, self.steps):
-            keys.make_room(len(self.news))
+    def _reserve(self) -> None:
+        for keys in (self.pairs, self.combinations, self.steps):
+            keys.reserve(len(self.checks))
         program = self.tables.program
-        self.local_bits = _as_long_as(program.local_seen, self.local_bits)
-        self.message_bits = _as_long_as(program.message_seen, self.message_bits)
-        self.outcome_bits = _as_long_as(program.taken, self.outcome_bits)
+        self.local_bits = _padded_like(program.local_seen, self.local_bits)
+        self.message_bits = _padded_like(program.message_seen, self.message_bits)
+        self.outcome_bits = _padded_like(program.taken, self.outcome_bits)
 
-    def _look_at_news(self) -> None:
-        """Ask the properties about what the last step met for the first time."""
+    def _run_checks(self) -> None:
+        """Evaluate the properties on the new arguments from the last step."""
         tables, inspector, run = self.tables, self.inspector, int(self.state[RUN])
-        for what, key in self.news[: self.state[NEWS]].tolist():
-            said: Observations
-            if what == A_LOCAL:
-                said = inspector.of_one(tables.locals[key])
-                self.local_bits[key] |= self._bits(said)
-            elif what == A_MESSAGE:
-                said = inspector.of_message(tables.messages[key])
-                self.message_bits[key] |= self._bits(said)
-            elif what == AN_OUTCOME:
-                said = self._of_step(*tables.step_of(key))
-                self.outcome_bits[key] |= self._bits(said)
-            elif what == A_PAIR:
+        for kind, key in self.checks[: self.state[CHECKS]].tolist():
+            observations: Observations
+            if kind == CHECK_LOCAL:
+                observations = inspector.of_one(tables.locals[key])
+                self.local_bits[key] |= self._bits(observations)
+            elif kind == CHECK_MESSAGE:
+                observations = inspector.of_message(tables.messages[key])
+                self.message_bits[key] |= self._bits(observations)
+            elif kind == CHECK_OUTCOME:
+                observations = self._check_step(*tables.outcome_step(key))
+                self.outcome_bits[key] |= self._bits(observations)
+            elif kind == CHECK_PAIR:
                 a, b = both(key)
-                said = inspector.of_pair(tables.faces[a], tables.faces[b])
-                self._mark(self.pairs, key, said)
-            elif what % VIEW == AN_ALL:
+                observations = inspector.of_pair(tables.projections[a], tables.projections[b])
+                self._cache_bits(self.pairs, key, observations)
+            elif kind % VIEW == CHECK_GLOBAL:
                 processes = len(self.system.processes)
                 local_states = tuple(tables.locals[local] for local in self.rows[0, :processes])
-                said = inspector.of_all(tables.views[what // VIEW], local_states)
-                self._mark(self.alls, key, said)
+                observations = inspector.of_all(tables.views[kind // VIEW], local_states)
+                self._cache_bits(self.combinations, key, observations)
             else:
-                said = self._of_step(*both(key))
-                self._mark(self.steps, key, said)
-            self.run_bits[run] |= self._bits(said)
-            if any(one.is_violation for one in said):
+                observations = self._check_step(*both(key))
+                self._cache_bits(self.steps, key, observations)
+            self.run_bits[run] |= self._bits(observations)
+            if any(observation.is_violation for observation in observations):
                 self.failure = run, int(self.state[STEP])
                 self.run_bits[run] |= self.state[SEEN]  # the run ends here
-        self.state[NEWS] = 0
+        self.state[CHECKS] = 0
 
-    def _of_step(self, before: int, after: int) -> Observations:
+    def _check_step(self, before: int, after: int) -> Observations:
         if before == after:
             return ()
         return self.inspector.of_local_step(self.tables.locals[before], self.tables.locals[after])
 
-    def _mark(self, known: KeyMap, key: int, said: Observations) -> None:
-        """Note which witnesses were reached in what has a key; the kernel has put the key in."""
+    def _cache_bits(self, known: KeyMap, key: int, observations: Observations) -> None:
+        """Cache the witness bits for a key that the kernel has just inserted."""
         known.used += 1
-        known.values[kernels.place_of(known.keys, np.uint64(key & (2**64 - 1)))] |= self._bits(said)
+        known.values[kernels.find_slot(known.keys, np.uint64(key & (2**64 - 1)))] |= self._bits(observations)
 
-    def _bits(self, said: Observations) -> int:
-        return sum({self.bit.get(one.stated.name, 0) for one in said})
+    def _bits(self, observations: Observations) -> int:
+        return sum({self.bit.get(observation.stated.name, 0) for observation in observations})
 
-    def _actions_of(self, run: int, step: int) -> tuple[Action, ...]:
-        """Walk a run again, and return its actions up to a step."""
+    def _replay_run(self, run: int, step: int) -> tuple[Action, ...]:
+        """Repeat a run, and return its first `step` actions."""
         self.state[:] = 0
         self.state[RUN] = run
         taken = self.kinds.copy()
-        self._make_room()
+        self._reserve()
         self._call(run + 1, step)
-        assert self.state[WHY] == DONE, "a run that was walked before lacks nothing"
+        assert self.state[STATUS] == DONE, "a repeated run has no table misses"
         self.kinds = taken
-        return tuple(self.tables.actions[aid] for aid in self.record[:step])
+        return tuple(self.tables.actions[action_id] for action_id in self.record[:step])
 
 
-def _as_long_as(other: Array, bits: Array) -> Array:
+def _padded_like(other: Array, bits: Array) -> Array:
     return bits if len(bits) >= len(other) else resized(bits, (len(other),))

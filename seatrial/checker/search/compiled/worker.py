@@ -1,9 +1,8 @@
-"""Workers: each takes its share of a batch through the kernels; threads work at once.
+"""Worker threads that run the kernels in parallel, which is possible because kernels release the GIL.
 
-The kernels give the interpreter's lock away, so that threads run at once. A batch goes through three
-phases, with a wait for all between them: each worker *expands* its rows; for each share of the buckets
-of the visited set, the fingerprints that belong there are *admitted*, whoever found them; each worker
-*builds* the rows of the new states that it found.
+A batch has three phases, separated by barriers. Each worker expands its range of rows. Then each inserts the
+fingerprints of all workers into its own range of the visited set's buckets. Finally, each builds the rows of
+the new states that it found.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -23,185 +22,189 @@ from seatrial.checker.search.compiled.kernels.expand import (
     MISSED,
     STUCK,
     TOO_WIDE,
-    Share,
+    WorkItem,
 )
 from seatrial.checker.search.compiled.kernels.processor import LINE
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, MOST_PARTS, Program
-from seatrial.checker.search.compiled.kernels.settle import Steps
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, MAX_PARTS, Program
+from seatrial.checker.search.compiled.kernels.settle import StepBuffer
 from seatrial.checker.search.compiled.store.levels import Level
 
 T = TypeVar("T")
 
 ROWS = 1 << 16
-"""Rows that a worker takes at a time, if their block has so many: between them, Python is at work."""
+"""The maximum number of rows per worker in a batch. Large batches amortize the Python overhead."""
 
-MISSING_ROOM = 1 << 14
+MAX_MISSES = 1 << 14
 
-KEYS_AT_ONCE = 1 << 10
-"""For so many new keys there is room in a set, beyond those of one row, when a kernel begins."""
+SPARE_KEYS = 1 << 10
+"""Spare capacity in each `KeySet` before a kernel call, in addition to one row's worst case."""
 
 RECENT = 4
-"""So many fingerprints of each bucket are remembered, in the processor's cache, as found a moment ago."""
+"""Entries per bucket in the cache of recent fingerprints, which should fit in the CPU cache."""
 
 
 class Worker:
-    """The buffers of one worker, and what it met that the properties are to be held against."""
+    """One thread's buffers, including its queues of property arguments."""
 
     def __init__(self, processes: int, views: int) -> None:
-        self.counters: Array = np.zeros(COUNTERS + LINE, np.int64)  # no line is shared with another's
-        self.missing: Array = np.zeros((MISSING_ROOM, 2), np.int64)
-        self.watched, self.pairs, self.alls = KeySet(), KeySet(), KeySet(across=1 + processes)
+        self.counters: Array = np.zeros(COUNTERS + LINE, np.int64)  # padded against false sharing
+        self.missing: Array = np.zeros((MAX_MISSES, 2), np.int64)
+        self.watched, self.pairs, self.combinations = KeySet(), KeySet(), KeySet(columns=1 + processes)
         self._processes, self._views = processes, views
         self.recent: Array = np.zeros((BUCKETS, RECENT), np.uint64)
         self.taken: Array = np.zeros(0, np.int64)
         """How often each action was taken in the batch."""
         self.visits: Array = np.zeros(0, np.int64)
-        """In how many rows of the share there is each local state."""
-        self.which: Array = np.empty(0, np.int64)
-        self.steps = Steps(*(np.empty(0, kind) for kind in (np.uint64, np.uint16, np.int64, np.int32)))
+        """For each local state, the number of this worker's rows that contain it."""
+        self.remaining: Array = np.empty(0, np.int64)
+        self.steps = StepBuffer(*(np.empty(0, kind) for kind in (np.uint64, np.uint16, np.int64, np.int32)))
         self.fresh: Array = np.empty(0, np.bool_)
         """Which of the steps lead to new states."""
-        self.forbidden: Array = np.empty((0, 2), np.int64)
-        self._share = slice(0)
-        self._make_room_for(ROWS)
+        self.pruned: Array = np.empty((0, 2), np.int64)
+        self._span = slice(0)
+        self._grow_buffers(ROWS)
 
-    def _make_room_for(self, steps: int) -> None:
-        """Let the buffers hold so many steps; what is in them is kept."""
-        self.steps = Steps(*(resized(one, (steps,)) for one in self.steps))
-        if len(self.forbidden):
-            self.notice_forbidden()
+    def _grow_buffers(self, steps: int) -> None:
+        """Grow the step buffers, preserving their contents."""
+        self.steps = StepBuffer(*(resized(array, (steps,)) for array in self.steps))
+        if len(self.pruned):
+            self.record_all_steps()
 
-    def notice_forbidden(self) -> None:
-        """Let the worker write down every step, and what only a bound forbids."""
-        self.forbidden = resized(self.forbidden, (len(self.steps.keys), 2))
+    def record_all_steps(self) -> None:
+        """Record every step from now on, including duplicates and steps pruned by a bound."""
+        self.pruned = resized(self.pruned, (len(self.steps.keys), 2))
 
     @property
     def found(self) -> int:
         return int(self.counters[FOUND])
 
     def begin(self, begin: int, end: int) -> None:
-        """Take a share of a batch: the rows from `begin` to `end` of a block."""
-        self._share, self.which = slice(begin, end), np.arange(begin, end)
+        """Start a batch with rows `begin` to `end` of a block."""
+        self._span, self.remaining = slice(begin, end), np.arange(begin, end)
         self.taken[:], self.visits[:], self.counters[:] = 0, 0, 0
         self.counters[LEFT], self.counters[STUCK] = end - begin, -1
 
     @property
-    def is_at_first(self) -> bool:
-        """Return whether no row of the share is expanded."""
-        return bool(self.counters[LEFT] == len(self.which))
+    def is_unstarted(self) -> bool:
+        """Whether none of this worker's rows has been expanded."""
+        return bool(self.counters[LEFT] == len(self.remaining))
 
     @property
     def is_done(self) -> bool:
-        """Return whether all rows of the share are expanded."""
+        """Whether all of this worker's rows have been expanded."""
         return not self.counters[LEFT]
 
     def expand(self, program: Program, rows: Array) -> None:
-        """Take every action of the rows that are left; those that lack something are left again."""
+        """Expand the remaining rows. Those that need a missing reaction or more space remain for a retry."""
         if self.is_done:
             return
-        self.watched.make_room(KEYS_AT_ONCE + MOST_PARTS)
+        self.watched.reserve(SPARE_KEYS + MAX_PARTS)
         self.taken = resized(self.taken, (len(program.actions),))
-        early, is_first = self.found, self.is_at_first
+        early, is_first = self.found, self.is_unstarted
         left, done = int(self.counters[LEFT]), 0
         self.counters[[LEFT, MISSED, TOO_WIDE]] = 0
         while True:
-            share = Share(self.which, self.missing, self.forbidden, self.counters)
-            done = kernels.expand(program, rows, share, done, left, self.steps, self.watched.arrays)
+            work = WorkItem(self.remaining, self.missing, self.pruned, self.counters)
+            done = kernels.expand(program, rows, work, done, left, self.steps, self.watched.arrays)
             if done == left:
                 break
-            self._make_room_for(2 * len(self.steps.keys))
+            self._grow_buffers(2 * len(self.steps.keys))
         if not is_first:
-            # These are not sifted: a step that was found before one of them may belong behind it.
-            late = Steps(*(one[early : self.found].copy() for one in self.steps))
+            # Retried steps bypass the cache: one may precede, in key order, a duplicate found earlier.
+            late = StepBuffer(*(array[early : self.found].copy() for array in self.steps))
             kernels.interleave(self.steps, early, late, self.taken)
-        elif not len(self.forbidden):  # a graph needs every step, and no counts
-            self.counters[FOUND] = kernels.sift(self.steps, self.found, self.recent, self.taken)
+        elif not len(self.pruned):  # a graph needs every step, and no counts
+            self.counters[FOUND] = kernels.drop_recent(self.steps, self.found, self.recent, self.taken)
             self.visits = np.zeros(len(program.dense), np.int64)
-            kernels.tally(rows[self._share], self._processes, self.visits)
+            kernels.count_locals(rows[self._span], self._processes, self.visits)
 
     def offered(self) -> Found:
-        """Return what was found, for the visited set to mark what is new."""
+        """Return the generated fingerprints, for the visited set to flag the new ones."""
         self.fresh = np.zeros(self.found, np.bool_)
-        return self.steps.prints[: self.found], self.steps.buckets[: self.found], self.fresh
+        return self.steps.fingerprints[: self.found], self.steps.buckets[: self.found], self.fresh
 
     def take(self, program: Program, rows: Array, keys: Array) -> None:
-        """Choose steps that were found earlier, by their keys among the rows of a block."""
+        """Select earlier steps for `build`, by their keys relative to a block."""
         while len(keys) > len(self.steps.keys):
-            self._make_room_for(2 * len(self.steps.keys))
+            self._grow_buffers(2 * len(self.steps.keys))
         self.steps.keys[: len(keys)] = keys
         self.fresh = np.ones(len(keys), np.bool_)
-        kernels.actions_of(program, rows, self.steps.keys, len(keys), self.steps.aids)
+        kernels.decode_actions(program, rows, self.steps.keys, len(keys), self.steps.action_ids)
 
     def build(
         self, program: Program, rows: Array, first: int, level: Level, into: int
     ) -> tuple[Array, Array]:
-        """Write the rows of the new states into a level, from the row `into` on; return where each came from.
+        """Write the new states into a level from row `into` on. Return their parents and action indices.
 
-        `first` is the number of the state of the first of the rows that were expanded.
+        `first` is the index of ``rows[0]`` in its own level.
         """
         chosen = np.flatnonzero(self.fresh)
         done, new = 0, len(chosen)
         parents, ordinals = np.empty(new, np.uint32), np.empty(new, np.uint16)
         while done < new:
-            block, at, count = level.stretch(into + done, new - done)
-            self.pairs.make_room(KEYS_AT_ONCE + 2 * MOST_PARTS * self._processes)
-            self.alls.make_room(KEYS_AT_ONCE + self._views)
+            block, offset, count = level.span(into + done, new - done)
+            self.pairs.reserve(SPARE_KEYS + 2 * MAX_PARTS * self._processes)
+            self.combinations.reserve(SPARE_KEYS + self._views)
             done += kernels.build(
-                program, rows, self.steps, chosen[done : done + count], block[at:],
-                parents[done:], ordinals[done:], first, self.pairs.arrays, self.alls.arrays,
+                program, rows, self.steps, chosen[done : done + count], block[offset:],
+                parents[done:], ordinals[done:], first, self.pairs.arrays, self.combinations.arrays,
             )  # fmt: skip
         return parents, ordinals
 
 
 class Crew:
-    """The workers, each with a thread of its own; the last has the one that the search runs in."""
+    """One worker per thread. The last worker runs on the calling thread."""
 
     def __init__(self, threads: int, processes: int, views: int) -> None:
         self.workers = [Worker(processes, views) for _ in range(threads)]
         self._helpers = [ThreadPoolExecutor(1) for _ in range(threads - 1)]
         self._speeds: Array = np.full(threads, 1 / threads)
-        """Which part of the work each gets: processors differ, and others may use one, too."""
+        """Each worker's fraction of the work. It adapts, because cores differ in speed and load."""
 
     @property
     def threads(self) -> int:
         return len(self.workers)
 
-    def at_once(self, do: Callable[..., T], *of_each: Iterable[Any]) -> list[T]:
-        """Return what a function returns for the first, second… of some things, one for each worker."""
-        *others, mine = zip(*of_each, strict=True)
-        waiting = [helper.submit(do, *one) for helper, one in zip(self._helpers, others, strict=True)]
-        last = do(*mine)
-        return [*(one.result() for one in waiting), last]
+    def parallel_map(self, function: Callable[..., T], *iterables: Iterable[Any]) -> list[T]:
+        """Like the built-in `map`, in parallel, with exactly one item per worker."""
+        *others, own = zip(*iterables, strict=True)
+        futures = [helper.submit(function, *args) for helper, args in zip(self._helpers, others, strict=True)]
+        last = function(*own)
+        return [*(future.result() for future in futures), last]
 
-    def map(self, do: Callable[[Any], T], things: Sequence[Any]) -> list[T]:
-        """Return what a function returns for each of any number of things."""
-        done = self.at_once(lambda share: [*map(do, things[slice(*share)])], self.shares(0, len(things)))
-        return [one for some in done for one in some]
+    def map(self, function: Callable[[Any], T], items: Sequence[Any]) -> list[T]:
+        """Apply a function to any number of items in parallel."""
+        done = self.parallel_map(
+            lambda span: [*map(function, items[slice(*span)])], self.shares(0, len(items))
+        )
+        return [result for chunk in done for result in chunk]
 
     def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
-        """Cut a range into one for each worker, such that they are done at the same time."""
+        """Split a range among the workers in proportion to their speeds."""
         cuts = begin + (np.cumsum(self._speeds[:-1]) * (end - begin)).astype(np.int64)
         return [*pairwise([begin, *cuts.tolist(), end])]
 
     def expand(self, program: Program, rows: Array) -> None:
-        """Let each worker expand the rows that it has left."""
-        left, began = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
+        """Expand each worker's remaining rows, and update the speed estimates."""
+        left, started = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
 
         def expand(worker: Worker) -> float:
             worker.expand(program, rows)
-            return perf_counter() - began
+            return perf_counter() - started
 
-        is_whole = all(worker.is_at_first for worker in self.workers)
-        speeds = left / self.at_once(expand, self.workers)
-        if is_whole and left.sum() >= ROWS // 2:
-            # A little is shared out evenly: who got nothing could not show that it is fast again.
+        is_first_pass = all(worker.is_unstarted for worker in self.workers)
+        speeds = left / self.parallel_map(expand, self.workers)
+        if is_first_pass and left.sum() >= ROWS // 2:
+            # The constant term leaves every worker enough work to measure its speed again.
             self._speeds = 0.6 * self._speeds + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
 
     def admit(self, visited: Visited) -> None:
-        """Put what the workers found into the visited set, and mark what is new as `fresh`."""
-        visited.admit([worker.offered() for worker in self.workers], self.shares(0, BUCKETS), self.at_once)
+        """Insert the workers' successors into the visited set, and flag the new ones in `Worker.fresh`."""
+        visited.admit(
+            [worker.offered() for worker in self.workers], self.shares(0, BUCKETS), self.parallel_map
+        )
 
     def close(self) -> None:
-        """Let the threads go."""
+        """Shut down the threads."""
         for helper in self._helpers:
             helper.shutdown()

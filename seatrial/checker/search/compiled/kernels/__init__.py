@@ -1,44 +1,52 @@
-"""The machine code: functions over arrays of integers, compiled by numba and kept for the next run.
+"""The engine's inner loops: functions over integer arrays, compiled by `seatrial.checker.jit`.
 
-The kernels never call Python: what the tables lack they write down, and are called again.
+Kernels never call Python. When a table entry is missing or a buffer is full, they record that and return, and
+the caller retries. `program` describes their data layout.
 """
 
 from seatrial.checker.search.compiled.kernels.build import build
-from seatrial.checker.search.compiled.kernels.calm import calm
+from seatrial.checker.search.compiled.kernels.calm import expand_macro_steps
 from seatrial.checker.search.compiled.kernels.dispatch import are_shared, is_kept
 from seatrial.checker.search.compiled.kernels.expand import expand
 from seatrial.checker.search.compiled.kernels.hashing import (
-    admit,
-    place_of,
+    find_slot,
+    get_values,
+    insert_visited,
     put_in_map,
     put_keys,
     rehash,
-    values_of,
 )
 from seatrial.checker.search.compiled.kernels.paths import nearest
-from seatrial.checker.search.compiled.kernels.settle import actions_of, interleave, offer, sift, strike, tally
-from seatrial.checker.search.compiled.kernels.steps import learn
+from seatrial.checker.search.compiled.kernels.settle import (
+    add_pending,
+    count_locals,
+    decode_actions,
+    discard_pending,
+    drop_recent,
+    interleave,
+)
+from seatrial.checker.search.compiled.kernels.steps import precompute
 from seatrial.checker.search.compiled.kernels.walk import walk
 
 __all__ = [
-    "actions_of",
-    "admit",
+    "add_pending",
     "are_shared",
     "build",
-    "calm",
+    "count_locals",
+    "decode_actions",
+    "discard_pending",
+    "drop_recent",
     "expand",
+    "expand_macro_steps",
+    "find_slot",
+    "get_values",
+    "insert_visited",
     "interleave",
     "is_kept",
-    "learn",
     "nearest",
-    "offer",
-    "place_of",
+    "precompute",
     "put_in_map",
     "put_keys",
     "rehash",
-    "sift",
-    "strike",
-    "tally",
-    "values_of",
     "walk",
 ]

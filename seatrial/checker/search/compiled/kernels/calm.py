@@ -1,23 +1,27 @@
-"""Calm search: the exchanges that a state can begin, and one of the states that look alike after them."""
+"""Expand one level of a macro-step search, keeping one state per equivalence class.
+
+`macro_step` executes the individual steps.
+"""
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
 from seatrial.checker.search.compiled.kernels.exchange import (
     CHOICES,
+    DELAYED,
     END,
-    KEPT,
+    HISTORY_HEADER,
     LATE,
-    MARKS,
     ORIGIN,
     TAKEN,
-    exchange,
-    tell_state,
-    turn,
+    advance_choices,
+    queue_state_checks,
+    run_macro_step,
 )
-from seatrial.checker.search.compiled.kernels.hashing import place_of, remember
+from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.search.compiled.kernels.hashing import add_key, find_slot
 from seatrial.checker.search.compiled.kernels.program import (
     DISABLED,
     GOLDEN,
@@ -29,187 +33,226 @@ from seatrial.checker.search.compiled.kernels.program import (
     URGENT,
     ZERO,
 )
-from seatrial.checker.search.compiled.kernels.steps import hurries
-from seatrial.checker.search.compiled.kernels.walk import mixed
+from seatrial.checker.search.compiled.kernels.steps import urgent_enabled
+from seatrial.checker.search.compiled.kernels.walk import mix64
 
-MOST_CHOICES = 31
-"""In one step, of three options at most: as many as one number has room for."""
+MAX_CHOICES = 31
+"""Limit per macro step. A choice takes two bits, so that all of them fit in an int64."""
 
-AT, KIND, WHICH, FIXED, CHOSEN, LOCAL, EVENT, TASK = range(8)
-"""A task: from the state `AT`, by an action of a kind, all steps whose first choices are the `FIXED` ones of
-those `CHOSEN`. It waits for the reaction of a local state to an event, or for room: then `LOCAL` is -1."""
+SOURCE, KIND, POSITION, FIXED, CHOSEN, LOCAL, EVENT, TASK_SIZE = range(8)
+"""Columns of a task: enumerate the macro steps that start in row `SOURCE` with the action given by `KIND` and
+`POSITION`, holding the first `FIXED` choices of `CHOSEN` constant. A deferred task needs the reaction of
+`LOCAL` to `EVENT`, or buffer space if `LOCAL` is -1."""
 
 
-class Looks(NamedTuple):
-    """How values look, as numbers: first roughly, then in all but their names."""
+class EquivalenceClasses(NamedTuple):
+    """Equivalence class ids. Column 0 is the coarse abstraction; column 1 ignores only names."""
 
-    of_locals: Any
+    local_states: Any
     """uint64 [locals, 2]."""
-    of_messages: Any
+    messages: Any
     """uint64 [messages, 2]."""
     destinations: Any
-    """int64 [messages]: the place of a process."""
-    twins: Any
-    """int64 [static aids]: the last action before it that is the same at another process, or -1."""
+    """int64 [messages]: index of the destination process."""
+    peers: Any
+    """int64 [static actions]: the previous action that differs only in its process, or -1."""
 
 
-@part
-def _begin(p, x, looks, level, at):
-    """Put a state, the one with the number `at` in its level, into `here`."""
-    width = level.shape[1] - len(x.marks)
-    for i in range(x.here.shape[1]):
-        x.here[0, i] = level[at, i] if i < width else NO_MESSAGE
+@inline
+def _begin(p, step, classes, level, source):
+    """Load row `source` of a level into the scratch space."""
+    width = level.shape[1] - len(step.history)
+    for i in range(step.row.shape[1]):
+        step.row[0, i] = level[source, i] if i < width else NO_MESSAGE
     for j in range(p.processes):
-        x.current[j] = level[at, j]
-        x.alike[j] = looks.of_locals[level[at, j], 0]
-    for i in range(MARKS):
-        x.marks[i] = level[at, width + i]
-    x.marks[ORIGIN], x.marks[TAKEN] = at, 0
-    x.at[END] = p.processes
-    while x.at[END] < width and level[at, x.at[END]] >= 0:
-        x.at[END] += 1
-    x.at[KEPT], x.at[CHOICES] = x.at[END] - p.processes, 0
+        step.current[j] = level[source, j]
+        step.classes[j] = classes.local_states[level[source, j], 0]
+    for i in range(HISTORY_HEADER):
+        step.history[i] = level[source, width + i]
+    step.history[ORIGIN], step.history[TAKEN] = source, 0
+    step.counts[END] = p.processes
+    while step.counts[END] < width and level[source, step.counts[END]] >= 0:
+        step.counts[END] += 1
+    step.counts[DELAYED], step.counts[CHOICES] = step.counts[END] - p.processes, 0
 
 
-@part
-def _waits(p, x, kind):
-    """Return whether a kind waits for an urgent action that is enabled in `here`: 1, 0 or UNKNOWN."""
+@inline
+def _is_blocked(p, step, kind):
+    """Return 1 if an enabled urgent action blocks this kind of action, 0 if not, or UNKNOWN."""
     if p.kinds[kind, 3] != PATIENT:
         return 0
-    return hurries(p, x.here, 0, x.current, x.sends, x.used, x.result)
+    return urgent_enabled(p, step.row, 0, step.current, step.sends, step.used, step.result)
 
 
-@part
-def _look_of(p, x, looks, closely, salt):
-    """Return the number of how `here` looks: whoever is in which state."""
+@inline
+def _abstract_hash(p, step, classes, column, salt):
+    """Hash the equivalence classes in the current row, ignoring the order of the processes."""
     total = salt
     for j in range(p.processes):
-        total += mixed(looks.of_locals[x.here[0, j], closely])
-    for j in range(p.processes, x.at[END]):
-        total += mixed(looks.of_messages[x.here[0, j], closely] + GOLDEN)
-    return mixed(total) | ONE
+        total += mix64(classes.local_states[step.row[0, j], column])
+    for j in range(p.processes, step.counts[END]):
+        total += mix64(classes.messages[step.row[0, j], column] + GOLDEN)
+    return mix64(total) | ONE
 
 
-@part
-def _keep(p, x, looks, depth, known, made):
-    """Append `here` to the states that were `made`, unless it is known, or looks like one of this depth."""
-    state = _look_of(p, x, looks, 1, np.uint64(x.marks[LATE]))
-    look = _look_of(p, x, looks, 0, np.uint64(depth) * GOLDEN)
-    if known.table[place_of(known.table, state)] != ZERO:
+@inline
+def _add_successor(p, step, classes, depth, visited, successors):
+    """Add the current row to `successors`, unless it was visited or is equivalent to one at this depth."""
+    state = _abstract_hash(p, step, classes, 1, np.uint64(step.history[LATE]))
+    abstract_state = _abstract_hash(p, step, classes, 0, np.uint64(depth) * GOLDEN)
+    if visited.table[find_slot(visited.table, state)] != ZERO:
         return
-    if remember(made, look):
-        remember(known, state)
-        row = made.rows[made.state[1] - 1]
-        width = len(row) - len(x.marks)
+    if add_key(successors, abstract_state):
+        add_key(visited, state)
+        row = successors.rows[successors.sizes[1] - 1]
+        width = len(row) - len(step.history)
         for i in range(len(row)):
-            row[i] = x.here[0, i] if i < width else x.marks[i - width]
+            row[i] = step.row[0, i] if i < width else step.history[i - width]
 
 
-@part
-def _is_full(room, again, left, made, news):
-    """Return whether there is room for one task more, but for no step."""
+@inline
+def _is_full(max_checks, deferred, left, successors, checks):
+    """Return whether the buffers cannot hold another macro step. One more task can still be deferred."""
     return (
-        left + 1 >= len(again)
-        or made.state[1] == len(made.pending)
-        or news.state[1] + room > len(news.pending)
+        left + 1 >= len(deferred)
+        or successors.sizes[1] == len(successors.pending)
+        or checks.sizes[1] + max_checks > len(checks.pending)
     )
 
 
-@part
-def _go_on(p, x, looks, level, task, most_late, prompt, depth, room, again, left, known, made, news, count):
-    """Take the steps of a task; return how many tasks are left to do again: what waits is put there."""
-    at, kind, which = task[AT], task[KIND], task[WHICH]
-    is_about = p.kinds[kind, 0] >= 0
-    aid = p.about[level[at, which], p.kinds[kind, 0]] if is_about else which
-    for i in range(MOST_CHOICES):
-        x.choices[i] = (task[CHOSEN] >> (2 * i)) & 3
-    more = aid >= 0
+@inline
+def _run_task(
+    p,
+    step,
+    classes,
+    level,
+    task,
+    max_late,
+    has_urgent,
+    depth,
+    max_checks,
+    deferred,
+    left,
+    visited,
+    successors,
+    checks,
+    count,
+):
+    """Run a task, appending blocked work to `deferred`. Return the new number of deferred tasks."""
+    source, kind, position = task[SOURCE], task[KIND], task[POSITION]
+    has_message = p.kinds[kind, 0] >= 0
+    action_id = p.message_actions[level[source, position], p.kinds[kind, 0]] if has_message else position
+    for i in range(MAX_CHOICES):
+        step.choices[i] = (task[CHOSEN] >> (2 * i)) & 3
+    more = action_id >= 0
     while more:
-        fixed, x.result[1] = task[FIXED], -1
-        is_full = _is_full(room, again, left, made, news)
-        got = UNKNOWN
+        fixed, step.result[1] = task[FIXED], -1
+        is_full = _is_full(max_checks, deferred, left, successors, checks)
+        status = UNKNOWN
         if not is_full:
-            _begin(p, x, looks, level, at)
-            got = _waits(p, x, kind)
-            if got == 1:
+            _begin(p, step, classes, level, source)
+            status = _is_blocked(p, step, kind)
+            if status == 1:
                 break
-            if got == 0:
-                got = exchange(
-                    p, x, aid, which if is_about else -1, looks.destinations, most_late, prompt, news
+            if status == 0:
+                status = run_macro_step(
+                    p,
+                    step,
+                    action_id,
+                    position if has_message else -1,
+                    classes.destinations,
+                    max_late,
+                    has_urgent,
+                    checks,
                 )
-            fixed = max(fixed, x.at[CHOICES])
-        if got == UNKNOWN:
-            again[left, AT], again[left, KIND], again[left, WHICH], again[left, FIXED] = (
-                at,
+            fixed = max(fixed, step.counts[CHOICES])
+        if status == UNKNOWN:
+            deferred[left, SOURCE], deferred[left, KIND], deferred[left, POSITION], deferred[left, FIXED] = (
+                source,
                 kind,
-                which,
+                position,
                 fixed,
             )
-            again[left, CHOSEN] = 0
-            for i in range(MOST_CHOICES):
-                again[left, CHOSEN] |= x.choices[i] << (2 * i)
-            again[left, LOCAL], again[left, EVENT] = x.result[1], x.result[2]
+            deferred[left, CHOSEN] = 0
+            for i in range(MAX_CHOICES):
+                deferred[left, CHOSEN] |= step.choices[i] << (2 * i)
+            deferred[left, LOCAL], deferred[left, EVENT] = step.result[1], step.result[2]
             left += 1
             if is_full:
                 break
-        elif got != DISABLED:
+        elif status != DISABLED:
             count[1] += 1
-            tell_state(p, x, news, level[at])
-            _keep(p, x, looks, depth, known, made)
-        more = turn(x, task[FIXED])
+            queue_state_checks(p, step, checks, level[source])
+            _add_successor(p, step, classes, depth, visited, successors)
+        more = advance_choices(step, task[FIXED])
     return left
 
 
-@part
-def _has_twin(p, looks, level, at, aid):
-    """Return whether an action before this one is the same, at a process that looks alike."""
-    mine = looks.of_locals[level[at, p.actions[aid, PROCESS]], 0]
-    twin = looks.twins[aid]
-    while twin >= 0:
-        if looks.of_locals[level[at, p.actions[twin, PROCESS]], 0] == mine:
+@inline
+def _is_redundant(p, classes, level, source, action_id):
+    """Return whether an earlier action does the same at an equivalent process."""
+    own_class = classes.local_states[level[source, p.actions[action_id, PROCESS]], 0]
+    peer = classes.peers[action_id]
+    while peer >= 0:
+        if classes.local_states[level[source, p.actions[peer, PROCESS]], 0] == own_class:
             return True
-        twin = looks.twins[twin]
+        peer = classes.peers[peer]
     return False
 
 
 @kernel
-def calm(p, x, looks, level, cursor, tasks, most_late, depth, room, again, known, made, news, count):
-    """Do the tasks, then go through a level from the `cursor` on, as far as there is room.
+def expand_macro_steps(
+    p,
+    step,
+    classes,
+    level,
+    cursor,
+    tasks,
+    max_late,
+    depth,
+    max_checks,
+    deferred,
+    visited,
+    successors,
+    checks,
+    count,
+):
+    """Run `tasks`, then expand `level` from `cursor` until it ends or a buffer is full.
 
-    One step may bring so much news as `room` says. Returns how many tasks there are to do `again`; `count`
-    has how many were done, and how many steps there were.
+    One macro step may queue up to `max_checks` checks. Returns the number of tasks written to `deferred`.
+    `count` accumulates the tasks completed and the macro steps taken.
     """
-    left, prompt = 0, 0
+    left, has_urgent = 0, 0
     for kind in range(p.kinds.shape[0]):
         if p.kinds[kind, 3] == URGENT:
-            prompt = 1
-    width = level.shape[1] - len(x.marks)
-    while not _is_full(room, again, left, made, news):
+            has_urgent = 1
+    width = level.shape[1] - len(step.history)
+    while not _is_full(max_checks, deferred, left, successors, checks):
         if count[0] < len(tasks):
             task = tasks[count[0]]
             count[0] += 1
-            left = _go_on(
-                p, x, looks, level, task, most_late, prompt, depth,
-                room, again, left, known, made, news, count,
+            left = _run_task(
+                p, step, classes, level, task, max_late, has_urgent, depth,
+                max_checks, deferred, left, visited, successors, checks, count,
             )  # fmt: skip
             continue
-        at, kind = cursor[AT], cursor[KIND]
-        if at == len(level):
+        source, kind = cursor[SOURCE], cursor[KIND]
+        if source == len(level):
             break
         if kind == p.kinds.shape[0]:
-            cursor[AT], cursor[KIND] = at + 1, 0
+            cursor[SOURCE], cursor[KIND] = source + 1, 0
             continue
-        is_about = p.kinds[kind, 0] >= 0
-        first, last = (p.processes, width) if is_about else (p.kinds[kind, 1], p.kinds[kind, 2])
-        which = max(cursor[WHICH], first)
-        if which >= last or (is_about and level[at, which] < 0):
-            cursor[KIND], cursor[WHICH] = kind + 1, 0
+        has_message = p.kinds[kind, 0] >= 0
+        first, last = (p.processes, width) if has_message else (p.kinds[kind, 1], p.kinds[kind, 2])
+        position = max(cursor[POSITION], first)
+        if position >= last or (has_message and level[source, position] < 0):
+            cursor[KIND], cursor[POSITION] = kind + 1, 0
             continue
-        cursor[WHICH] = which
-        if is_about or not _has_twin(p, looks, level, at, which):
-            left = _go_on(
-                p, x, looks, level, cursor, most_late, prompt, depth,
-                room, again, left, known, made, news, count,
+        cursor[POSITION] = position
+        if has_message or not _is_redundant(p, classes, level, source, position):
+            left = _run_task(
+                p, step, classes, level, cursor, max_late, has_urgent, depth,
+                max_checks, deferred, left, visited, successors, checks, count,
             )  # fmt: skip
-        cursor[WHICH] += 1
+        cursor[POSITION] += 1
     return left

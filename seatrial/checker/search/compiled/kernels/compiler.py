@@ -1,4 +1,4 @@
-"""From a function to machine code that runs without Python, by numba: see `kept`."""
+"""Compile a kernel with Numba to self-contained object code, which `loader` caches and loads."""
 
 from collections.abc import Callable
 from functools import cache, cached_property
@@ -27,14 +27,14 @@ from numba.core.untyped_passes import (
 )
 
 from seatrial.checker.search.compiled.kernels import instructions, processor
-from seatrial.checker.search.compiled.kernels.arguments import entry_to, kind_of, unpacking
-from seatrial.checker.search.compiled.kernels.dispatch import SELDOM, rebind
+from seatrial.checker.search.compiled.kernels.arguments import entry_point_ir, make_unpacker, numba_type
+from seatrial.checker.search.compiled.kernels.functions import COLD_PREFIX, rebind
 from seatrial.checker.search.compiled.kernels.instructions import widened
 from seatrial.checker.search.resources import with_large_stack
 
 
 class _Library(CPUCodeLibrary):
-    """What numba generates for a function. It is not optimised yet: `_object_code` does it all at once."""
+    """A code library that skips optimization, because `_object_code` optimizes the linked module once."""
 
     def _optimize_functions(self, ll_module: Any) -> None:
         ll_module.data_layout = self.codegen._data_layout  # noqa: SLF001
@@ -61,12 +61,12 @@ class _Codegen(JITCPUCodegen):
 
 
 class _Pipeline(CompilerBase):
-    """The passes of numba that kernels need: a third of all."""
+    """A pipeline with only the Numba passes that kernels need."""
 
     def define_pipelines(self) -> list[PassManager]:
         passes = PassManager("kernel")
-        for one in PASSES:
-            passes.add_pass(one, one.__name__)
+        for compiler_pass in PASSES:
+            passes.add_pass(compiler_pass, compiler_pass.__name__)
         passes.finalize()
         return [passes]
 
@@ -82,7 +82,7 @@ class _Target(CPUTarget):
 
 
 class _Function(CPUDispatcher):
-    """A function that numba compiles for these kernels only."""
+    """A Numba dispatcher that uses the reduced pipeline, leaving other users of Numba unaffected."""
 
     targetdescr = _Target("cpu")
 
@@ -97,67 +97,73 @@ PASSES = (
 
 OPTIONS = {
     "nopython": True,
-    "error_model": "numpy",  # to divide by 0 raises nothing
+    "error_model": "numpy",  # division by zero does not raise
     "no_cpython_wrapper": True,
     "no_cfunc_wrapper": True,
-    "_nrt": False,  # references to arrays are not counted, which can take longer than what a part does
+    "_nrt": False,  # reference counting can cost more than the body of a small helper
 }
 
 
 @with_large_stack
 def compiled(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
-    """Return the object code of a function for arguments like these, with all that it calls.
+    """Return object code for a function and its callees, specialized to the types of `arguments`.
 
-    The code has one entry, called `name`: it takes the address of the words that `Kernel` packs.
+    The only exported symbol is `name`, which takes the address of the words that `Kernel` packs.
     """
-    enter, given = _part(function), [*map(kind_of, arguments)]
-    unpack = unpacking(given)
-    entry = _Function(lambda words: enter(*unpack(words)))
+    body, argument_types = _adapt(function), [*map(numba_type, arguments)]
+    unpack = make_unpacker(argument_types)
+    entry = _Function(lambda words: body(*unpack(words)))
     entry.compile((types.int64,))
     result: Any = entry.overloads[types.int64,]
-    return _object_code(result.library, result.fndesc.llvm_func_name, name, given)
+    return _object_code(result.library, result.fndesc.llvm_func_name, name, argument_types)
 
 
 @cache
-def _part(function: Callable[..., Any]) -> Any:
-    """Compile a function, and what it calls, for kernels to call.
+def _adapt(function: Callable[..., Any]) -> Any:
+    """Wrap a function and its callees so that compiled code can call them.
 
-    Numba compiles a function anew for int32, int64 and each constant that it is called with: here, once.
+    Argument types are widened, or Numba would compile a version for int32, int64 and each literal.
     """
-    ready: Any = _Function(rebind(function, _within))
-    ask = ready.get_call_template
-    ready.get_call_template = lambda given, named: ask([widened(kind) for kind in given], named)
-    return ready
+    dispatcher: Any = _Function(rebind(function, _translate))
+    get_template = dispatcher.get_call_template
+    dispatcher.get_call_template = lambda argument_types, keywords: get_template(
+        [widened(kind) for kind in argument_types], keywords
+    )
+    return dispatcher
 
 
-def _within(value: Any) -> Any:
-    """Return a global value of a kernel as other kernels see it."""
+def _translate(value: Any) -> Any:
+    """Return the native backend's version of a global that a kernel uses."""
     if not isinstance(value, FunctionType):
         return value
-    return getattr(instructions, value.__name__) if value.__module__ == processor.__name__ else _part(value)
+    return getattr(instructions, value.__name__) if value.__module__ == processor.__name__ else _adapt(value)
 
 
-def _object_code(library: Any, function: str, name: str, given: list[Any]) -> bytes:
-    """Return the object code of a library with one entry, `name`, for a function of such arguments."""
-    module = library._get_module_for_linking()  # noqa: SLF001  # numba keeps more than this
-    module.link_in(binding.parse_assembly(entry_to(function, name, given)))
-    for other in module.functions:
-        if not other.is_declaration and other.name != name:
-            other.linkage = "internal"
-            # Only behind the entry, which writes them, do the words never change.
-            is_apart = other.name == function or SELDOM in other.name
-            other.add_function_attribute("noinline" if is_apart else "alwaysinline")
-            if SELDOM in other.name:
-                other.add_function_attribute("cold")
-    here = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
+def _object_code(library: Any, function: str, name: str, argument_types: list[Any]) -> bytes:
+    """Link the entry point `name` into a library, optimize it, and return the object code."""
+    module = library._get_module_for_linking()  # noqa: SLF001  # Numba has no public accessor
+    module.link_in(binding.parse_assembly(entry_point_ir(function, name, argument_types)))
+    for symbol in module.functions:
+        if not symbol.is_declaration and symbol.name != name:
+            symbol.linkage = "internal"
+            # The words are invariant only after the entry point has written them, so it must not inline.
+            out_of_line = symbol.name == function or COLD_PREFIX in symbol.name
+            symbol.add_function_attribute("noinline" if out_of_line else "alwaysinline")
+            if COLD_PREFIX in symbol.name:
+                symbol.add_function_attribute("cold")
+    host = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
-        *here, opt=3, reloc="pic", codemodel="small", jit=True
+        *host, opt=3, reloc="pic", codemodel="small", jit=True
     )
     tuning = binding.create_pipeline_tuning_options(speed_level=2)
-    # Loops over words, processes and messages are short: to take several at once makes them slower.
+    # Loops over words, processes and messages are so short that vectorizing or unrolling slows them down.
     tuning.loop_vectorization = tuning.loop_unrolling = tuning.loop_interleaving = False
     builder = binding.create_pass_builder(target, tuning)
     builder.getModulePassManager().run(module, builder)
-    used = [one.name for one in module.functions if one.is_declaration and not one.name.startswith("llvm.")]
-    assert not used, f"{name}: a kernel may call nothing outside, and this calls {', '.join(used)}"
+    external = [
+        symbol.name
+        for symbol in module.functions
+        if symbol.is_declaration and not symbol.name.startswith("llvm.")
+    ]
+    assert not external, f"{name}: a kernel may call nothing outside, and this calls {', '.join(external)}"
     return bytes(target.emit_object(module))

@@ -1,17 +1,18 @@
-"""Exchanges: an action and all that follows from it, as some processes are reached and some messages late.
+"""Execute one macro step: an action, followed by the deliveries that it triggers.
 
-A row is a state, as in `program`, with the late messages only; `MARKS` say what stands behind them. What is
-`news` has a row, too: what is met for the first time, and how.
+Each message is delivered, lost or delayed, according to a vector of choices. Between macro steps, a state is
+a row (see `program`) that holds only the delayed messages, followed by its history. New property arguments
+are queued in `checks`, with the history needed to reconstruct a trace.
 
-Loops stand where a slice could be assigned: that takes seconds to compile.
+Explicit loops replace slice assignments, which take seconds to compile.
 """
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import part
-from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
+from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     DISABLED,
@@ -22,196 +23,199 @@ from seatrial.checker.search.compiled.kernels.program import (
     ONE,
     UNKNOWN,
 )
-from seatrial.checker.search.compiled.kernels.steps import add, attempt
-from seatrial.checker.search.compiled.kernels.walk import mixed
+from seatrial.checker.search.compiled.kernels.steps import filter_sends, try_action
+from seatrial.checker.search.compiled.kernels.walk import mix64
 
-MOST_ACTIONS = 32
-"""In one step; what is still on its way then is lost."""
+MAX_ACTIONS = 32
+"""Limit per macro step. Messages still in flight after that are lost."""
 
-LATE, LOST, ORIGIN, TAKEN, MARKS = range(5)
-"""Behind the messages: how many were late, and lost, in the whole run; the number of the state before in its
-level; how many actions led from there to here. Those follow."""
+LATE, LOST, ORIGIN, TAKEN, HISTORY_HEADER = range(5)
+"""History header: messages delayed and lost in the whole run, the parent's index in its level, and the number
+of actions since the parent. Their ids follow the header."""
 
-WHAT, ONE_OF, OTHER, ABOUT = range(4)
-"""What a piece of news is about, with the numbers of one or two values; then `MARKS`, actions and locals."""
+CHECK_KIND, FIRST_ID, SECOND_ID, CHECK_HEADER = range(4)
+"""Header of a queued check: its kind and up to two ids. The history and the local states follow."""
 
-A_STEP, A_MESSAGE, A_PAIR, AN_ALL = range(4)
+CHECK_STEP, CHECK_MESSAGE, CHECK_PAIR, CHECK_GLOBAL = range(4)
 
-END, KEPT, CHOICES = range(3)
-"""In `Exchange.at`: where the messages in `here` end, how many are late, how many choices there were."""
+END, DELAYED, CHOICES = range(3)
+"""Indices into `MacroStep.counts`: end of the messages in `row`, delayed messages, choices made."""
 
 
-class Exchange(NamedTuple):
-    """A step while it lasts. `here` is a row, with the late messages first, then those on their way."""
+class MacroStep(NamedTuple):
+    """Scratch space for a macro step. In `row`, delayed messages precede those still to be delivered."""
 
-    here: Any
+    row: Any
     current: Any
     sends: Any
     used: Any
     result: Any
-    alike: Any
+    classes: Any
     reached: Any
-    marks: Any
-    at: Any
+    history: Any
+    counts: Any
     choices: Any
     options: Any
 
 
-@part
-def _tell(x, news, what, one, other, key):
-    """Write down what is met for the first time."""
-    key = mixed(key + np.uint64(what + 1) * GOLDEN) | ONE
-    if remember(news, key):
-        row = news.rows[news.state[1] - 1]
-        row[WHAT], row[ONE_OF], row[OTHER] = what, one, other
-        for i in range(len(x.marks)):
-            row[ABOUT + i] = x.marks[i]
-        for j in range(len(x.current)):
-            row[ABOUT + len(x.marks) + j] = x.current[j]
+@inline
+def _queue_check(step, checks, kind, first, second, key):
+    """Queue a property check unless it has been queued before."""
+    key = mix64(key + np.uint64(kind + 1) * GOLDEN) | ONE
+    if add_key(checks, key):
+        row = checks.rows[checks.sizes[1] - 1]
+        row[CHECK_KIND], row[FIRST_ID], row[SECOND_ID] = kind, first, second
+        for i in range(len(step.history)):
+            row[CHECK_HEADER + i] = step.history[i]
+        for j in range(len(step.current)):
+            row[CHECK_HEADER + len(step.history) + j] = step.current[j]
 
 
-@part
-def _tell_step(p, x, news, aid, sent):
-    """Write down what the properties over steps, single processes and messages have not seen yet."""
-    for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
-        old, new = x.here[0, p.parts[i, 0]], x.current[p.parts[i, 0]]
+@inline
+def _queue_step_checks(p, step, checks, action_id, sent):
+    """Queue checks for the local state changes and the sent messages of an action."""
+    for i in range(p.actions[action_id, FIRST], p.actions[action_id, LAST]):
+        old, new = step.row[0, p.parts[i, 0]], step.current[p.parts[i, 0]]
         if old != new:
-            _tell(x, news, A_STEP, old, new, key_of(old, new))
+            _queue_check(step, checks, CHECK_STEP, old, new, pack_key(old, new))
     for i in range(sent):
-        _tell(x, news, A_MESSAGE, x.sends[i], 0, np.uint64(x.sends[i]))
+        _queue_check(step, checks, CHECK_MESSAGE, step.sends[i], 0, np.uint64(step.sends[i]))
 
 
-@part
-def tell_state(p, x, news, before):
-    """Write down what the properties over several processes have not seen yet."""
+@inline
+def queue_state_checks(p, step, checks, before):
+    """Queue checks of the pairwise and global properties."""
     for j in range(p.processes):
-        a = p.faces[x.current[j]]
-        if x.current[j] == before[j] or a < 0:
+        a = p.projections[step.current[j]]
+        if step.current[j] == before[j] or a < 0:
             continue
         for k in range(p.processes):
-            b = p.faces[x.current[k]]
+            b = p.projections[step.current[k]]
             if k != j and b >= 0:
-                _tell(x, news, A_PAIR, a, b, key_of(a, b))
-                _tell(x, news, A_PAIR, b, a, key_of(b, a))
+                _queue_check(step, checks, CHECK_PAIR, a, b, pack_key(a, b))
+                _queue_check(step, checks, CHECK_PAIR, b, a, pack_key(b, a))
     for view in range(p.views.shape[1]):
         key = np.uint64(view) * GOLDEN
         for j in range(p.processes):
-            key += p.views[x.current[j], view]
-        _tell(x, news, AN_ALL, view, 0, key)
+            key += p.views[step.current[j], view]
+        _queue_check(step, checks, CHECK_GLOBAL, view, 0, key)
 
 
-@part
-def _remove(x, place):
-    """Take a message out of `here`."""
-    for i in range(place, x.at[END] - 1):
-        x.here[0, i] = x.here[0, i + 1]
-    x.at[END] -= 1
-    x.here[0, x.at[END]] = NO_MESSAGE
+@inline
+def _remove(step, index):
+    """Remove a message from the current row."""
+    for i in range(index, step.counts[END] - 1):
+        step.row[0, i] = step.row[0, i + 1]
+    step.counts[END] -= 1
+    step.row[0, step.counts[END]] = NO_MESSAGE
 
 
-@part
-def _take(p, x, aid, place, news):
-    """Take an action, about the message at a place or none: 1, DISABLED (or beyond a bound), or UNKNOWN."""
-    sent = attempt(p, x.here, 0, aid, x.current, x.sends, x.used, x.result)
+@inline
+def _take(p, step, action_id, index, checks):
+    """Apply an action whose message is at `index`, or -1. Return 1, UNKNOWN, or DISABLED (also if pruned)."""
+    sent = try_action(p, step.row, 0, action_id, step.current, step.sends, step.used, step.result)
     if sent < 0:
         return sent
-    removed = p.actions[aid, CONSUMED]
-    beyond = x.result[0] != 0 or x.marks[TAKEN] == MOST_ACTIONS
-    sent, copies = add(x.here, 0, p.processes, x.at[END], removed, p.bag, x.sends, sent)
-    beyond |= copies > p.copies > 0
-    after = x.at[END] - p.processes + sent - (removed >= 0)
-    beyond |= p.capacity >= 0 and after + x.marks[LOST] > p.capacity
-    if beyond or p.processes + after + 1 > x.here.shape[1]:
+    removed = p.actions[action_id, CONSUMED]
+    is_pruned = step.result[0] != 0 or step.history[TAKEN] == MAX_ACTIONS
+    sent, copies = filter_sends(step.row, 0, p.processes, step.counts[END], removed, p.bag, step.sends, sent)
+    is_pruned |= copies > p.copies > 0
+    after = step.counts[END] - p.processes + sent - (removed >= 0)
+    is_pruned |= p.capacity >= 0 and after + step.history[LOST] > p.capacity
+    if is_pruned or p.processes + after + 1 > step.row.shape[1]:
         for j in range(p.processes):
-            x.current[j] = x.here[0, j]
+            step.current[j] = step.row[0, j]
         return DISABLED
-    x.marks[MARKS + x.marks[TAKEN]] = aid
-    x.marks[TAKEN] += 1
-    _tell_step(p, x, news, aid, sent)
+    step.history[HISTORY_HEADER + step.history[TAKEN]] = action_id
+    step.history[TAKEN] += 1
+    _queue_step_checks(p, step, checks, action_id, sent)
     for j in range(p.processes):
-        x.here[0, j] = x.current[j]
+        step.row[0, j] = step.current[j]
     if removed >= 0:
-        _remove(x, place)
+        _remove(step, index)
     for i in range(sent):
-        x.here[0, x.at[END]] = x.sends[i]
-        x.at[END] += 1
+        step.row[0, step.counts[END]] = step.sends[i]
+        step.counts[END] += 1
     return 1
 
 
-@part
-def _arrive(p, x, place, process, news):
-    """Let a message arrive, by the first action about it at its destination that is enabled; as `_take`."""
-    message = x.here[0, place]
+@inline
+def _deliver(p, step, index, process, checks):
+    """Deliver a message with the first enabled action at its destination. Returns like `_take`."""
+    message = step.row[0, index]
     while True:
-        got, aid = DISABLED, -1
+        status, action_id = DISABLED, -1
         for kind in range(p.kinds.shape[0]):
-            aid = p.about[message, p.kinds[kind, 0]] if p.kinds[kind, 0] >= 0 else -1
-            is_there = False
-            for i in range(p.actions[aid, FIRST] if aid >= 0 else 0, p.actions[aid, LAST] if aid >= 0 else 0):
-                is_there |= p.parts[i, 0] == process
-            if is_there:
-                got = _take(p, x, aid, place, news)
-                if got != DISABLED:
+            action_id = p.message_actions[message, p.kinds[kind, 0]] if p.kinds[kind, 0] >= 0 else -1
+            at_destination = False
+            for i in range(
+                p.actions[action_id, FIRST] if action_id >= 0 else 0,
+                p.actions[action_id, LAST] if action_id >= 0 else 0,
+            ):
+                at_destination |= p.parts[i, 0] == process
+            if at_destination:
+                status = _take(p, step, action_id, index, checks)
+                if status != DISABLED:
                     break
-        # What is only looked at stays, and arrives once more.
-        if got < 0 or p.actions[aid, CONSUMED] >= 0:
-            return got
+        # An action that does not consume the message leaves it to be delivered again.
+        if status < 0 or p.actions[action_id, CONSUMED] >= 0:
+            return status
 
 
-@part
-def _choose(x, options):
-    """Return which of the options is taken this time."""
-    if options == 1 or x.at[CHOICES] == len(x.choices):
+@inline
+def _choose(step, options):
+    """Return the current choice among `options` alternatives."""
+    if options == 1 or step.counts[CHOICES] == len(step.choices):
         return 0
-    x.options[x.at[CHOICES]] = options
-    x.at[CHOICES] += 1
-    return x.choices[x.at[CHOICES] - 1]
+    step.options[step.counts[CHOICES]] = options
+    step.counts[CHOICES] += 1
+    return step.choices[step.counts[CHOICES] - 1]
 
 
-@part
-def turn(x, fixed):
-    """Go on to the next choices, the last one first; return whether there are any, but for the fixed ones."""
-    for i in range(x.at[CHOICES] - 1, fixed - 1, -1):
-        x.choices[i] += 1
-        if x.choices[i] < x.options[i]:
+@inline
+def advance_choices(step, fixed):
+    """Advance the choices after the first `fixed` like an odometer. Return False when they are exhausted."""
+    for i in range(step.counts[CHOICES] - 1, fixed - 1, -1):
+        step.choices[i] += 1
+        if step.choices[i] < step.options[i]:
             return True
-        x.choices[i] = 0
+        step.choices[i] = 0
     return False
 
 
-@part
-def exchange(p, x, aid, place, destinations, most_late, prompt, news):
-    """Take an action in `here`, and let arrive what follows; as `_take`."""
-    got = _take(p, x, aid, place, news)
-    if got < 0:
-        return got
-    if place >= 0 and p.actions[aid, CONSUMED] >= 0:
-        x.at[KEPT] -= 1
+@inline
+def run_macro_step(p, step, action_id, index, destinations, max_late, has_urgent, checks):
+    """Apply an action, then deliver, lose or delay each resulting message. Returns like `_take`."""
+    status = _take(p, step, action_id, index, checks)
+    if status < 0:
+        return status
+    if index >= 0 and p.actions[action_id, CONSUMED] >= 0:
+        step.counts[DELAYED] -= 1
     for j in range(p.processes):
-        x.reached[j] = prompt
-    for i in range(p.actions[aid, FIRST], p.actions[aid, LAST]):
-        x.reached[p.parts[i, 0]] = 1
-    while p.processes + x.at[KEPT] < x.at[END]:
-        place = p.processes + x.at[KEPT]
-        process = destinations[x.here[0, place]]
-        can_wait = x.marks[LATE] < most_late and not prompt
-        is_open = x.reached[process] == 0
-        chosen = _choose(x, 1 + is_open + can_wait)
-        if can_wait and chosen == 1 + is_open:
-            x.at[KEPT] += 1
-            x.marks[LATE] += 1
+        step.reached[j] = has_urgent
+    for i in range(p.actions[action_id, FIRST], p.actions[action_id, LAST]):
+        step.reached[p.parts[i, 0]] = 1
+    while p.processes + step.counts[DELAYED] < step.counts[END]:
+        index = p.processes + step.counts[DELAYED]
+        process = destinations[step.row[0, index]]
+        can_delay = step.history[LATE] < max_late and not has_urgent
+        is_undecided = step.reached[process] == 0
+        chosen = _choose(step, 1 + is_undecided + can_delay)
+        if can_delay and chosen == 1 + is_undecided:
+            step.counts[DELAYED] += 1
+            step.history[LATE] += 1
             continue
-        if is_open:
-            x.reached[process] = 1
+        if is_undecided:
+            step.reached[process] = 1
             if chosen == 1:
-                # Nor are those that look like it: how many of them are reached matters, not which.
+                # Disconnect equivalent processes too: only the number of reachable ones matters.
                 for j in range(p.processes):
-                    if x.alike[j] == x.alike[process] and (x.reached[j] == 0 or j == process):
-                        x.reached[j] = -1
-        got = _arrive(p, x, place, process, news) if x.reached[process] == 1 else DISABLED
-        if got == UNKNOWN:
-            return got
-        if got == DISABLED:
-            _remove(x, place)
-            x.marks[LOST] += 1
+                    if step.classes[j] == step.classes[process] and (step.reached[j] == 0 or j == process):
+                        step.reached[j] = -1
+        status = _deliver(p, step, index, process, checks) if step.reached[process] == 1 else DISABLED
+        if status == UNKNOWN:
+            return status
+        if status == DISABLED:
+            _remove(step, index)
+            step.history[LOST] += 1
     return 1

@@ -1,328 +1,347 @@
-"""Expanding rows: every action of each, and the fingerprint of the state it leads to.
+"""Generate successors: try every action in each state, and fingerprint the result.
 
-Most of a search's time is spent here. What counts is the number of instructions: neighbouring rows are so
-alike that the processor foresees the branches.
+Searches spend most of their time here. Adjacent rows are similar enough for branches to predict well, so the
+code minimizes instruction count. `program` describes the data layout.
 """
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel, part, seldom
-from seatrial.checker.search.compiled.kernels.hashing import key_of, remember
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
+from seatrial.checker.search.compiled.kernels.functions import cold_path, inline
+from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
 from seatrial.checker.search.compiled.kernels.processor import flat, lowest_bit, scratch
 from seatrial.checker.search.compiled.kernels.program import (
-    ASKED,
+    ANY_ENABLED,
     BUCKET_SHIFT,
     COLUMN,
     CONSUMED,
     COPIES_BIT,
     DISABLED,
+    EFFECTIVE,
     EXCEEDS,
     FIRST,
     FORM,
     HALF,
     IN_FLIGHT_BIT,
+    INEXACT,
     LAST,
     LOWER_HALF,
-    MORE,
-    MOST_PARTS,
-    MOST_SENDS,
-    MOVES,
-    OFFER,
+    MASK_COLUMNS,
+    MAX_PARTS,
+    MAX_SENDS,
+    MESSAGE_DELTA,
     ONE,
-    PACE,
     PATIENT,
     PLAIN,
+    POSSIBLE,
+    PRIMARY_DELTA,
+    PRIORITY,
     PROCESS,
     PROGRESS,
     REPEATS,
-    SECOND,
+    REQUESTED,
+    SECONDARY_DELTA,
     SENDS,
     SINGLE,
-    SOME,
-    TAKES,
-    TOTAL,
     UNKNOWN,
-    UNSURE,
     UNTAKEN,
     URGENT,
     ZERO,
 )
-from seatrial.checker.search.compiled.kernels.steps import add, attempt, least_print
+from seatrial.checker.search.compiled.kernels.steps import canonical_fingerprint, filter_sends, try_action
 
-LEFT, FOUND, BOUNDS, ORBITS, STUCK, MISSED, TOO_WIDE, FORBIDDEN, COUNTERS = range(9)
-"""How many rows are LEFT, how many steps were FOUND, which BOUNDS were reached, how many states the rows
-stand for with all renamings (ORBITS), which row is STUCK (-1: none), how many steps are FORBIDDEN by a bound.
-Why rows are left: reactions are MISSED, or they need room for as many messages as TOO_WIDE says."""
+# Indices into `WorkItem.counters`.
+LEFT = 0  # rows still to expand
+FOUND = 1  # steps generated
+BOUNDS = 2  # mask of the bounds reached
+ORBITS = 3  # states represented, counting all symmetric ones
+STUCK = 4  # the first deadlocked row, or -1
+MISSED = 5  # reactions missing from the tables
+TOO_WIDE = 6  # message slots required, if the rows are too narrow
+PRUNED = 7  # steps pruned by a bound
+COUNTERS = 8
 
-ANY_MARK = np.uint64(1 << 63)
-"""Every row has it: so it has a mark in common with an outcome that has all."""
+BLOOM_SENTINEL = np.uint64(1 << 63)
+"""Set in every row's Bloom filter, so that even an empty one intersects a full one."""
 
-ENABLED, LACKS = 4, 8
-"""What is known of a row, beside the paces of its enabled actions: one that is no fault was enabled but gave
-no step; the row must be expanded again."""
+ENABLED, RETRY = 4, 8
+"""Row flags, combined with the priorities of the enabled actions. ENABLED: an action other than a fault was
+enabled but produced no step. RETRY: the row must be expanded again."""
 
 
-class Share(NamedTuple):
-    """A worker's share of a batch."""
+class WorkItem(NamedTuple):
+    """One worker's portion of a batch."""
 
-    which: Any
-    """int64: the rows that are left to expand, ascending."""
+    remaining: Any
+    """int64: indices of the rows still to expand, ascending."""
     missing: Any
-    """int64 [room, 2]: local states and events whose reaction is unknown."""
-    forbidden: Any
-    """int64 [room, 2]: rows and the aids that only a bound forbids there; without room, nobody asks."""
+    """int64 [capacity, 2]: (local state, event) pairs whose reaction is unknown."""
+    pruned: Any
+    """int64 [capacity, 2]: (row, action) pairs pruned by a bound. An empty array turns recording off."""
     counters: Any
 
 
 @kernel
-def expand(p, rows, share, begin, end, steps, watched):
-    """Take every action of the rows `share.which[begin:end]`; append those within the bounds to the `steps`.
+def expand(p, rows, work, begin, end, steps, watched):
+    """Expand the rows in ``work.remaining[begin:end]``, appending the steps within bounds to `steps`.
 
-    Returns how far it came: not to the end if the steps need more room. Actions that are known to change
-    nothing are left out, unless what is forbidden is asked for. A row that lacks something gives no step, and
-    is LEFT. The set `watched` gets what a process does in several parts of one action.
+    Returns the index reached, which is less than `end` if `steps` is full. Known self-loops are skipped
+    unless pruned steps are being recorded. A row that needs a missing reaction or a larger buffer produces no
+    steps and stays in `work.remaining`. `watched` collects the net changes of processes that react more than
+    once in an action, for step properties.
     """
-    which, counters = share.which, share.counters
-    room, base = rows.shape[1] - p.processes, scratch(p.local_numbers.shape[1], np.uint64)
-    messages, most = scratch(room, np.int64), 64 * p.offers.shape[1] // OFFER + room * p.about.shape[1]
-    capacity = p.capacity if room > p.capacity >= 0 else room
-    for place in range(begin, end):
-        r, found, forbidden = which[place], counters[FOUND], counters[FORBIDDEN]
-        if max(found, forbidden) + most > len(steps.prints):
-            return place
-        in_flight, distinct, marks = _read(p, rows[r], base, messages)
-        stands_for = _renamed(p, rows[r], in_flight, base) if len(base) > 2 else 1
-        here = rows, r, in_flight, capacity - in_flight, marks, base, base[0], base[1]
-        behind, known = _take_all(p, here, messages, distinct, found, share, steps, watched)
-        if known & LACKS:
-            counters[FORBIDDEN] = forbidden
-            which[counters[LEFT]] = r
+    remaining, counters = work.remaining, work.counters
+    message_slots, base = rows.shape[1] - p.processes, scratch(p.local_hashes.shape[1], np.uint64)
+    messages, max_steps = (
+        scratch(message_slots, np.int64),
+        64 * p.action_masks.shape[1] // MASK_COLUMNS + message_slots * p.message_actions.shape[1],
+    )
+    capacity = p.capacity if message_slots > p.capacity >= 0 else message_slots
+    for index in range(begin, end):
+        r, found, pruned = remaining[index], counters[FOUND], counters[PRUNED]
+        if max(found, pruned) + max_steps > len(steps.fingerprints):
+            return index
+        in_flight, distinct, bloom = _hash_row(p, rows[r], base, messages)
+        orbit_size = _hash_renamings(p, rows[r], in_flight, base) if len(base) > 2 else 1
+        source = rows, r, in_flight, capacity - in_flight, bloom, base, base[0], base[1]
+        steps_end, flags = _take_all(p, source, messages, distinct, found, work, steps, watched)
+        if flags & RETRY:
+            counters[PRUNED] = pruned
+            remaining[counters[LEFT]] = r
             counters[LEFT] += 1
             continue
-        counters[FOUND] = behind
-        counters[ORBITS] += stands_for
-        if not known & ENABLED and (counters[STUCK] < 0 or r < counters[STUCK]):
-            while found < behind and not p.actions[steps.aids[found], PROGRESS]:
+        counters[FOUND] = steps_end
+        counters[ORBITS] += orbit_size
+        if not flags & ENABLED and (counters[STUCK] < 0 or r < counters[STUCK]):
+            while found < steps_end and not p.actions[steps.action_ids[found], PROGRESS]:
                 found += 1
-            if found == behind:
+            if found == steps_end:
                 counters[STUCK] = r
     return end
 
 
-@part
-def _read(p, row, base, messages):
-    """Write a row's sums, and where in `about` the actions of each of its distinct messages begin.
+@inline
+def _hash_row(p, row, base, messages):
+    """Write a row's hashes to `base`, and each distinct message's action offset to `messages`.
 
-    Returns how many messages it has, how many of them differ, and their marks.
+    Returns the message count, the distinct message count and the Bloom filter of the messages.
     """
-    first, second, marks = ZERO, ZERO, ANY_MARK
+    primary, secondary, bloom = ZERO, ZERO, BLOOM_SENTINEL
     for j in range(p.processes):
-        numbers = p.local_numbers[row[j]]
-        first += numbers[0]
-        second += numbers[1]
-    end, distinct, before = p.processes, 0, -1
+        hashes = p.local_hashes[row[j]]
+        primary += hashes[0]
+        secondary += hashes[1]
+    end, distinct, previous = p.processes, 0, -1
     while end < len(row) and row[end] >= 0:
         message = row[end]
-        numbers = p.message_numbers[message]
-        first += numbers[0]
-        second += numbers[1]
-        marks |= numbers[1]
-        messages[distinct] = message * p.about.shape[1]
-        distinct += message != before
-        before = message
+        hashes = p.message_hashes[message]
+        primary += hashes[0]
+        secondary += hashes[1]
+        bloom |= hashes[1]
+        messages[distinct] = message * p.message_actions.shape[1]
+        distinct += message != previous
+        previous = message
         end += 1
-    base[0], base[1] = first, second
-    return end - p.processes, distinct, marks >> HALF << HALF
+    base[0], base[1] = primary, secondary
+    return end - p.processes, distinct, bloom >> HALF << HALF
 
 
-@seldom
-def _renamed(p, row, in_flight, base):
-    """Write both sums of a row for each renaming; return of how many states it is a renaming."""
-    # The renamings that leave this state as it is are a group: the others come in its cosets.
+@cold_path
+def _hash_renamings(p, row, in_flight, base):
+    """Write a row's hashes under every renaming to `base`, and return the size of its orbit."""
+    # Orbit-stabilizer theorem: divide by the number of renamings that fix the state.
     fixed = 0
     for k in range(len(base)):
-        total = ZERO
+        primary = ZERO
         for j in range(p.processes + in_flight):
-            total += p.local_numbers[row[j], k] if j < p.processes else p.message_numbers[row[j], k]
-        base[k] = total
-        fixed += k & 1 == 0 and total == base[0]
+            primary += p.local_hashes[row[j], k] if j < p.processes else p.message_hashes[row[j], k]
+        base[k] = primary
+        fixed += k & 1 == 0 and primary == base[0]
     return len(base) // 2 // fixed
 
 
-@part
-def _offer(p, row, in_flight, word, share):
-    """Return a bit for each static action of a word that must be looked at; and ENABLED if another one is."""
-    wants_all, bounds = len(share.forbidden) > 0, share.counters[BOUNDS]
-    wanted, bits, sending, exceeded = TAKES if wants_all else MOVES, ZERO, ZERO, 0
+@inline
+def _candidate_mask(p, row, in_flight, word, work):
+    """Return a mask of the static actions to try in a word, and ENABLED if a skipped one is enabled."""
+    records_pruned, bounds = len(work.pruned) > 0, work.counters[BOUNDS]
+    wanted, bits, sending, exceeded = POSSIBLE if records_pruned else EFFECTIVE, ZERO, ZERO, 0
     for j in range(p.processes):
-        offers = p.offers[row[j]]
-        bits |= offers[word + wanted]
-        sending |= offers[word + SENDS]
-        exceeded |= np.int64(offers[word + EXCEEDS])
-    share.counters[BOUNDS] = bounds | exceeded & ~SOME
+        action_masks = p.action_masks[row[j]]
+        bits |= action_masks[word + wanted]
+        sending |= action_masks[word + SENDS]
+        exceeded |= np.int64(action_masks[word + EXCEEDS])
+    work.counters[BOUNDS] = bounds | exceeded & ~ANY_ENABLED
     if p.network_bounds & ~bounds:
-        bits |= sending  # what exceeds another bound may show that one of the network is reached
-    elif in_flight == p.capacity and p.bag and not wants_all:
-        exceeded |= SOME if sending else 0
-        bits &= ~sending  # it exceeds a bound, and could show no new one
-    return bits, ENABLED if exceeded & SOME else 0
+        bits |= sending  # a step pruned by another bound may be the first to reach a network bound
+    elif in_flight == p.capacity and p.bag and not records_pruned:
+        exceeded |= ANY_ENABLED if sending else 0
+        bits &= ~sending  # the network is full, and its bounds are already recorded as reached
+    return bits, ENABLED if exceeded & ANY_ENABLED else 0
 
 
-@part
-def _take_all(p, here, messages, distinct, found, share, steps, watched):
-    """Write a row's steps from the place `found` on; return the next place, and what is known of the row.
+@inline
+def _take_all(p, source, messages, distinct, found, work, steps, watched):
+    """Write a row's steps starting at index `found`. Return the next free index and the row flags.
 
-    `here` has the rows, which one it is, its messages' number, for how many more there is room, their marks,
-    its sums for all renamings, and both for the first.
+    `source` is (rows, row index, message count, free message slots, Bloom filter, hashes under all renamings,
+    primary hash, secondary hash).
     """
-    rows, r, in_flight = here[0], here[1], here[2]
-    segments, abouts, known, key = p.segments, flat(p.about), 0, r << 16
-    for number in range(len(segments)):
-        segment = segments[number]
+    rows, r, in_flight = source[0], source[1], source[2]
+    segments, message_actions, flags, key = p.segments, flat(p.message_actions), 0, r << 16
+    for index in range(len(segments)):
+        segment = segments[index]
         first, last = segment[1], segment[2]
         if segment[0] >= 0:
-            bits, others = _offer(p, rows[r], in_flight, segment[0], share)
+            bits, others = _candidate_mask(p, rows[r], in_flight, segment[0], work)
             bits = bits << np.uint64(-last & 63) >> np.uint64((first - last) & 63)
-            known |= others
+            flags |= others
             while bits:
                 i = lowest_bit(bits)
-                found, known = _take(p, here, first + i, key + i, found, known, share, steps, watched)
+                found, flags = _take(p, source, first + i, key + i, found, flags, work, steps, watched)
                 bits &= bits - ONE
             key += last - first
             continue
         i = 0
         while distinct and first < last:  # one loop for kinds and messages: most rows have few
-            aid = abouts[messages[i] + first]
-            if aid >= 0:
-                found, known = _take(p, here, aid, key, found, known, share, steps, watched)
+            action_id = message_actions[messages[i] + first]
+            if action_id >= 0:
+                found, flags = _take(p, source, action_id, key, found, flags, work, steps, watched)
                 key += 1
             i += 1
             if i == distinct:
                 first, i = first + 1, 0
-    return found, known
+    return found, flags
 
 
-@part
-def _take(p, here, aid, key, found, known, share, steps, watched):
-    """Write the step that an action is at the place `found`, if it is one; return what `_take_all` does.
+@inline
+def _take(p, source, action_id, key, found, flags, work, steps, watched):
+    """Write an action's step at index `found` if it has one. Return the next free index and the flags.
 
-    Most are of one part, and stay within the bounds: nothing else is looked at for these.
+    This is the fast path, for a single-part action that stays within bounds.
     """
-    rows, r, _, spare, marks, _base, first, other = here
-    action, row = p.actions[aid], rows[r]
+    rows, r, _, spare, bloom, _base, row_primary, row_secondary = source
+    action, row = p.actions[action_id], rows[r]
     if action[FORM] == SINGLE:
         outcome = p.dense[row[action[PROCESS]], action[COLUMN]]
         if outcome >= 0:
-            weights = p.weights[outcome]
-            if np.int64(weights[2]) + action[MORE] <= spare and not weights[1] & marks | weights[3]:
-                total, second = np.uint64(action[TOTAL]) + weights[0], np.uint64(action[SECOND]) + weights[1]
-                _write(steps, found, aid, key, first + total, other + second)
-                return found + 1, known
+            deltas = p.deltas[outcome]
+            if np.int64(deltas[2]) + action[MESSAGE_DELTA] <= spare and not deltas[1] & bloom | deltas[3]:
+                primary, secondary = (
+                    np.uint64(action[PRIMARY_DELTA]) + deltas[0],
+                    np.uint64(action[SECONDARY_DELTA]) + deltas[1],
+                )
+                _write(steps, found, action_id, key, row_primary + primary, row_secondary + secondary)
+                return found + 1, flags
         elif outcome == DISABLED:
-            return found, known
-    return _take_any(p, here, aid, key, found, known, share, steps, watched)
+            return found, flags
+    return _take_any(p, source, action_id, key, found, flags, work, steps, watched)
 
 
-@part
-def _take_any(p, here, aid, key, found, known, share, steps, watched):
-    """Do what `_take` does, for an action of any form."""
-    rows, r, in_flight, spare, marks, base, first, other = here
-    action, row = p.actions[aid], rows[r]
-    if known & URGENT and action[PACE] == PATIENT:
-        return found, known
-    outcome, total, second, more, mask = _quickly(p, row, action, marks)
+@inline
+def _take_any(p, source, action_id, key, found, flags, work, steps, watched):
+    """Like `_take`, for an action of any form."""
+    rows, r, in_flight, spare, bloom, base, row_primary, row_secondary = source
+    action, row = p.actions[action_id], rows[r]
+    if flags & URGENT and action[PRIORITY] == PATIENT:
+        return found, flags
+    outcome, primary, secondary, added, mask = _sum_deltas(p, row, action, bloom)
     if outcome == DISABLED:
-        return found, known
-    total, second = total + first, second + other
-    if mask or more > spare:
-        after = more + in_flight
-        is_sure = after < UNSURE
-        mask |= IN_FLIGHT_BIT * (is_sure and after % UNTAKEN > p.capacity >= 0)
-        # What is beyond a bound needs no closer look, unless it may show a new one.
-        may_show = mask if is_sure else mask | p.network_bounds
-        if mask and not may_show & ~share.counters[BOUNDS] and not len(share.forbidden):
-            return found, known | ENABLED * action[PROGRESS] | action[PACE]
-        outcome, total, second = _closely(p, rows, r, aid, in_flight, base, share, watched)
+        return found, flags
+    primary, secondary = primary + row_primary, secondary + row_secondary
+    if mask or added > spare:
+        after = added + in_flight
+        is_exact = after < INEXACT
+        mask |= IN_FLIGHT_BIT * (is_exact and after % UNTAKEN > p.capacity >= 0)
+        # A pruned step needs the slow path only if it may reach a bound for the first time.
+        possible_bounds = mask if is_exact else mask | p.network_bounds
+        if mask and not possible_bounds & ~work.counters[BOUNDS] and not len(work.pruned):
+            return found, flags | ENABLED * action[PROGRESS] | action[PRIORITY]
+        outcome, primary, secondary = _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched)
         if outcome == ENABLED:
-            return found, known | ENABLED * action[PROGRESS] | action[PACE]
+            return found, flags | ENABLED * action[PROGRESS] | action[PRIORITY]
         if outcome:
-            # What is unknown may hurry, too: then no property may see what waits.
-            return found, known | (0 if outcome == DISABLED else outcome | action[PACE])
-    _write(steps, found, aid, key, total, second)
-    return found + 1, known | action[PACE]
+            # An unknown urgent action may be enabled, so properties must not see patient actions yet.
+            return found, flags | (0 if outcome == DISABLED else outcome | action[PRIORITY])
+    _write(steps, found, action_id, key, primary, secondary)
+    return found + 1, flags | action[PRIORITY]
 
 
-@part
-def _write(steps, at, aid, key, total, second):
-    steps.keys[at], steps.aids[at] = key, aid
-    steps.prints[at], steps.buckets[at] = total or ONE, (second & LOWER_HALF) >> BUCKET_SHIFT
+@inline
+def _write(steps, index, action_id, key, primary, secondary):
+    steps.keys[index], steps.action_ids[index] = key, action_id
+    steps.fingerprints[index], steps.buckets[index] = primary or ONE, (secondary & LOWER_HALF) >> BUCKET_SHIFT
 
 
-@part
-def _quickly(p, row, action, marks):
-    """Add up the weights of an action and of its parts' outcomes; return the last outcome, and these sums."""
-    total, second, more, mask = np.uint64(action[TOTAL]), np.uint64(action[SECOND]), action[MORE], 0
+@inline
+def _sum_deltas(p, row, action, bloom):
+    """Return an action's last outcome, its total hash and message count deltas, and its exceeded bounds."""
+    primary, secondary, added, mask = (
+        np.uint64(action[PRIMARY_DELTA]),
+        np.uint64(action[SECONDARY_DELTA]),
+        action[MESSAGE_DELTA],
+        0,
+    )
     outcome = p.dense[row[action[PROCESS]], action[COLUMN]] if action[FORM] <= PLAIN else UNKNOWN
-    at = action[FIRST]
+    index = action[FIRST]
     while outcome >= 0:
-        weights = p.weights[outcome]
-        total += weights[0]
-        second += weights[1]
-        more += np.int64(weights[2])
-        mask |= np.int64(weights[3])
-        if (marks & weights[1]) >> HALF:  # perhaps a message is there already
-            more += UNSURE
-        at += 1
-        if at == action[LAST]:
-            return outcome, total, second, more, mask
-        marks |= weights[1]
-        outcome = p.dense[row[p.parts[at, 0]], p.parts[at, 2]]
-    return outcome, ZERO, ZERO, UNSURE, 0
+        deltas = p.deltas[outcome]
+        primary += deltas[0]
+        secondary += deltas[1]
+        added += np.int64(deltas[2])
+        mask |= np.int64(deltas[3])
+        if (bloom & deltas[1]) >> HALF:  # a sent message may already be in flight
+            added += INEXACT
+        index += 1
+        if index == action[LAST]:
+            return outcome, primary, secondary, added, mask
+        bloom |= deltas[1]
+        outcome = p.dense[row[p.parts[index, 0]], p.parts[index, 2]]
+    return outcome, ZERO, ZERO, INEXACT, 0
 
 
-@seldom
-def _closely(p, rows, r, aid, in_flight, base, share, watched):
-    """Take any action of a row, part by part; note what is missing, or what the properties are to see of it.
+@cold_path
+def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
+    """Apply an action part by part, recording missing reactions and changes for the step properties.
 
-    Returns 0 and both sums of the state that it leads to; or that it is DISABLED, ENABLED but beyond a bound,
-    or LACKS something.
+    Returns a status and the successor's two hashes. The status is 0 on success, DISABLED, ENABLED if a bound
+    prunes the step, or RETRY.
     """
-    sends, used, result = scratch(MOST_SENDS, np.int32), scratch(MOST_PARTS, np.int32), scratch(3, np.int64)
-    current, counters, action = scratch(p.processes, np.int32), share.counters, p.actions[aid]
+    sends, used, result = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32), scratch(3, np.int64)
+    current, counters, action = scratch(p.processes, np.int32), work.counters, p.actions[action_id]
     for j in range(p.processes):
         current[j] = rows[r, j]
-    count = attempt(p, rows, r, aid, current, sends, used, result)
+    count = try_action(p, rows, r, action_id, current, sends, used, result)
     mask, local, event = result[0], result[1], result[2]
-    if count == UNKNOWN and counters[MISSED] < len(share.missing):  # else the row misses it again
-        share.missing[counters[MISSED], 0], share.missing[counters[MISSED], 1] = local, event
+    if count == UNKNOWN and counters[MISSED] < len(work.missing):  # otherwise the retry reports it
+        work.missing[counters[MISSED], 0], work.missing[counters[MISSED], 1] = local, event
         counters[MISSED] += 1
         if p.slots[event] >= 0:
-            p.dense[local, p.slots[event]] = ASKED
-    if count < 0 or watched.state[1] + MOST_PARTS > len(watched.pending):
-        return DISABLED if count == DISABLED else LACKS, ZERO, ZERO
+            p.dense[local, p.slots[event]] = REQUESTED
+    if count < 0 or watched.sizes[1] + MAX_PARTS > len(watched.pending):
+        return DISABLED if count == DISABLED else RETRY, ZERO, ZERO
     removed = action[CONSUMED]
-    count, copies = add(rows, r, p.processes, p.processes + in_flight, removed, p.bag, sends, count)
+    count, copies = filter_sends(rows, r, p.processes, p.processes + in_flight, removed, p.bag, sends, count)
     after = in_flight + count - (removed >= 0)
     mask |= (copies > p.copies > 0) * COPIES_BIT | (after > p.capacity >= 0) * IN_FLIGHT_BIT
     if mask:
         counters[BOUNDS] |= mask
-        if len(share.forbidden):
-            share.forbidden[counters[FORBIDDEN], 0], share.forbidden[counters[FORBIDDEN], 1] = r, aid
-            counters[FORBIDDEN] += 1
+        if len(work.pruned):
+            work.pruned[counters[PRUNED], 0], work.pruned[counters[PRUNED], 1] = r, action_id
+            counters[PRUNED] += 1
         return ENABLED, ZERO, ZERO
     if after > rows.shape[1] - p.processes:
         counters[TOO_WIDE] = max(counters[TOO_WIDE], after)
-        return LACKS, ZERO, ZERO
+        return RETRY, ZERO, ZERO
     for i in range(action[LAST] - action[FIRST]):
-        if action[FORM] == REPEATS:  # what a process does in several parts is no single reaction
+        if action[FORM] == REPEATS:  # no single outcome describes the process's net change
             process = p.parts[action[FIRST] + i, 0]
             old, new = rows[r, process], current[process]
             if old != new and p.steps_watched[old]:
-                remember(watched, key_of(old, new))
+                add_key(watched, pack_key(old, new))
         elif not p.taken[used[i]]:
-            p.taken[used[i]] = 1  # another worker may write at the same time, but it writes the same
-            p.weights[used[i], 2] &= ~np.uint64(UNTAKEN)
-    total, second = least_print(p, rows[r], current, removed, sends, count, base)
-    return 0, total, second
+            p.taken[used[i]] = 1  # a benign race: all workers write the same value
+            p.deltas[used[i], 2] &= ~np.uint64(UNTAKEN)
+    primary, secondary = canonical_fingerprint(p, rows[r], current, removed, sends, count, base)
+    return 0, primary, secondary

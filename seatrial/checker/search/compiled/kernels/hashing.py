@@ -1,10 +1,11 @@
-"""Hash tables of 64-bit keys in open addressing, 0 for a free place; and the visited set, which is one."""
+"""Open-addressing hash tables of 64-bit keys, including the visited set. Zero marks an empty slot."""
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
+from seatrial.checker.search.compiled.kernels.functions import inline
 from seatrial.checker.search.compiled.kernels.processor import (
     LINE,
     equal_in_line,
@@ -15,141 +16,141 @@ from seatrial.checker.search.compiled.kernels.processor import (
 from seatrial.checker.search.compiled.kernels.program import GOLDEN, HALF, LOWER_HALF, ONE, ZERO
 
 AHEAD = 24
-"""So many fingerprints ahead, the memory of the visited set is asked for."""
+"""Prefetch distance, in fingerprints."""
 
-AT_ONCE = 2048
-"""So many fingerprints are looked up at once."""
+BATCH_SIZE = 2048
+"""Fingerprints per lookup batch."""
 
 
-class Keys(NamedTuple):
-    """A `KeySet` as a kernel takes it; `state` has how many keys there are, and how many are `pending`."""
+class KeySetArrays(NamedTuple):
+    """The arrays of a `KeySet`. `sizes` holds the total number of keys and the number in `pending`."""
 
     table: Any
     pending: Any
     rows: Any
-    state: Any
+    sizes: Any
 
 
-@part
-def key_of(one, other):
-    """Return the key for two numbers of 32 bits."""
-    return np.uint64((one << 32 | other) + 1)
+@inline
+def pack_key(high, low):
+    """Pack two 32-bit integers into a nonzero key."""
+    return np.uint64((high << 32 | low) + 1)
 
 
 @kernel
-def place_of(table, key):
-    """Return the place of a key in a table, or the free place where it belongs."""
+def find_slot(table, key):
+    """Return the slot that holds a key, or the empty slot where it belongs."""
     mask = np.uint64(table.shape[0] - 1)
-    place = ((key * GOLDEN) >> HALF) & mask
-    while table[place] != ZERO and table[place] != key:
-        place = (place + ONE) & mask
-    return place
+    slot = ((key * GOLDEN) >> HALF) & mask
+    while table[slot] != ZERO and table[slot] != key:
+        slot = (slot + ONE) & mask
+    return slot
 
 
 @kernel
 def put_in_map(keys, values, new_keys, new_values):
-    """Put keys into a map that is large enough."""
+    """Insert entries into a map, which must have enough capacity."""
     for i in range(len(new_keys)):
-        place = place_of(keys, new_keys[i])
-        keys[place], values[place] = new_keys[i], new_values[i]
+        slot = find_slot(keys, new_keys[i])
+        keys[slot], values[slot] = new_keys[i], new_values[i]
 
 
 @kernel
 def put_keys(table, keys):
-    """Put keys into a set that is large enough."""
+    """Insert keys into a set, which must have enough capacity."""
     for i in range(len(keys)):
-        table[place_of(table, keys[i])] = keys[i]
+        table[find_slot(table, keys[i])] = keys[i]
 
 
-@part
-def remember(keys, key):
-    """Put a key into a set that has room; return whether it is new, and so one of the pending."""
-    place = place_of(keys.table, key)
-    if keys.table[place]:
+@inline
+def add_key(keys, key):
+    """Add a key to a set with spare capacity. If it is new, append it to `pending` and return True."""
+    slot = find_slot(keys.table, key)
+    if keys.table[slot]:
         return False
-    keys.table[place] = keys.pending[keys.state[1]] = key
-    keys.state[0] += 1
-    keys.state[1] += 1
+    keys.table[slot] = keys.pending[keys.sizes[1]] = key
+    keys.sizes[0] += 1
+    keys.sizes[1] += 1
     return True
 
 
-@part
-def place_in(bucket, key):
-    """Return where in a bucket the line begins that a fingerprint belongs in."""
+@inline
+def home_slot(bucket, key):
+    """Return the first slot of the cache line at which probing for a fingerprint starts."""
     return np.int64((key & LOWER_HALF) * np.uint64(len(bucket)) >> HALF) & -LINE
 
 
-@part
+@inline
 def look_up(bucket, key):
-    """Return the place of a fingerprint in its bucket, or the free place where it belongs; -1: it is full.
+    """Return the slot of a fingerprint, the empty slot where it belongs, or -1 if the bucket is full.
 
-    A whole line is compared at once: how far to go in it is a branch that the processor cannot foresee.
+    Comparing a whole cache line at once avoids an unpredictable branch per slot.
     """
-    home = place = place_in(bucket, key)
+    home = slot = home_slot(bucket, key)
     while True:
-        bits = equal_in_line(bucket, place, key) | equal_in_line(bucket, place, ZERO)
+        bits = equal_in_line(bucket, slot, key) | equal_in_line(bucket, slot, ZERO)
         if bits:
-            return place + lowest_bit(bits)
-        place = place + LINE if place + LINE < len(bucket) else 0
-        if place == home:
+            return slot + lowest_bit(bits)
+        slot = slot + LINE if slot + LINE < len(bucket) else 0
+        if slot == home:
             return -1
 
 
 @kernel
-def admit(table, first, last, prints, buckets, fresh):
-    """Put fingerprints into their buckets, if these are from `first` to `last`; mark in `fresh` what is new.
+def insert_visited(table, first, last, fingerprints, buckets, fresh):
+    """Insert the fingerprints whose bucket is in ``range(first, last)``, and flag new ones in `fresh`.
 
-    That is the first appearance of a state that was not visited. Returns whether there was room: if not, a
-    bucket is full, and all can be done again with a larger table.
+    Only the first occurrence is flagged. Returns False if a bucket is full, in which case the call can be
+    repeated with a larger table.
     """
-    mine, has_room = scratch(AT_ONCE, np.int64), True
-    for begin in range(0, len(prints), AT_ONCE):
+    selected, has_room = scratch(BATCH_SIZE, np.int64), True
+    for begin in range(0, len(fingerprints), BATCH_SIZE):
         count, new = 0, 0
-        for i in range(begin, min(begin + AT_ONCE, len(prints))):
-            mine[count] = i
+        for i in range(begin, min(begin + BATCH_SIZE, len(fingerprints))):
+            selected[count] = i
             count += (first <= buckets[i]) & (buckets[i] < last)
         for k in range(-AHEAD, count):
             if k + AHEAD < count:
-                ask_for(table[buckets[mine[k + AHEAD]]], prints[mine[k + AHEAD]])
+                prefetch_slot(table[buckets[selected[k + AHEAD]]], fingerprints[selected[k + AHEAD]])
             if k < 0:
                 continue
-            i = mine[k]
-            bucket, key = table[buckets[i]], prints[i]
-            place = look_up(bucket, key)
-            if place < 0:
+            i = selected[k]
+            bucket, key = table[buckets[i]], fingerprints[i]
+            slot = look_up(bucket, key)
+            if slot < 0:
                 has_room = False
                 break
-            mine[new] = i
-            new += bucket[place] != key
-            bucket[place] = key
-        for k in range(new):  # together, as other threads write to the same lines
-            fresh[mine[k]] = 1
+            selected[new] = i
+            new += bucket[slot] != key
+            bucket[slot] = key
+        for k in range(new):  # batched, because other threads write to the same cache lines
+            fresh[selected[k]] = 1
         if not has_room:
             break
     return has_room
 
 
-@part
-def ask_for(bucket, key):
-    """Ask for the memory where a fingerprint will soon be looked up."""
-    prefetch(bucket, place_in(bucket, key))
+@inline
+def prefetch_slot(bucket, key):
+    """Prefetch the cache line for an upcoming lookup."""
+    prefetch(bucket, home_slot(bucket, key))
 
 
 @kernel
 def rehash(old, new, first, last):
-    """Move the fingerprints of some buckets into a table with more places in each."""
-    for number in range(first, last):
-        source, bucket = old[number], new[number]
+    """Copy the buckets in ``range(first, last)`` into a larger table."""
+    for index in range(first, last):
+        source, bucket = old[index], new[index]
         for i in range(0, len(bucket), LINE):
-            bucket[i] = ZERO  # a page that is read before it is written is given twice
-        # Across the lines: to compare one just after it was written to, the processor would have to wait.
-        for within in range(LINE):
-            for i in range(within, len(source), LINE):
-                bucket[look_up(bucket, source[i])] = source[i]  # a 0 finds a free place, and leaves it so
+            bucket[i] = ZERO  # reading a fresh page before writing it would cause two page faults
+        # Stride across cache lines: a vector load just after a store to the same line stalls.
+        for offset in range(LINE):
+            for i in range(offset, len(source), LINE):
+                bucket[look_up(bucket, source[i])] = source[i]  # copying 0 to an empty slot is harmless
 
 
 @kernel
-def values_of(keys, values, wanted, count, into):
-    """Write the values of the first `count` of the wanted keys; each must be in the map."""
+def get_values(keys, values, wanted, count, into):
+    """Look up the first `count` keys of `wanted`, all of which must be in the map."""
     for i in range(count):
-        into[i] = values[place_of(keys, wanted[i])]
+        into[i] = values[find_slot(keys, wanted[i])]

@@ -11,13 +11,13 @@ from typing import Any
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import normalize, rebind
+from seatrial.checker.search.compiled.kernels.functions import normalize, rebind
 from seatrial.checker.search.compiled.kernels.kept import Entry
 
 
 def load(function: Callable[..., Any], _kinds: tuple[str, ...], _arguments: tuple[Any, ...]) -> Entry:
     """Return a kernel that runs without being compiled."""
-    interpreted = _part(function)
+    interpreted = _adapt(function)
 
     def run(arguments: tuple[Any, ...], _words: list[Any]) -> int:
         with np.errstate(over="ignore"):
@@ -63,15 +63,15 @@ def _empty(length: int, kind: Any) -> _Array:
 
 
 _NUMPY = SimpleNamespace(uint64=_uint64, int64=_int64, int32=np.int32, float64=float, empty=_empty)
-"""What `np` means in an interpreted kernel: its casts wrap around, as in C."""
+"""The replacement for `np` in interpreted kernels. Its casts wrap around, as in C."""
 
 
 def _translate(value: Any) -> Any:
     if value is np:
         return _NUMPY
-    return _part(value) if isinstance(value, FunctionType) else value
+    return _adapt(value) if isinstance(value, FunctionType) else value
 
 
 @cache
-def _part(function: Callable[..., Any]) -> FunctionType:
+def _adapt(function: Callable[..., Any]) -> FunctionType:
     return rebind(function, _translate)

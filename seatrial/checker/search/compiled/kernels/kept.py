@@ -1,6 +1,7 @@
-"""The native backend: object files, cached for all copies of these sources and loaded by LLVM.
+"""The native backend: cache kernels as object files, and load them with LLVM.
 
-Importing Numba takes longer than most searches, so it is imported only if an object file is missing.
+Importing Numba takes longer than most searches, so it is imported only on a cache miss. The cache is keyed by
+content, so identical installations share it.
 """
 
 import os
@@ -18,22 +19,27 @@ from warnings import catch_warnings
 
 import numpy as np
 
+from seatrial import checker
+from seatrial.core.atomic import write_atomically
 from seatrial.core.cache import cache as users_cache
 from seatrial.core.cache import note_use
 
 LOG = getLogger("seatrial")
 
-COMPILING = "compiling the engine's kernels: this takes some seconds, once on this machine"
+COMPILING = "compiling the engine's kernels: this takes a few seconds, once per machine"
 
 NOWHERE = (
-    "compiling the engine's kernels, which takes some seconds in each run: there is no folder to keep them "
-    "in. Set SEATRIAL_CACHE_DIR to a writable directory"
+    "compiling the engine's kernels on every run, because no cache directory is writable. "
+    "Set SEATRIAL_CACHE_DIR to a writable directory"
 )
 
 HERE = Path(__file__).parent
 
+KERNEL_SOURCES = Path(checker.__file__).parent / "search" / "compiled" / "kernels"
+"""Kernels may use only code and constants from this directory and `HERE`, which the cache key covers."""
+
 DIGEST = 32
-"""So many bytes at the end of a file tell whether the others are as they were written."""
+"""Length of the trailing SHA-256 checksum, in bytes."""
 
 LOCK_TIMEOUT = 60
 """Seconds to wait for another process that compiles the same kernel: it may be suspended."""
@@ -52,20 +58,20 @@ notify_once = cache(LOG.warning)
 def load(function: Callable[..., Any], kinds: tuple[str, ...], arguments: tuple[Any, ...]) -> Entry:
     """Load the machine code of a kernel for arguments of these kinds. It runs without the GIL."""
     name = f"{function.__name__}-{sha256(repr(kinds).encode()).hexdigest()[:16]}"
-    machine = _machine(_code(function, name, arguments))
-    address = machine.get_function_address(name)
+    engine = _machine(_code(function, name, arguments))
+    address = engine.get_function_address(name)
     if not address:
         raise LookupError(f"LLVM did not find {name} in its object file")
-    _MACHINES.append(machine)
+    _MACHINES.append(engine)
     code, packing = FUNCTION(address), struct.Struct("".join(kind[0] for kind in kinds if kind[0] != "("))
     return lambda _, words: code(packing.pack(*words))
 
 
 def _code(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -> bytes:
     """Return the object code of a kernel, compiling it if it is not cached."""
-    found = next(filter(None, (_whole(folder / name) for folder in _folders())), None)
-    if found is not None:
-        return found
+    code = next(filter(None, (_whole(directory / name) for directory in _folders())), None)
+    if code is not None:
+        return code
     with catch_warnings(action="ignore"):  # it warns where it has only lock files, which suffice here
         from filelock import FileLock  # noqa: PLC0415  # both are slow to import
 
@@ -79,29 +85,31 @@ def _code(function: Callable[..., Any], name: str, arguments: tuple[Any, ...]) -
         # The lock only avoids duplicate work, so a file system without locks can do without it.
         with suppress(OSError, NotImplementedError):
             stack.enter_context(FileLock(directory / f".{name}.lock", timeout=LOCK_TIMEOUT))
-        found = _whole(directory / name)
-        if found is None:
-            found = compiled(function, name, arguments)
-            _keep(directory / name, found)
-    return found
+        code = _whole(directory / name)
+        if code is None:
+            code = compiled(function, name, arguments)
+            with suppress(OSError):  # the disk may be full
+                write_atomically(directory / name, code + sha256(code).digest())
+    return code
 
 
 def _machine(code: bytes) -> Any:
-    """Return the code of an object file, loaded by LLVM."""
+    """Load object code into a new LLVM execution engine."""
     from llvmlite import binding  # noqa: PLC0415  # other backends must work without it
 
     binding.initialize_native_target()
     binding.initialize_native_asmprinter()
     target = binding.Target.from_default_triple().create_target_machine(jit=True)
-    machine = binding.create_mcjit_compiler(binding.parse_assembly(""), target)
-    machine.add_object_file(binding.ObjectFileRef.from_data(code))
-    machine.finalize_object()
-    return machine
+    engine = binding.create_mcjit_compiler(binding.parse_assembly(""), target)
+    engine.add_object_file(binding.ObjectFileRef.from_data(code))
+    engine.finalize_object()
+    return engine
 
 
 def source_digest() -> str:
-    """Return a hash of the source of all kernels."""
-    return sha256(b"".join(source.read_bytes() for source in sorted(HERE.glob("*.py")))).hexdigest()[:16]
+    """Hash every source file that affects the machine code: the compiler and the kernels."""
+    sources = [*sorted(HERE.glob("*.py")), *sorted(KERNEL_SOURCES.glob("*.py"))]
+    return sha256(b"".join(source.read_bytes() for source in sources)).hexdigest()[:16]
 
 
 @cache
@@ -114,23 +122,23 @@ def _folders() -> tuple[Path, ...]:
     except Exception:  # noqa: BLE001  # `load` meets the same error, and it is reported there
         return ()
     key = sha256(repr((source_digest(), sys.version, np.__version__, target)).encode()).hexdigest()[:16]
-    folders = tuple(parent / f"kernels-{key}" for parent in (users_cache(), HERE / "__pycache__"))
-    note_use(folders[0])
-    return folders
+    directories = tuple(parent / f"kernels-{key}" for parent in (users_cache(), HERE / "__pycache__"))
+    note_use(directories[0])
+    return directories
 
 
 def writable_directory() -> Path | None:
-    """Return the first folder that code can be written to; None: there is none."""
-    for folder in _folders():
+    """Return the first writable cache directory, or None."""
+    for directory in _folders():
         with suppress(OSError):
-            folder.mkdir(parents=True, exist_ok=True)
-            if os.access(folder, os.W_OK):
-                return folder
+            directory.mkdir(parents=True, exist_ok=True)
+            if os.access(directory, os.W_OK):
+                return directory
     return None
 
 
 def _whole(path: Path) -> bytes | None:
-    """Return the code that a file has; None: there is no file, or it is damaged."""
+    """Return the object code in a file, or None if the file is missing or its checksum is wrong."""
     try:
         content = path.read_bytes()
     except OSError:
@@ -139,14 +147,6 @@ def _whole(path: Path) -> bytes | None:
     return code if sha256(code).digest() == digest else None
 
 
-def _keep(path: Path, code: bytes) -> None:
-    """Write the code to a file, whole or not at all."""
-    with suppress(OSError):  # the disk may be full
-        new = path.with_name(f".{path.name}.{os.getpid()}")
-        new.write_bytes(code + sha256(code).digest())
-        new.replace(path)
-
-
 def is_cached(name: str) -> bool:
-    """Return whether there is code of a kernel: else it takes seconds to compile."""
-    return any(True for folder in _folders() for _ in folder.glob(f"{name}-*"))
+    """Return whether the cache has object code for the named kernel."""
+    return any(True for directory in _folders() for _ in directory.glob(f"{name}-*"))

@@ -1,31 +1,31 @@
-"""Shortest paths in a graph, breadth first, in machine code."""
+"""Breadth-first shortest paths in a graph in compressed sparse row form."""
 
 from seatrial.checker.search.compiled.kernels.dispatch import kernel
 
 
 @kernel
-def nearest(starts, targets, allowed, begin, begin_levels, stop, came_by, room):
-    """Return the first state with `stop` on a shortest path within `allowed`, or -1.
+def nearest(starts, targets, allowed, sources, source_levels, stop, parent_edge, queues):
+    """Return the nearest state flagged in `stop`, visiting only `allowed` states, or -1 if there is none.
 
-    The paths begin in the states `begin`, which are in the order of their `begin_levels`: so long is the
-    path to them already. Writes into `came_by` the number of the step by which each state was reached, -2
-    where a path begins; it must be -1 everywhere before. `room` is for two numbers a state (int32).
+    Paths start at `sources`, with the ascending initial distances `source_levels`. `parent_edge` must be
+    filled with -1; it receives the edge by which each state was reached, or -2 for a source. `queues` is
+    int32 scratch space of shape [2, states].
     """
-    frontier, following = room[0], room[1]
+    frontier, following = queues[0], queues[1]
     size = 0
-    beginning = 0
+    next_source = 0
     level = 0
-    while size > 0 or beginning < begin.shape[0]:
+    while size > 0 or next_source < sources.shape[0]:
         if size == 0:
-            level = begin_levels[beginning]
-        while beginning < begin.shape[0] and begin_levels[beginning] <= level:
-            state = begin[beginning]
-            beginning += 1
-            if allowed[state] and came_by[state] == -1:
-                came_by[state] = -2
+            level = source_levels[next_source]
+        while next_source < sources.shape[0] and source_levels[next_source] <= level:
+            state = sources[next_source]
+            next_source += 1
+            if allowed[state] and parent_edge[state] == -1:
+                parent_edge[state] = -2
                 frontier[size] = state
                 size += 1
-        more = 0
+        next_size = 0
         for i in range(size):
             if stop[frontier[i]]:
                 return frontier[i]
@@ -33,11 +33,11 @@ def nearest(starts, targets, allowed, begin, begin_levels, stop, came_by, room):
             state = frontier[i]
             for step in range(starts[state], starts[state + 1]):
                 target = targets[step]
-                if allowed[target] and came_by[target] == -1:
-                    came_by[target] = step
-                    following[more] = target
-                    more += 1
+                if allowed[target] and parent_edge[target] == -1:
+                    parent_edge[target] = step
+                    following[next_size] = target
+                    next_size += 1
         frontier, following = following, frontier
-        size = more
+        size = next_size
         level += 1
     return -1

@@ -10,7 +10,7 @@ from typing import Any
 import numba
 from numba.extending import register_jitable
 
-from seatrial.checker.search.compiled.kernels.dispatch import normalize, rebind
+from seatrial.checker.search.compiled.kernels.functions import normalize, rebind
 from seatrial.checker.search.compiled.kernels.kept import COMPILING, Entry, notify_once, source_digest
 
 
@@ -36,9 +36,9 @@ def _compile(function: FunctionType, signature: tuple[Any, ...]) -> Any:
 
 
 def _translate(value: Any) -> Any:
-    return _part(value) if isinstance(value, FunctionType) else value
+    return _adapt(value) if isinstance(value, FunctionType) else value
 
 
 @cache
-def _part(function: FunctionType) -> Any:
+def _adapt(function: FunctionType) -> Any:
     return register_jitable(error_model="numpy")(rebind(function, _translate))

@@ -1,60 +1,72 @@
-"""The program: everything that the kernels read of a system, as arrays; and the constants they share.
+"""The array representation of a system that the kernels read, and the constants they share.
 
-A row is a state: the numbers of the local states, one a process, then those of the messages in flight
-in their order, then -1. The names that the kernels share: ``p`` is the `Program`; ``aid`` the number of
-an action, ``eid`` of a pair (process, event); an *outcome* is the number of a reaction.
+A *row* encodes a global state: one local state id per process, then the sorted ids of the messages in flight,
+padded with -1. An *outcome* is the id of a memoized reaction of a local state to an event. A *static* action
+is one that does not depend on a message. An action consists of *parts*, each of which applies one event to
+one process. In every kernel, ``p`` is the `Program`.
 """
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-ASKED = -3
-"""It is unknown, and noted as MISSED already."""
+REQUESTED = -3
+"""The reaction is unknown and has already been reported as missing."""
 UNKNOWN = -2
 DISABLED = -1
 NO_MESSAGE = -1
 PASSED = -1
 
 IN_FLIGHT_BIT, COPIES_BIT = 1, 2
-SOME = 1 << 32
-"""In a mask of bounds: some action other than a fault is enabled."""
+ANY_ENABLED = 1 << 32
+"""Flag in a mask of bounds: an action other than a fault is enabled."""
 
 URGENT, PATIENT = 1, 2
+"""Action priorities. A patient action is enabled only while no urgent action is."""
 
-MOST_SENDS = 1024
-MOST_PARTS = 64
-"""What the kernels have room for in one action."""
+MAX_SENDS = 1024
+MAX_PARTS = 64
+"""Buffer sizes for a single action."""
 
 GOLDEN = np.uint64(0x9E3779B97F4A7C15)
-"""2^64 over the golden ratio: an odd number by which a product spreads keys."""
+"""2^64 divided by the golden ratio: the multiplier for Fibonacci hashing."""
 
 BUCKETS = 4096
 BUCKET_SHIFT = np.uint64(20)
-"""The highest of the lower 32 bits of the second sum say in which bucket a state is."""
+"""Bits 20 to 31 of a state's secondary hash select its bucket."""
 
-FIRST, LAST, CONSUMED, FORM, PROCESS, COLUMN, PACE, TOTAL, SECOND, MORE, PROGRESS = range(11)
-"""Of an action: its first part, and the last + 1; the message it consumes or -1; one of the forms below;
-the process and the column of its first part; URGENT, PATIENT or 0; what it adds, apart from its outcomes, to
-both sums and to the number of messages; 0 for a fault, else 1."""
+# Columns of `Program.actions`.
+FIRST, LAST = 0, 1  # half-open range in `Program.parts`
+CONSUMED = 2  # the consumed message, or -1
+FORM = 3  # SINGLE, PLAIN, REPEATS or OTHER
+PROCESS, COLUMN = 4, 5  # of the first part
+PRIORITY = 6  # URGENT, PATIENT or 0
+PRIMARY_DELTA, SECONDARY_DELTA, MESSAGE_DELTA = 7, 8, 9  # effect on both hashes and on the message count
+PROGRESS = 10  # 0 for a fault, otherwise 1
 
-UNTAKEN, UNSURE = 1 << 32, 1 << 48
-"""Added to a number of messages, so that one comparison finds all steps that need a closer look: no step has
-taken the outcome yet; the sums may be wrong."""
+UNTAKEN, INEXACT = 1 << 32, 1 << 48
+"""Flags added to a message count, so that one comparison detects every step that needs the slow path: the
+outcome has never been taken, or its precomputed deltas may not apply."""
 
-SINGLE, PLAIN, REPEATS, OTHER = range(4)
-"""PLAIN: each part has a column in `dense`, and none has the process of another; else it REPEATS. SINGLE: it
-is plain, has one part, and is neither urgent nor patient."""
+# Action forms.
+SINGLE = 0  # PLAIN, with one part and no priority
+PLAIN = 1  # the parts are at distinct processes, and each has a column in `dense`
+REPEATS = 2  # several parts are at the same process
+OTHER = 3
 
-TAKES, MOVES, RESTS, SENDS, EXCEEDS, OFFER = range(6)
-"""Of a local state and 64 static actions (a *word*), a bit for each. It TAKES those that begin with its
-process and that it is not known to refuse. Of those with one part and no pace, more may be known: which
-change nothing (RESTS), and which send (SENDS). MOVES is TAKES without those that change nothing or exceed a
-bound; EXCEEDS is the mask of these bounds, and has SOME if any action but a fault is left out."""
+# Columns of `Program.action_masks`, repeated for each 64 static actions. All but EXCEEDS have one bit per
+# action. Only single-part actions without a priority are classified beyond POSSIBLE.
+POSSIBLE = 0  # starts at this process and is not known to be disabled
+EFFECTIVE = 1  # POSSIBLE, except for self-loops and actions that exceed a bound
+SELF_LOOPS = 2  # changes nothing
+SENDS = 3  # sends a message
+EXCEEDS = 4  # the exceeded bounds, with ANY_ENABLED if EFFECTIVE omits an action that is not a fault
+MASK_COLUMNS = 5
 
-MARKS = 31
+BLOOM_BITS = 31
+"""Size of the Bloom filter of a state's messages, which is stored above the 32 bits of the secondary hash."""
 
-ALL_MARKS = np.uint64(0xFFFFFFFF00000000)
+FULL_BLOOM = np.uint64(0xFFFFFFFF00000000)
 
 ZERO, ONE = np.uint64(0), np.uint64(1)
 HALF = np.uint64(32)
@@ -62,63 +74,67 @@ LOWER_HALF = np.uint64(0xFFFFFFFF)
 
 
 class Program(NamedTuple):
-    """The tables as arrays: everything that a kernel reads of a system (and the marks it leaves)."""
+    """The tables of a system as arrays, including the flags that the kernels set."""
 
-    WIDTHS = {"kinds": 4, "segments": 3, "actions": 11, "parts": 3, "outcomes": 4, "weights": 4}  # type: ignore[misc]  # noqa: RUF012  # no field
+    WIDTHS = {"kinds": 4, "segments": 3, "actions": 11, "parts": 3, "outcomes": 4, "deltas": 4}  # type: ignore[misc]  # noqa: RUF012  # not a field
 
     kinds: Any
-    """int32 [kinds, 4]: the index among the kinds about messages or -1; first and last + 1 static aid;
-    URGENT, PATIENT or 0."""
+    """int32 [kinds, 4]: column in `message_actions` or -1; half-open range of static actions; priority."""
     segments: Any
-    """int32 [segments, 3]: all actions in their order. Static ones: where their word is in `offers`, first
-    and last + 1 aid. Those about messages: -1, first and last + 1 column of `about`."""
-    about: Any
-    """int32 [messages, kinds about messages]: the aid, -1 if there is none."""
+    """int32 [segments, 3]: all actions in order. Static actions: offset in `action_masks`, and a half-open
+    range of action ids. Message actions: -1, and a half-open range of columns in `message_actions`.
+    """
+    message_actions: Any
+    """int32 [messages, message action kinds]: action id, or -1."""
     actions: Any
-    """int64 [aids, 11]: see FIRST."""
+    """int64 [actions, 11]: the columns are listed above."""
     parts: Any
-    """int32 [parts, 3]: process, eid (PASSED: that which the part before it passes on), column or -1."""
-    offers: Any
-    """uint64 [locals, words * OFFER]: see TAKES."""
+    """int32 [parts, 3]: process; event id, or PASSED if the previous part supplies it; column or -1."""
+    action_masks: Any
+    """uint64 [locals, words * MASK_COLUMNS]: the columns are listed above."""
     slots: Any
-    """int32 [eids]: the column in `dense`, or -1: look in the map."""
+    """int32 [events]: column in `dense`, or -1 if the reactions are in the hash map."""
     dense: Any
     """int32 [locals, columns]: outcome, DISABLED or UNKNOWN."""
     map_keys: Any
-    """uint64 [power of two]: (local << 32 | eid) + 1, or 0."""
+    """uint64 [power of two]: (local << 32 | event) + 1, or 0 for an empty slot."""
     map_values: Any
     """int32: outcome or DISABLED."""
     outcomes: Any
-    """int32 [outcomes, 4]: next local, mask of bounds exceeded, first and last + 1 in `sent`."""
-    weights: Any
-    """uint64 [outcomes, 4]: what it adds to both sums, to the number of messages, and to the bounds exceeded.
-    The higher half of the second has the marks of what is sent."""
+    """int32 [outcomes, 4]: next local state, mask of exceeded bounds, half-open range in `sent`."""
+    deltas: Any
+    """uint64 [outcomes, 4]: change in the primary hash, secondary hash and message count; exceeded bounds.
+    The upper half of the second column is a Bloom filter of the sent messages.
+    """
     taken: Any
-    """uint8 [outcomes]: marked when a step takes it."""
+    """uint8 [outcomes]: set once a step has taken the outcome."""
     sent: Any
-    """int32: messages; and behind those of an outcome that passes an event on, the eid that it has at the
-    first process: at the others it has the next ones."""
+    """int32: each outcome's messages, then the id of the event it passes on. Add a process index to that id
+    to get the event's id at that process.
+    """
     rank: Any
-    """int32 [messages]: their order."""
-    local_numbers: Any
-    """uint64 [locals, 2 * permutations]: for each renaming (the first changes nothing) what a local counts
-    for in the sum that is the fingerprint, and in the one that gives the bucket."""
-    message_numbers: Any
-    """uint64 [messages, 2 * permutations]: as `local_numbers`. The higher half of a second number is a mark
-    of one bit: messages without a common mark differ."""
+    """int32 [messages]: position in sort order."""
+    local_hashes: Any
+    """uint64 [locals, 2 * renamings]: primary and secondary hash under each renaming, identity first. A
+    state's primary hashes sum to its fingerprint, and its secondary hashes determine its bucket.
+    """
+    message_hashes: Any
+    """uint64 [messages, 2 * renamings]: like `local_hashes`, with the message's Bloom filter bit in the upper
+    half of each secondary hash.
+    """
     local_seen: Any
-    """uint8 [locals]: marked when a new state has it."""
+    """uint8 [locals]: set once the local state has occurred in a new state."""
     message_seen: Any
-    """uint8 [messages]: marked when a new state has it."""
+    """uint8 [messages]: set once the message has occurred in a new state."""
     steps_watched: Any
-    """uint8 [locals]: 1 if a property ranges over its steps."""
-    faces: Any
-    """int32 [locals]: the number of what the properties over pairs see of it; -1: no such property."""
+    """uint8 [locals]: 1 if a step property applies to the local state."""
+    projections: Any
+    """int32 [locals]: id of the projection that pairwise properties read, or -1 if none applies."""
     views: Any
-    """uint64 [locals, views]: the number of what a property over all processes sees of a local."""
+    """uint64 [locals, views]: hash of the projection that each group of global properties reads."""
     processes: int
     bag: bool
     capacity: int
     copies: int
     network_bounds: int
-    """The mask of the bounds that the network has."""
+    """Mask of the bounds that are set on the network."""

@@ -1,134 +1,135 @@
-"""Settling what of the steps that were found is new.
+"""Deduplicate successors.
 
-Before the visited set is asked, they are sifted and put in order. Where it is not, or not only, in this
-memory, they wait.
+Steps are filtered through a small cache and sorted before the lookup in the visited set. If that set is
+partly on disk or on other machines, they are collected in a pending table first.
 """
 
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
-from seatrial.checker.search.compiled.kernels.hashing import AHEAD, ask_for, look_up
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
+from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.search.compiled.kernels.hashing import AHEAD, look_up, prefetch_slot
 
 
-class Steps(NamedTuple):
-    """Steps that were found, and room for more: each has one place in all four arrays."""
+class StepBuffer(NamedTuple):
+    """A buffer of generated steps, as parallel arrays."""
 
-    prints: Any
-    """uint64: the fingerprint of the state that it leads to."""
+    fingerprints: Any
+    """uint64: fingerprint of the target state."""
     buckets: Any
     """uint16: the bucket of that state."""
     keys: Any
-    """int64: row << 16 | the place of the action among the candidates there."""
-    aids: Any
+    """int64: source row << 16 | index of the action among that row's candidate actions."""
+    action_ids: Any
     """int32."""
 
 
-@part
-def _copy(steps, i, into, at):
-    into.prints[at], into.buckets[at] = steps.prints[i], steps.buckets[i]
-    into.keys[at], into.aids[at] = steps.keys[i], steps.aids[i]
+@inline
+def _copy(steps, i, into, position):
+    into.fingerprints[position], into.buckets[position] = steps.fingerprints[i], steps.buckets[i]
+    into.keys[position], into.action_ids[position] = steps.keys[i], steps.action_ids[i]
 
 
 @kernel
-def sift(steps, found, recent, taken):
-    """Count the actions as `taken`; drop steps to a state found a moment ago, and return how many stay.
+def drop_recent(steps, found, recent, taken):
+    """Count actions in `taken`, drop steps to recently seen states, and return the number left.
 
-    `recent` has a row of fingerprints for each bucket, as many as a power of two.
+    `recent` is a direct-mapped cache with one row per bucket. Its width is a power of two.
     """
-    kept, mask = 0, np.uint64(recent.shape[1] - 1)
+    count, mask = 0, np.uint64(recent.shape[1] - 1)
     for i in range(found):
-        key, bucket, aid = steps.prints[i], steps.buckets[i], steps.aids[i]
-        lately = recent[bucket]
-        taken[aid] += 1
-        # Not `_copy`, which would read them again.
-        steps.prints[kept], steps.buckets[kept], steps.aids[kept] = key, bucket, aid
-        steps.keys[kept] = steps.keys[i]
-        kept += lately[key & mask] != key
-        lately[key & mask] = key
-    return kept
+        key, bucket, action_id = steps.fingerprints[i], steps.buckets[i], steps.action_ids[i]
+        cached = recent[bucket]
+        taken[action_id] += 1
+        # `_copy` would load these values again.
+        steps.fingerprints[count], steps.buckets[count], steps.action_ids[count] = key, bucket, action_id
+        steps.keys[count] = steps.keys[i]
+        count += cached[key & mask] != key
+        cached[key & mask] = key
+    return count
 
 
 @kernel
 def interleave(steps, early, late, taken):
-    """Count the actions of `late` steps as `taken`, and put these among the first `early`, by their keys."""
+    """Merge the `late` steps into the first `early` steps by key, and count their actions in `taken`."""
     for i in range(len(late.keys) - 1, -1, -1):
         while early and steps.keys[early - 1] > late.keys[i]:
             _copy(steps, early - 1, steps, early + i)
             early -= 1
         _copy(late, i, steps, early + i)
-        taken[late.aids[i]] += 1
+        taken[late.action_ids[i]] += 1
 
 
 @kernel
-def tally(rows, across, into):
-    """Count how often each number is among the first `across` of the rows."""
+def count_locals(rows, columns, into):
+    """Count the occurrences of each local state id in the first `columns` columns."""
     for i in range(len(rows)):
-        for j in range(across):
+        for j in range(columns):
             into[rows[i, j]] += 1
 
 
 @kernel
-def offer(visited, waiting, firsts, prints, buckets, keys, found, base):
-    """Put what is not visited among the waiting; `firsts` has the least key that it came with, plus `base`.
+def add_pending(visited, pending, min_keys, fingerprints, buckets, keys, found, base):
+    """Add unvisited fingerprints to `pending`, with their smallest ``base + key`` in `min_keys`.
 
-    Returns how many came in; if a bucket of the waiting is full, -1 less that: then all can be done again,
-    with more room.
+    Returns the number added. If a bucket is full, returns -1 minus that number, and the call can be repeated
+    with a larger table.
     """
     new = 0
     for i in range(found):
         if i + AHEAD < found:
-            ask_for(visited[buckets[i + AHEAD]], prints[i + AHEAD])
-            ask_for(waiting[buckets[i + AHEAD]], prints[i + AHEAD])
-        key, bucket = prints[i], buckets[i]
-        place = look_up(visited[bucket], key)
-        if place >= 0 and visited[bucket, place]:
+            prefetch_slot(visited[buckets[i + AHEAD]], fingerprints[i + AHEAD])
+            prefetch_slot(pending[buckets[i + AHEAD]], fingerprints[i + AHEAD])
+        key, bucket = fingerprints[i], buckets[i]
+        slot = look_up(visited[bucket], key)
+        if slot >= 0 and visited[bucket, slot]:
             continue
-        place = look_up(waiting[bucket], key)
-        if place < 0:
+        slot = look_up(pending[bucket], key)
+        if slot < 0:
             return -1 - new
-        first = np.uint64(base + keys[i])
-        if not waiting[bucket, place]:
-            waiting[bucket, place], firsts[bucket, place] = key, first
+        step_key = np.uint64(base + keys[i])
+        if not pending[bucket, slot]:
+            pending[bucket, slot], min_keys[bucket, slot] = key, step_key
             new += 1
-        elif first < firsts[bucket, place]:
-            firsts[bucket, place] = first
+        elif step_key < min_keys[bucket, slot]:
+            min_keys[bucket, slot] = step_key
     return new
 
 
 @kernel
-def strike(waiting, firsts, prints, buckets, settled):
-    """Write `settled` as the key of those of the waiting that are among these fingerprints."""
-    for i in range(len(prints)):
-        if i + AHEAD < len(prints):
-            ask_for(waiting[buckets[i + AHEAD]], prints[i + AHEAD])
-        place = look_up(waiting[buckets[i]], prints[i])
-        if place >= 0 and waiting[buckets[i], place]:
-            firsts[buckets[i], place] = settled
+def discard_pending(pending, min_keys, fingerprints, buckets, sentinel):
+    """Overwrite the key of each of these fingerprints with `sentinel`, if it is pending."""
+    for i in range(len(fingerprints)):
+        if i + AHEAD < len(fingerprints):
+            prefetch_slot(pending[buckets[i + AHEAD]], fingerprints[i + AHEAD])
+        slot = look_up(pending[buckets[i]], fingerprints[i])
+        if slot >= 0 and pending[buckets[i], slot]:
+            min_keys[buckets[i], slot] = sentinel
 
 
 @kernel
-def actions_of(p, rows, keys, count, into):
-    """Write which action each of the first `count` keys (row << 16 | place among the candidates) means."""
+def decode_actions(p, rows, keys, count, into):
+    """Convert the first `count` step keys (see `Steps.keys`) to action ids."""
     for i in range(count):
         r, left = keys[i] >> 16, keys[i] & 0xFFFF
         for kind in range(p.kinds.shape[0]):
-            about, first, last = p.kinds[kind, 0], p.kinds[kind, 1], p.kinds[kind, 2]
-            if about < 0:
+            column, first, last = p.kinds[kind, 0], p.kinds[kind, 1], p.kinds[kind, 2]
+            if column < 0:
                 if left < last - first:
                     into[i] = first + left
                     break
                 left -= last - first
                 continue
-            at, is_found = p.processes, False
-            while at < rows.shape[1] and rows[r, at] >= 0 and not is_found:
-                is_copy = at > p.processes and rows[r, at - 1] == rows[r, at]
-                if not is_copy and p.about[rows[r, at], about] >= 0:
+            position, is_found = p.processes, False
+            while position < rows.shape[1] and rows[r, position] >= 0 and not is_found:
+                is_copy = position > p.processes and rows[r, position - 1] == rows[r, position]
+                if not is_copy and p.message_actions[rows[r, position], column] >= 0:
                     is_found = left == 0
                     if is_found:
-                        into[i] = p.about[rows[r, at], about]
+                        into[i] = p.message_actions[rows[r, position], column]
                     left -= 1
-                at += 1
+                position += 1
             if is_found:
                 break

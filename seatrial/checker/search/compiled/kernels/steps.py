@@ -1,26 +1,27 @@
-"""What one action does to one row: the parts that expanding, building and walking share."""
+"""Apply one action to one encoded state. The search and random-walk kernels share these helpers."""
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel, part
-from seatrial.checker.search.compiled.kernels.hashing import key_of, place_of
+from seatrial.checker.search.compiled.kernels.dispatch import kernel
+from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.search.compiled.kernels.hashing import find_slot, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
-    ALL_MARKS,
+    ANY_ENABLED,
     DISABLED,
+    EFFECTIVE,
     EXCEEDS,
     FIRST,
+    FULL_BLOOM,
     LAST,
     LOWER_HALF,
-    MOVES,
+    MASK_COLUMNS,
     NO_MESSAGE,
-    OFFER,
     ONE,
     PASSED,
+    POSSIBLE,
     PROGRESS,
-    RESTS,
+    SELF_LOOPS,
     SENDS,
-    SOME,
-    TAKES,
     UNKNOWN,
     UNTAKEN,
     URGENT,
@@ -28,38 +29,38 @@ from seatrial.checker.search.compiled.kernels.program import (
 )
 
 
-@part
-def outcome_of(p, local, eid):
-    """Return the outcome of an event in a local state, or DISABLED, UNKNOWN or ASKED."""
-    if p.slots[eid] >= 0:
-        return p.dense[local, p.slots[eid]]
-    place = place_of(p.map_keys, key_of(local, eid))
-    return p.map_values[place] if p.map_keys[place] else UNKNOWN
+@inline
+def lookup_outcome(p, local, event_id):
+    """Return the outcome of an event in a local state, or DISABLED, UNKNOWN or REQUESTED."""
+    if p.slots[event_id] >= 0:
+        return p.dense[local, p.slots[event_id]]
+    index = find_slot(p.map_keys, pack_key(local, event_id))
+    return p.map_values[index] if p.map_keys[index] else UNKNOWN
 
 
-@part
-def attempt(p, rows, r, aid, current, sends, used, result):
-    """Take the parts of an action in `current`: the number of messages sent, DISABLED or UNKNOWN.
+@inline
+def try_action(p, rows, r, action_id, current, sends, used, result):
+    """Apply an action to the local states in `current`; return the send count, DISABLED or UNKNOWN.
 
-    Writes the mask of bounds into result[0]; for UNKNOWN the local and the eid into result[1:3]. If
-    nothing is taken, `current` is as it was: as in row `r`.
+    `sends` receives the messages, `used` the outcomes and ``result[0]`` the exceeded bounds. On failure,
+    `current` is restored from row `r`, and ``result[1:3]`` holds the local state and the event.
     """
     parts, outcomes, sent = p.parts, p.outcomes, p.sent
-    first, last = p.actions[aid, FIRST], p.actions[aid, LAST]
+    first, last = p.actions[action_id, FIRST], p.actions[action_id, LAST]
     count = 0
     mask = 0
     outcome = 0
     i = first
     while i < last:
         process = parts[i, 0]
-        eid = parts[i, 1]
-        if eid == PASSED:
-            eid = sent[outcomes[outcome, 3]] + process
+        event_id = parts[i, 1]
+        if event_id == PASSED:
+            event_id = sent[outcomes[outcome, 3]] + process
         local = current[process]
-        outcome = outcome_of(p, local, eid)
+        outcome = lookup_outcome(p, local, event_id)
         if outcome < 0:
             result[1] = local
-            result[2] = eid
+            result[2] = event_id
             for j in range(first, i):
                 current[parts[j, 0]] = rows[r, parts[j, 0]]
             count = outcome
@@ -75,151 +76,151 @@ def attempt(p, rows, r, aid, current, sends, used, result):
     return count
 
 
-@part
-def add(rows, r, begin, end, removed, bag, sends, sent):
-    """Add messages to those of a row, without the removed one; in a set, what is there stays as it is.
+@inline
+def filter_sends(rows, r, begin, end, removed, bag, sends, sent):
+    """Filter ``sends[:sent]`` in place to the messages that the network accepts.
 
-    They are the first `sent` of `sends`, which keeps those that are added. Returns how many these are, and in
-    a bag how many copies there are then of the one that has the most.
+    A set network drops messages that are already in flight, not counting `removed`. Returns the number left
+    and, for a multiset (`bag`), the highest resulting copy count among them.
     """
-    count, most = 0, 0
+    count, max_copies = 0, 0
     for j in range(sent):
         message = sends[j]
-        there = -1 if message == removed else 0
+        copies = -1 if message == removed else 0
         for k in range(begin, end):
-            there += rows[r, k] == message
+            copies += rows[r, k] == message
         for k in range(count):
-            there += sends[k] == message
+            copies += sends[k] == message
         if bag:
-            most = max(most, there + 1)
-        elif there > 0:
+            max_copies = max(max_copies, copies + 1)
+        elif copies > 0:
             continue
         sends[count] = message
         count += 1
-    return count, most
+    return count, max_copies
 
 
-@part
-def least_print(p, row, current, removed, sends, count, base):
-    """Return the least fingerprint of the state that an action leads to, and the second sum of that renaming.
+@inline
+def canonical_fingerprint(p, row, current, removed, sends, count, base):
+    """Return a successor's smallest fingerprint over all renamings, and the matching secondary hash.
 
-    `base` has both sums of the row for each renaming.
+    `base` holds both hashes of the source row under each renaming.
     """
-    numbers, message_numbers = p.local_numbers, p.message_numbers
-    least, second = ZERO, ZERO
+    local_hashes, message_hashes = p.local_hashes, p.message_hashes
+    best_primary, best_secondary = ZERO, ZERO
     for k in range(0, len(base), 2):
-        total, other = base[k], base[k + 1]
+        primary, secondary = base[k], base[k + 1]
         for j in range(p.processes):
             if current[j] != row[j]:
-                total += numbers[current[j], k] - numbers[row[j], k]
-                other += numbers[current[j], k + 1] - numbers[row[j], k + 1]
+                primary += local_hashes[current[j], k] - local_hashes[row[j], k]
+                secondary += local_hashes[current[j], k + 1] - local_hashes[row[j], k + 1]
         if removed >= 0:
-            total -= message_numbers[removed, k]
-            other -= message_numbers[removed, k + 1]
+            primary -= message_hashes[removed, k]
+            secondary -= message_hashes[removed, k + 1]
         for i in range(count):
-            total += message_numbers[sends[i], k]
-            other += message_numbers[sends[i], k + 1]
-        if k == 0 or total < least:
-            least, second = total, other
-    return least, second
+            primary += message_hashes[sends[i], k]
+            secondary += message_hashes[sends[i], k + 1]
+        if k == 0 or primary < best_primary:
+            best_primary, best_secondary = primary, secondary
+    return best_primary, best_secondary
 
 
 @kernel
-def learn(p, local_states, events, outcomes, begins, static):
-    """Note for reactions what they add to the sums of a state, and which static actions need no more looks.
+def precompute(p, local_states, events, outcomes, begins, static):
+    """Precompute the hash deltas and action masks for newly memoized reactions.
 
-    Those that begin with the event e are the rows from `begins[e]` to `begins[e + 1]` of `static`: [aid, 1 if
-    it has one part and is neither urgent nor patient].
+    ``static[begins[e]:begins[e + 1]]`` lists the static actions that start with event ``e``, each as its id
+    and a flag that is 1 if it has a single part and no priority.
     """
     for i in range(events.shape[0]):
         local, outcome, mask, is_change, count = local_states[i], outcomes[i], 0, False, 0
         if outcome >= 0:
-            _weigh(p, local, outcome)
+            _compute_deltas(p, local, outcome)
             mask, count = p.outcomes[outcome, 1], p.outcomes[outcome, 3] - p.outcomes[outcome, 2]
             is_change = count > 0 or p.outcomes[outcome, 0] != local
         if events[i] + 1 >= begins.shape[0]:
-            continue  # it is about a message
+            continue  # only message actions use this event
         for k in range(begins[events[i]], begins[events[i] + 1]):
-            offers, at = p.offers[local], (static[k, 0] >> 6) * OFFER
+            action_masks, offset = p.action_masks[local], (static[k, 0] >> 6) * MASK_COLUMNS
             bit = ONE << np.uint64(static[k, 0] & 63)
             progress = p.actions[static[k, 0], PROGRESS]
             if outcome == DISABLED:
-                offers[at + TAKES] &= ~bit
-                offers[at + MOVES] &= ~bit
+                action_masks[offset + POSSIBLE] &= ~bit
+                action_masks[offset + EFFECTIVE] &= ~bit
             elif static[k, 1] and (progress or not count):  # an action in SENDS counts as progress
                 if count:
-                    offers[at + SENDS] |= bit
+                    action_masks[offset + SENDS] |= bit
                 if mask or not is_change:
-                    offers[at + EXCEEDS] |= np.uint64(mask | SOME * progress)
-                    offers[at + MOVES] &= ~bit
+                    action_masks[offset + EXCEEDS] |= np.uint64(mask | ANY_ENABLED * progress)
+                    action_masks[offset + EFFECTIVE] &= ~bit
                 if mask == 0 and not is_change:
-                    offers[at + RESTS] |= bit
+                    action_masks[offset + SELF_LOOPS] |= bit
 
 
-@part
-def _weigh(p, before, outcome):
-    """Write what an outcome adds to the sums of a state."""
+@inline
+def _compute_deltas(p, before, outcome):
+    """Fill in `p.deltas` for an outcome."""
     after = p.outcomes[outcome, 0]
-    total = p.local_numbers[after, 0] - p.local_numbers[before, 0]
-    second = p.local_numbers[after, 1] - p.local_numbers[before, 1]
-    marks = ZERO
+    primary = p.local_hashes[after, 0] - p.local_hashes[before, 0]
+    secondary = p.local_hashes[after, 1] - p.local_hashes[before, 1]
+    bloom = ZERO
     for i in range(p.outcomes[outcome, 2], p.outcomes[outcome, 3]):
-        total += p.message_numbers[p.sent[i], 0]
-        second += p.message_numbers[p.sent[i], 1]
-        mark = p.message_numbers[p.sent[i], 1] & ALL_MARKS
-        # Perhaps it sends a message twice: then it is always looked at closely.
-        marks |= ALL_MARKS if marks & mark else mark
+        primary += p.message_hashes[p.sent[i], 0]
+        secondary += p.message_hashes[p.sent[i], 1]
+        bit = p.message_hashes[p.sent[i], 1] & FULL_BLOOM
+        # The outcome may send a message twice. A full filter always forces the slow path.
+        bloom |= FULL_BLOOM if bloom & bit else bit
     if p.bag and p.copies < 0:
-        marks = ZERO  # it does not matter what is there already
-    weights = p.weights[outcome]
-    weights[0], weights[1] = total, marks | (second & LOWER_HALF)
-    weights[2], weights[3] = p.outcomes[outcome, 3] - p.outcomes[outcome, 2] + UNTAKEN, p.outcomes[outcome, 1]
+        bloom = ZERO  # duplicates need no special handling
+    deltas = p.deltas[outcome]
+    deltas[0], deltas[1] = primary, bloom | (secondary & LOWER_HALF)
+    deltas[2], deltas[3] = p.outcomes[outcome, 3] - p.outcomes[outcome, 2] + UNTAKEN, p.outcomes[outcome, 1]
 
 
-@part
-def merge(rows, r, processes, rank, removed, sends, count, into, at):
-    """Write the messages of row `r`, without the removed one and with the sent, in order, into a row."""
+@inline
+def merge(rows, r, processes, rank, removed, sends, count, into, target):
+    """Write the sorted messages of a successor of row `r`: drop `removed`, and add ``sends[:count]``."""
     size = processes
     j = processes
     while j < rows.shape[1] and rows[r, j] >= 0:
         if rows[r, j] == removed:
             removed = NO_MESSAGE
         else:
-            into[at, size] = rows[r, j]
+            into[target, size] = rows[r, j]
             size += 1
         j += 1
     for i in range(count):
         message = sends[i]
-        place = size
-        while place > processes and rank[into[at, place - 1]] > rank[message]:
-            into[at, place] = into[at, place - 1]
-            place -= 1
-        into[at, place] = message
+        index = size
+        while index > processes and rank[into[target, index - 1]] > rank[message]:
+            into[target, index] = into[target, index - 1]
+            index -= 1
+        into[target, index] = message
         size += 1
     for j in range(size, into.shape[1]):
-        into[at, j] = -1
+        into[target, j] = -1
 
 
-@part
-def hurries(p, rows, r, current, sends, used, result):
-    """Return whether an urgent action is enabled in a row: 1, 0, or UNKNOWN (as `attempt`).
+@inline
+def urgent_enabled(p, rows, r, current, sends, used, result):
+    """Return 1 if an urgent action is enabled in a row, 0 if none is, or UNKNOWN as `try_action` does.
 
-    `current` must be as in the row, and is left so.
+    `current` must hold the row's local states, and is left unchanged.
     """
-    kinds, abouts, processes = p.kinds, p.about, p.processes
+    kinds, message_actions, processes = p.kinds, p.message_actions, p.processes
     for kind in range(len(kinds)):
         if kinds[kind, 3] != URGENT:
             continue
-        about = kinds[kind, 0]
-        at = processes if about >= 0 else kinds[kind, 1]
-        while at < (rows.shape[1] if about >= 0 else kinds[kind, 2]):
-            if about >= 0 and rows[r, at] < 0:
+        column = kinds[kind, 0]
+        position = processes if column >= 0 else kinds[kind, 1]
+        while position < (rows.shape[1] if column >= 0 else kinds[kind, 2]):
+            if column >= 0 and rows[r, position] < 0:
                 break
-            aid = abouts[rows[r, at], about] if about >= 0 else at
-            at += 1
-            if aid < 0:
+            action_id = message_actions[rows[r, position], column] if column >= 0 else position
+            position += 1
+            if action_id < 0:
                 continue
-            count = attempt(p, rows, r, aid, current, sends, used, result)
+            count = try_action(p, rows, r, action_id, current, sends, used, result)
             if count == UNKNOWN:
                 return UNKNOWN
             if count != DISABLED:

@@ -1,1 +1,1 @@
-"""Where a search keeps what grows with its states: in memory, or on disk as well."""
+"""Storage for a search's visited set, frontier and predecessors, in memory or on disk."""

@@ -1,4 +1,4 @@
-"""What was found and is not settled yet, where a store does not settle at once."""
+"""Delayed duplicate detection, for a visited set that is partly on disk or on other machines."""
 
 from collections.abc import Callable
 
@@ -10,63 +10,63 @@ from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 OLD = np.uint64(2**64 - 1)
-"""The key of what turned out to be visited."""
+"""Replaces the step key of a pending state that turns out to be a duplicate."""
 
 AT_ONCE = 64
-"""So many buckets of the candidates are looked at together."""
 
 NOTHING: Array = np.zeros((BUCKETS, LINE), np.uint64)
-"""The table of a visited set in which nothing is."""
 
 Offered = tuple[Array, Array, Array, int]
-"""Fingerprints, their buckets, the keys of the steps that lead there, and how many they are."""
+"""Fingerprints, their buckets, the keys of the steps that reach them, and their count."""
 
 
 class Candidates:
-    """What was found and is not settled: of each fingerprint the least key that it was offered with."""
+    """Successors that await deduplication, each with the smallest key of a step that reaches it."""
 
     def __init__(self) -> None:
-        self._make_room(FIRST_PLACES)
+        self._allocate(FIRST_PLACES)
 
-    def _make_room(self, places: int) -> None:
+    def _allocate(self, slots: int) -> None:
         self.used = 0
-        self.prints: Array = empty_buckets(places)
-        self.firsts: Array = np.empty_like(self.prints)
+        self.fingerprints: Array = empty_buckets(slots)
+        self.min_keys: Array = np.empty_like(self.fingerprints)
 
-    def offer(self, visited: Array, found: Offered, base: int = 0) -> None:
-        """Take steps, by their keys plus `base`, unless they lead to what is in the table `visited`."""
-        most = self.used + found[-1]
-        while most > FULLEST * self.prints.size or not self._put(visited, found, base):
-            old = [self._those(begin) for begin in range(0, BUCKETS, AT_ONCE)]
-            self._make_room(2 * self.prints.shape[1])
-            assert all(self._put(NOTHING, those) for those in old), "there is twice the room"
+    def submit(self, visited: Array, batch: Offered, base: int = 0) -> None:
+        """Add the successors that are not in `visited`, offsetting their keys by `base`."""
+        needed = self.used + batch[-1]
+        while needed > FULLEST * self.fingerprints.size or not self._put(visited, batch, base):
+            old = [self._chunk(begin) for begin in range(0, BUCKETS, AT_ONCE)]
+            self._allocate(2 * self.fingerprints.shape[1])
+            assert all(self._put(NOTHING, chunk) for chunk in old), "the capacity has doubled"
 
-    def _put(self, visited: Array, found: Offered, base: int = 0) -> bool:
-        new = int(kernels.offer(visited, self.prints, self.firsts, *found, base))
+    def _put(self, visited: Array, batch: Offered, base: int = 0) -> bool:
+        new = int(kernels.add_pending(visited, self.fingerprints, self.min_keys, *batch, base))
         self.used += new if new >= 0 else -1 - new
         return new >= 0
 
-    def strike(self, prints: Array, buckets: Array) -> None:
-        """Take out what turns out to be visited."""
-        kernels.strike(self.prints, self.firsts, prints, buckets, OLD)
+    def discard(self, fingerprints: Array, buckets: Array) -> None:
+        """Discard states that are known to be visited."""
+        kernels.discard_pending(self.fingerprints, self.min_keys, fingerprints, buckets, OLD)
 
-    def settle(self, admit: Callable[[Array, Array], None]) -> Array:
-        """Let what is left be admitted, in pieces, and return its keys, ascending. Then none is left."""
-        keys, new = self.firsts.reshape(-1), 0
+    def deduplicate(self, on_new: Callable[[Array, Array], None]) -> Array:
+        """Pass the remaining states to `on_new` in chunks, clear the table, and return their sorted keys."""
+        keys, new = self.min_keys.reshape(-1), 0
         for begin in range(0, BUCKETS, AT_ONCE):
-            prints, buckets, firsts, count = self._those(begin)
-            admit(prints, buckets)
-            keys[new : new + count] = firsts  # where all has been read
+            fingerprints, buckets, min_keys, count = self._chunk(begin)
+            on_new(fingerprints, buckets)
+            keys[new : new + count] = min_keys  # reuses memory that has already been read
             new += count
         keys[:new].sort()
-        places = self.prints.shape[1]
-        self._make_room(places if self.used * 8 > self.prints.size else max(places // 2, FIRST_PLACES))
+        slots = self.fingerprints.shape[1]
+        self._allocate(slots if self.used * 8 > self.fingerprints.size else max(slots // 2, FIRST_PLACES))
         return keys[:new]
 
-    def _those(self, begin: int) -> Offered:
-        """Return the candidates of some buckets that were not struck out."""
-        prints, firsts = (table[begin : begin + AT_ONCE] for table in (self.prints, self.firsts))
-        left = (prints != 0) & (firsts != OLD)
-        numbers = np.arange(begin, begin + AT_ONCE, dtype=np.uint16)
+    def _chunk(self, begin: int) -> Offered:
+        """Return the remaining states in the chunk of buckets that starts at `begin`."""
+        fingerprints, min_keys = (
+            table[begin : begin + AT_ONCE] for table in (self.fingerprints, self.min_keys)
+        )
+        left = (fingerprints != 0) & (min_keys != OLD)
+        buckets = np.arange(begin, begin + AT_ONCE, dtype=np.uint16)
         count = np.count_nonzero(left, axis=1)
-        return prints[left], np.repeat(numbers, count), firsts[left].view(np.int64), int(count.sum())
+        return fingerprints[left], np.repeat(buckets, count), min_keys[left].view(np.int64), int(count.sum())

@@ -1,7 +1,8 @@
-"""The store on disk: rows and origins in files, and fingerprints, too; as many of these as may are in memory.
+"""A state store backed by files, for checkpoints and for searches that exceed memory.
 
-When the visited set may not grow any more, it stays as it is. What is not in it is among the candidates,
-until the fingerprints that are in files only have been read past all of them.
+Rows, predecessors and fingerprints are appended to files. At the memory limit, the in-memory visited set
+stops growing. Successors that are not in it then stay pending until a sequential scan has compared them with
+the fingerprints that exist only on disk.
 """
 
 import os
@@ -19,7 +20,7 @@ import numpy.typing as npt
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.fingerprints import Numbers
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE
-from seatrial.checker.search.compiled.limits import MOST_CANDIDATES, check_width
+from seatrial.checker.search.compiled.limits import MAX_CANDIDATES, check_width
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level, Origins
 from seatrial.checker.search.compiled.store.memory import NONE, Store
@@ -32,287 +33,301 @@ from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
 ALL = 2**62
-"""Bytes of memory that nothing comes up to: all fingerprints may be there."""
 
 PIECE = 1 << 20
-"""So many fingerprints are read at once."""
+"""Items per read."""
 
 AT_ONCE = 1 << 17
-"""So many numbers are written at once."""
+"""Items buffered before a write."""
 
-MOST_ROWS = 1 << 26
-"""When a file has so many numbers of rows, the next level begins another: what no level needs is deleted."""
+MAX_FILE_ITEMS = 1 << 26
+"""Once a rows file has this many items, the next level starts a new file, so that old ones can be deleted."""
 
 FOR_VISITED, FOR_ROWS = 0.75, 0.05
-"""Shares of the memory that may be used: until then the visited set grows; each of two levels keeps so much
-of its rows. The rest is for candidates."""
+"""Fractions of the memory limit: the usage at which the visited set stops growing, and the rows that each of
+two levels may hold in memory. The remainder is for pending states."""
 
 ROWS_FILE = re.compile("rows-[0-9]{1,19}")
 
 
 class Log:
-    """A column in a file of its own. Nothing in it is ever written over: what a mark speaks of stays.
+    """An append-only file of integers. Data covered by a checkpoint is never overwritten.
 
-    `kept` is its mark: how many numbers there are, and their sum, by which it is known that they are whole.
-    The file is open only during a read or a write, since Windows cannot delete an open file.
+    `saved` is the item count and checksum from a checkpoint. The file is open only during a read or a write,
+    since Windows cannot delete an open file.
     """
 
-    def __init__(self, folder: Part, name: str, dtype: npt.DTypeLike, kept: Iterable[int] = (0, 0)) -> None:
-        self.name, self._path = name, folder.path / name
-        self._folder, self._dtype = folder, np.dtype(dtype)
-        self.size, self._total = kept
+    def __init__(
+        self, directory: Part, name: str, dtype: npt.DTypeLike, saved: Iterable[int] = (0, 0)
+    ) -> None:
+        self.name, self._path = name, directory.path / name
+        self._directory, self._dtype = directory, np.dtype(dtype)
+        self.size, self._total = saved
         self._written = self.size
-        self._waiting: list[Array] = []
-        if self._total != sum(_sum(some) for some in self.pieces(0)) % 2**64:
-            raise folder.damaged(f"{name} is not what was written")
+        self._buffer: list[Array] = []
+        if self._total != sum(_sum(chunk) for chunk in self.pieces(0)) % 2**64:
+            raise directory.damaged(f"{name} has the wrong checksum")
 
-    def append(self, numbers: Array) -> None:
-        """Take numbers behind the others, in an array that nobody changes any more."""
-        self._waiting.append(numbers)
-        self.size += len(numbers)
+    def append(self, values: Array) -> None:
+        """Append an array, which the caller must not modify afterwards."""
+        self._buffer.append(values)
+        self.size += len(values)
         if self.size - self._written > AT_ONCE:
             self._write()
 
     def _write(self, *, sync: bool = False) -> None:
-        """Write what waits: a few large pieces take half the time of many small ones."""
-        numbers = np.concatenate([np.empty(0, self._dtype), *self._waiting])
-        with self._folder.writing(), self._path.open("ab") as file:
-            if file.tell() > self._written * self._dtype.itemsize:  # a killed run wrote beyond its mark
+        """Flush the buffer in one write, which is faster than many small ones."""
+        values = np.concatenate([np.empty(0, self._dtype), *self._buffer])
+        with self._directory.writing(), self._path.open("ab") as file:
+            if file.tell() > self._written * self._dtype.itemsize:  # left over from a killed run
                 file.truncate(self._written * self._dtype.itemsize)
-            file.write(numbers.data)
+            file.write(values.data)
             if sync:
                 file.flush()
                 os.fsync(file.fileno())
-        self._waiting, self._written = [], self.size
-        self._total = (self._total + _sum(numbers)) % 2**64
+        self._buffer, self._written = [], self.size
+        self._total = (self._total + _sum(values)) % 2**64
 
     def read(self, begin: int, end: int) -> Array:
-        """Return some of the numbers."""
+        """Return the items from `begin` to `end`."""
         if end > self.size:
-            raise self._folder.damaged(f"{self.name} is too short")
+            raise self._directory.damaged(f"{self.name} is too short")
         if end > self._written:
             self._write()
-        found = np.empty(0, self._dtype)
+        values = np.empty(0, self._dtype)
         try:
             with suppress(FileNotFoundError):
-                found = np.fromfile(self._path, self._dtype, end - begin, offset=begin * self._dtype.itemsize)
+                values = np.fromfile(
+                    self._path, self._dtype, end - begin, offset=begin * self._dtype.itemsize
+                )
         except OSError as error:
-            raise self._folder.damaged(f"{self.name} cannot be read ({error.strerror})") from error
-        if len(found) < end - begin:
-            raise self._folder.damaged(f"{self.name} is too short")
-        return found
+            raise self._directory.damaged(f"{self.name} cannot be read ({error.strerror})") from error
+        if len(values) < end - begin:
+            raise self._directory.damaged(f"{self.name} is too short")
+        return values
 
     def starts_like(self, other: "Log", count: int) -> bool:
-        """Return whether the first `count` numbers of both logs are equal."""
-        ranges = ((at, min(count, at + PIECE)) for at in range(0, count, PIECE))
+        """Return whether the first `count` items of both columns are equal."""
+        ranges = ((offset, min(count, offset + PIECE)) for offset in range(0, count, PIECE))
         return all(np.array_equal(self.read(*span), other.read(*span)) for span in ranges)
 
     def pieces(self, begin: int) -> Iterator[Array]:
-        """Yield all numbers from a place on."""
-        for at in range(begin, self.size, PIECE):
-            yield self.read(at, min(self.size, at + PIECE))
+        """Yield the items from `begin` on, in chunks."""
+        for offset in range(begin, self.size, PIECE):
+            yield self.read(offset, min(self.size, offset + PIECE))
 
     def sync(self) -> tuple[int, int]:
-        """Let all reach the disk, and return the mark."""
+        """Flush to disk, and return the item count and checksum."""
         self._write(sync=True)
         return self.size, self._total
 
 
-def _sum(numbers: Array) -> int:
-    return int(numbers.sum(dtype=np.int64)) if len(numbers) else 0
+def _sum(values: Array) -> int:
+    return int(values.sum(dtype=np.int64)) if len(values) else 0
 
 
 class Disk(Store):
-    """The store in a folder. The whole program is to use no more than `memory` bytes."""
+    """A state store in a directory. It aims to keep the whole process within `memory` bytes."""
 
-    keeps = True
+    is_persistent = True
     memory: int
 
-    def __init__(self, folder: Part, memory: int) -> None:
-        self.folder, self.memory = folder, memory
+    def __init__(self, directory: Part, memory: int) -> None:
+        self.folder, self.memory = directory, memory
         self.load()
 
     def load(self) -> None:
-        """Start from the directory's mark, without changing any file. Raises WrongUsage if one is damaged."""
+        """Load the checkpoint without changing any file. Raises WrongUsage if a file is damaged."""
         super().__init__()
-        folder = self.folder
-        self.kept: Any = None if folder.mark is None else folder.parse(folder.mark, StoreMark)
-        self._logs: dict[str, Log] = {}
-        self._prints, self._buckets = self._log("prints", np.uint64), self._log("buckets", np.uint16)
-        self._asked = self._log("questions", np.int64)
-        self._numbers, self._arguments = self._log("numbers", np.uint64), self._log("arguments", np.int32)
+        directory = self.folder
+        self.saved: Any = None if directory.mark is None else directory.parse(directory.mark, StoreMark)
+        self._columns: dict[str, Log] = {}
+        self._fingerprints, self._buckets = (
+            self._column("prints", np.uint64),
+            self._column("buckets", np.uint16),
+        )
+        self._queries = self._column("questions", np.int64)
+        self._hashes, self._arguments = (
+            self._column("numbers", np.uint64),
+            self._column("arguments", np.int32),
+        )
         self._journals: list[tuple[Log, array[int]]] = []
-        self.parents = self._log("parents", np.uint32)
-        self.origins = Origins(self.parents, self._log("ordinals", np.uint16))
-        if self.kept is not None:
-            self.origins.starts = [*self.kept["starts"]]
-            names = [level["name"] for level in self.kept["levels"]]
+        self.parents = self._column("parents", np.uint32)
+        self.predecessors = Origins(self.parents, self._column("ordinals", np.uint16))
+        if self.saved is not None:
+            self.predecessors.starts = [*self.saved["starts"]]
+            names = [level["name"] for level in self.saved["levels"]]
             if not names or not all(map(ROWS_FILE.fullmatch, names)):
-                raise folder.damaged("a level has an invalid file name")
-            if self._prints.size != self._buckets.size:
-                raise folder.damaged("prints and buckets differ in length")
-        self._rows = self._log(self.kept["levels"][-1]["name"] if self.kept else "rows-0", np.int32)
-        self._candidates: Candidates | None = None
+                raise directory.damaged("a level has an invalid file name")
+            if self._fingerprints.size != self._buckets.size:
+                raise directory.damaged("prints and buckets differ in length")
+        self._rows = self._column(self.saved["levels"][-1]["name"] if self.saved else "rows-0", np.int32)
+        self._pending: Candidates | None = None
         self._in_memory = 0
-        self._see_to_room(0)
+        self._freeze_if_full(0)
         self._fill()
 
-    def _log(self, name: str, dtype: npt.DTypeLike) -> Log:
-        if name not in self._logs:
-            self._logs[name] = Log(
-                self.folder, name, dtype, (self.kept or {"logs": {}})["logs"].get(name, (0, 0))
+    def _column(self, name: str, dtype: npt.DTypeLike) -> Log:
+        if name not in self._columns:
+            self._columns[name] = Log(
+                self.folder, name, dtype, (self.saved or {"logs": {}})["logs"].get(name, (0, 0))
             )
-        return self._logs[name]
+        return self._columns[name]
 
     def _fill(self) -> None:
-        """Put the fingerprints in files into the visited set, as many as it may have."""
-        for prints, buckets in self._pieces(0):
-            if not self._has_room(len(prints)):
+        """Load as many stored fingerprints into the visited set as memory allows."""
+        for fingerprints, buckets in self._chunks(0):
+            if not self._has_capacity(len(fingerprints)):
                 break
-            self.visited.put(prints, buckets)
-            self._in_memory += len(prints)
+            self.visited.put(fingerprints, buckets)
+            self._in_memory += len(fingerprints)
         if self.visited.states != self._in_memory:
-            raise self.folder.damaged("a state is in it twice")
+            raise self.folder.damaged("it contains a duplicate state")
 
-    def _pieces(self, begin: int) -> Iterator[tuple[Array, Array]]:
-        for prints, buckets in zip(self._prints.pieces(begin), self._buckets.pieces(begin), strict=True):
-            if buckets.max() >= BUCKETS:  # the kernels check no index
+    def _chunks(self, begin: int) -> Iterator[tuple[Array, Array]]:
+        for fingerprints, buckets in zip(
+            self._fingerprints.pieces(begin), self._buckets.pieces(begin), strict=True
+        ):
+            if buckets.max() >= BUCKETS:  # kernels do no bounds checking
                 raise self.folder.damaged("a bucket is out of range")
-            yield prints, buckets
+            yield fingerprints, buckets
 
-    def _has_room(self, more: int) -> bool:
-        """Return whether the visited set may take more; from when it may not on, there are candidates."""
-        if self._candidates is None and (needed := self.visited.bytes_for(more)):
-            self._see_to_room(needed)
-        return self._candidates is None
+    def _has_capacity(self, more: int) -> bool:
+        """Return whether the visited set can take `more` states. Once it cannot, it never grows again."""
+        if self._pending is None and (needed := self.visited.bytes_for(more)):
+            self._freeze_if_full(needed)
+        return self._pending is None
 
-    def _see_to_room(self, more: int) -> None:
-        """Let the visited set stay as it is from now on, if it may not have so many bytes more."""
+    def _freeze_if_full(self, more: int) -> None:
+        """Freeze the visited set if `more` bytes would exceed its fraction of the memory limit."""
         if resident_bytes() + more > FOR_VISITED * self.memory:
-            self._candidates = Candidates()
+            self._pending = Candidates()
 
     @property
     def states(self) -> int:
-        return self._prints.size
+        return self._fingerprints.size
 
-    def begin(self, prints: Array, buckets: Array) -> None:
-        super().begin(prints, buckets)
-        self._admit(prints, buckets)
+    def begin(self, fingerprints: Array, buckets: Array) -> None:
+        super().begin(fingerprints, buckets)
+        self._append_visited(fingerprints, buckets)
 
-    def _admit(self, prints: Array, buckets: Array) -> None:
-        self._prints.append(prints)
+    def _append_visited(self, fingerprints: Array, buckets: Array) -> None:
+        self._fingerprints.append(fingerprints)
         self._buckets.append(buckets)
 
     def level(self, width: int) -> Level:
-        if self._rows.size > MOST_ROWS:
-            self._rows = self._log(f"rows-{len(self.origins.starts)}", np.int32)
-        return Level(width, self._rows, self._most_blocks(width))
+        if self._rows.size > MAX_FILE_ITEMS:
+            self._rows = self._column(f"rows-{len(self.predecessors.starts)}", np.int32)
+        return Level(width, self._rows, self._max_blocks(width))
 
-    def _most_blocks(self, width: int) -> int:
+    def _max_blocks(self, width: int) -> int:
         return int(FOR_ROWS * self.memory) // (CHUNK * width * 4)
 
-    def offer(self, crew: Crew, first: int) -> bool:
-        if self._has_room(sum(worker.found for worker in crew.workers)):
-            super().offer(crew, first)
-            for worker in crew.workers:
+    def submit(self, pool: Crew, first: int) -> bool:
+        if self._has_capacity(sum(worker.found for worker in pool.workers)):
+            super().submit(pool, first)
+            for worker in pool.workers:
                 new = np.flatnonzero(worker.fresh)
-                self._admit(worker.steps.prints[new], worker.steps.buckets[new])
-            self._in_memory = self._prints.size
+                self._append_visited(worker.steps.fingerprints[new], worker.steps.buckets[new])
+            self._in_memory = self._fingerprints.size
             return True
-        assert self._candidates is not None
-        for worker in crew.workers:
-            found = worker.steps.prints, worker.steps.buckets, worker.steps.keys, worker.found
-            self._candidates.offer(self.visited.table, found, first << 16)
+        assert self._pending is not None
+        for worker in pool.workers:
+            found = worker.steps.fingerprints, worker.steps.buckets, worker.steps.keys, worker.found
+            self._pending.submit(self.visited.table, found, first << 16)
         return False
 
     @property
     def is_full(self) -> bool:
-        """Return whether the candidates would need more memory than there is."""
-        if self._candidates is None or 2 * self._candidates.used < self._candidates.prints.size:
+        """Whether growing the pending table would exceed the memory limit."""
+        if self._pending is None or 2 * self._pending.used < self._pending.fingerprints.size:
             return False
-        return resident_bytes() + 4 * self._candidates.prints.nbytes > self.memory
+        return resident_bytes() + 4 * self._pending.fingerprints.nbytes > self.memory
 
-    def settle(self) -> Array:
-        if self._candidates is None or not self._candidates.used:
+    def deduplicate(self) -> Array:
+        if self._pending is None or not self._pending.used:
             return NONE
-        for prints, buckets in self._pieces(self._in_memory):
-            self._candidates.strike(prints, buckets)
-        return self._candidates.settle(self._admit)
+        for fingerprints, buckets in self._chunks(self._in_memory):
+            self._pending.discard(fingerprints, buckets)
+        return self._pending.deduplicate(self._append_visited)
 
-    # What a later run needs
+    # Checkpoints
 
     def asked(self, keys: Array) -> None:
-        self._asked.append(np.concatenate([[len(keys)], keys]))
+        self._queries.append(np.concatenate([[len(keys)], keys]))
 
-    def questions(self) -> Iterator[Array]:
-        said, at = np.concatenate([np.empty(0, np.int64), *self._asked.pieces(0)]), 0
-        while at < len(said):
-            if not 0 < said[at] < len(said) - at:
+    def queries(self) -> Iterator[Array]:
+        stored, offset = np.concatenate([np.empty(0, np.int64), *self._queries.pieces(0)]), 0
+        while offset < len(stored):
+            if not 0 < stored[offset] < len(stored) - offset:
                 raise self.folder.damaged("questions has an invalid length")
-            keys = said[at + 1 : at + 1 + int(said[at])]
+            keys = stored[offset + 1 : offset + 1 + int(stored[offset])]
             yield np.stack([keys >> 32, keys & 0xFFFFFFFF], axis=1)
-            at += 1 + len(keys)
+            offset += 1 + len(keys)
 
-    def attach(self, tables: Tables, watch: Watch) -> None:
-        tables.numbered.journal, watch.journal = array("Q"), array("i")
-        self._journals = [(self._numbers, tables.numbered.journal), (self._arguments, watch.journal)]
+    def attach(self, tables: Tables, monitor: Watch) -> None:
+        tables.hasher.journal, monitor.journal = array("Q"), array("i")
+        self._journals = [(self._hashes, tables.hasher.journal), (self._arguments, monitor.journal)]
 
     def checksum(self) -> tuple[int, int]:
         """Return the number and the sum of the fingerprints, neither of which depends on their order."""
-        return self._prints.sync()
+        return self._fingerprints.sync()
 
-    def numbers(self) -> list[Numbers]:
-        """Return the stored journal of `Numbered`."""
-        numbers = self._numbers.read(0, self._numbers.size).tolist()
-        return [*zip(numbers[::2], numbers[1::2], strict=False)]
+    def values(self) -> list[Numbers]:
+        """Return the stored journal of `ValueHasher`."""
+        values = self._hashes.read(0, self._hashes.size).tolist()
+        return [*zip(values[::2], values[1::2], strict=False)]
 
     def arguments(self) -> Iterator[int]:
-        """Yield the stored journal of `Watch`."""
-        return chain.from_iterable(piece.tolist() for piece in self._arguments.pieces(0))
+        """Yield the stored journal of `PropertyMonitor`."""
+        return chain.from_iterable(chunk.tolist() for chunk in self._arguments.pieces(0))
 
-    def restore_level(self, mark: Any, tables: Tables, done: int = 0) -> Level:
+    def restore_level(self, record: Any, tables: Tables, done: int = 0) -> Level:
         """Return a stored level, of which the first `done` rows are no longer needed.
 
-        Raises WrongUsage unless every row is a well-formed state: the kernels check no index.
+        Raises WrongUsage unless every row is a well-formed state: kernels do no bounds checking.
         """
-        processes, width = len(tables.system.processes), mark["width"]
-        widths = [stored for _, stored in mark["blocks"]]
+        processes, width = len(tables.system.processes), record["width"]
+        widths = [stored for _, stored in record["blocks"]]
         if (
-            not processes < width <= processes + MOST_CANDIDATES
-            or len(widths) != -(-mark["size"] // CHUNK)
+            not processes < width <= processes + MAX_CANDIDATES
+            or len(widths) != -(-record["size"] // CHUNK)
             or max(widths, default=0) > width
             or not all(widths[done // CHUNK :])
         ):
-            raise self.folder.damaged(f"a level in {mark['name']} has an invalid shape")
+            raise self.folder.damaged(f"a level in {record['name']} has an invalid shape")
         check_width(tables.system, width - processes)
-        level = Level.at(mark, self._log(mark["name"], np.int32), self._most_blocks(width))
+        level = Level.at(record, self._column(record["name"], np.int32), self._max_blocks(width))
         if not all(_are_states(block[:used], tables) for _, block, used in level.blocks() if used):
-            raise self.folder.damaged(f"{mark['name']} has a row that is not a state")
+            raise self.folder.damaged(f"{record['name']} has a row that is not a state")
         return level
 
     @property
     def is_due(self) -> bool:
         return self.folder.is_due
 
-    def keep(self, levels: Sequence[Level], search: Mapping[str, Json], told: Mapping[str, Json]) -> None:
-        """Write down how far the search is, with those levels that it still needs."""
-        began = monotonic()
-        for log, journal in self._journals:
-            log.append(np.array(journal, journal.typecode))
+    def save_checkpoint(
+        self, levels: Sequence[Level], search: Mapping[str, Json], progress: Mapping[str, Json]
+    ) -> None:
+        started = monotonic()
+        for column, journal in self._journals:
+            column.append(np.array(journal, journal.typecode))
             del journal[:]
-        marks = [level.mark() for level in levels]
-        needed = {self._rows.name, *(mark["name"] for mark in marks)}
-        self._logs = {
-            name: log for name, log in self._logs.items() if name in needed or not ROWS_FILE.fullmatch(name)
+        records = [level.mark() for level in levels]
+        needed = {self._rows.name, *(record["name"] for record in records)}
+        self._columns = {
+            name: column
+            for name, column in self._columns.items()
+            if name in needed or not ROWS_FILE.fullmatch(name)
         }
         needed.update(self.folder.mark["logs"] if self.folder.mark else ())  # valid until it is replaced
         for path in [*self.folder.path.iterdir()]:
             if ROWS_FILE.fullmatch(path.name) and path.name not in needed:
                 with suppress(OSError):  # the next checkpoint tries again
                     path.unlink()
-        logs = {name: log.sync() for name, log in self._logs.items()}
-        kept = {"logs": logs, "starts": [*self.origins.starts], "levels": marks}
-        self.folder.write({**kept, "search": dict(search)}, told, began)
+        logs = {name: column.sync() for name, column in self._columns.items()}
+        saved = {"logs": logs, "starts": [*self.predecessors.starts], "levels": records}
+        self.folder.write({**saved, "search": dict(search)}, progress, started)
 
 
 def _are_states(rows: Array, tables: Tables) -> bool:

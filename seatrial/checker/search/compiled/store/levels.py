@@ -1,4 +1,4 @@
-"""The levels of a breadth-first search: the rows of two of them, and where every state came from."""
+"""Storage for breadth-first levels, and the predecessor links from which traces are reconstructed."""
 
 from bisect import bisect_right
 from collections.abc import Iterator
@@ -13,12 +13,12 @@ CHUNK = 1 << 17
 
 
 class Column(Protocol):
-    """Numbers, one behind the other; more are appended."""
+    """An append-only sequence of integers."""
 
     name: str
     size: int
 
-    def append(self, numbers: Array) -> None: ...
+    def append(self, values: Array) -> None: ...
 
     def read(self, begin: int, end: int) -> Array: ...
 
@@ -33,164 +33,164 @@ class InMemory:
         self._starts: list[int] = []
         self._blocks: list[Array] = []
 
-    def append(self, numbers: Array) -> None:
-        """Keep numbers, in an array that nobody changes any more."""
-        if len(numbers):
+    def append(self, values: Array) -> None:
+        """Append an array, which the caller must not modify afterwards."""
+        if len(values):
             self._starts.append(self.size)
-            self._blocks.append(numbers)
-            self.size += len(numbers)
+            self._blocks.append(values)
+            self.size += len(values)
 
     def read(self, begin: int, end: int) -> Array:
-        """Return some numbers; they must have been appended together."""
+        """Return a range of items, which must have been appended in one call."""
         block = bisect_right(self._starts, begin) - 1
         return self._blocks[block][begin - self._starts[block] : end - self._starts[block]]
 
 
 Place = tuple[int, int]
-"""Of a block in a column: where it begins there, and how wide its rows are (0: it was freed before)."""
+"""A block's offset in a column and its row width. The width is 0 if the block had been freed."""
 
 
 class Level:
-    """The rows of one level, in the order of discovery, in blocks.
+    """The encoded states at one depth, in discovery order, stored in blocks of rows.
 
-    With a `column`, no more than `most` blocks that are full stay in memory. The others go there, and come
-    back one at a time.
+    With a `column`, at most `max_blocks` full blocks stay in memory. The rest spill to the column, and are
+    read back one at a time.
     """
 
-    def __init__(self, width: int, column: Column | None = None, most: int = 0) -> None:
+    def __init__(self, width: int, column: Column | None = None, max_blocks: int = 0) -> None:
         self.width = width
         self.size = 0
-        self.column, self._most = column, most
+        self.column, self._max_blocks = column, max_blocks
         self._blocks: list[Array] = []
-        self._kept: list[Place] = []
-        """The first blocks: those that are in the column only."""
-        self._read: tuple[int, Array] | None = None
-        """The number of the block that was read last, and its rows."""
-        self._marked: tuple[int, list[Place]] = 0, []
+        self._spilled: list[Place] = []
+        """The leading blocks, which exist only in the column."""
+        self._cached: tuple[int, Array] | None = None
+        """The index and the rows of the block that was read last."""
+        self._saved: tuple[int, list[Place]] = 0, []
 
     def reserve(self, more: int) -> int:
-        """Make room for so many rows at the end, and return the number of the first of them."""
+        """Append `more` uninitialized rows, and return the index of the first."""
         first = self.size
         self.size += more
         while self.size > CHUNK * len(self._blocks):
             self._blocks.append(np.empty((CHUNK, self.width), np.int32))
         return first
 
-    def stretch(self, first: int, most: int) -> tuple[Array, int, int]:
-        """Return the block in which a row is, its place there, and how many follow there, up to `most`."""
-        at = first % CHUNK
-        return self._blocks[first // CHUNK], at, min(most, CHUNK - at)
+    def span(self, first: int, count: int) -> tuple[Array, int, int]:
+        """Return the block and offset of row `first`, and how many of `count` rows fit there."""
+        offset = first % CHUNK
+        return self._blocks[first // CHUNK], offset, min(count, CHUNK - offset)
 
     def blocks(self, begin: int = 0) -> Iterator[tuple[int, Array, int]]:
-        """Yield each block from that of a row on: the number of its first row, the rows, how many are used.
+        """Yield (first row index, rows, rows in use) for each block from the one with row `begin`.
 
-        Of a block that was freed, none is.
+        A freed block has no rows in use.
         """
         for first in range(begin // CHUNK * CHUNK, self.size, CHUNK):
             block = self.block(first)
             yield first, block, min(len(block), self.size - first)
 
     def block(self, first: int) -> Array:
-        """Return the block whose first row has this number in the level."""
-        number = first // CHUNK
-        if number >= len(self._kept):
-            return self._blocks[number]
-        if self._read is None or self._read[0] != number:
-            self._read = number, self._from_column(number)
-        return self._read[1]
+        """Return the block that starts at row `first`."""
+        index = first // CHUNK
+        if index >= len(self._spilled):
+            return self._blocks[index]
+        if self._cached is None or self._cached[0] != index:
+            self._cached = index, self._from_column(index)
+        return self._cached[1]
 
     def free(self, first: int) -> None:
-        """Give back the memory of a block that is not needed any more."""
+        """Release the block that starts at row `first`."""
         self._blocks[first // CHUNK] = np.empty((0, self.width), np.int32)
 
     def widen(self, width: int, for_each: Any = map) -> None:
-        """Make every row so wide; `for_each` is as `map`, perhaps with several threads."""
+        """Pad every row to `width`. `for_each` is `map` or a parallel equivalent."""
 
-        def wider(number: int) -> Array:
-            old, used = self._blocks[number], self.size - number * CHUNK
-            new = np.empty((len(old), width), np.int32)  # what is not written to takes no memory
+        def wider(index: int) -> Array:
+            old, used = self._blocks[index], self.size - index * CHUNK
+            new = np.empty((len(old), width), np.int32)  # untouched pages take no memory
             new[:used] = -1
             new[:used, : old.shape[1]] = old[:used]
             return new
 
         self._blocks = [*for_each(wider, range(len(self._blocks)))]
-        self.width, self._read = width, None
+        self.width, self._cached = width, None
 
-    # Levels that are not only in memory
+    # Spilling and checkpoints
 
-    def put_away(self) -> None:
-        """Give full blocks to the column, if there is one, and more of them than may stay."""
-        for number in range(len(self._kept), self.size // CHUNK - self._most if self.column else 0):
-            self._kept.append(self._to_column(number))
-            self.free(number * CHUNK)
+    def spill(self) -> None:
+        """Move full blocks beyond the in-memory limit to the column, if there is one."""
+        for index in range(len(self._spilled), self.size // CHUNK - self._max_blocks if self.column else 0):
+            self._spilled.append(self._to_column(index))
+            self.free(index * CHUNK)
 
-    def _to_column(self, number: int) -> Place:
+    def _to_column(self, index: int) -> Place:
         assert self.column is not None
-        begin, rows = self.column.size, self._blocks[number][: self.size - number * CHUNK]
+        begin, rows = self.column.size, self._blocks[index][: self.size - index * CHUNK]
         self.column.append(rows.reshape(-1))
         return begin, self.width if len(rows) else 0
 
-    def _from_column(self, number: int) -> Array:
+    def _from_column(self, index: int) -> Array:
         assert self.column is not None
-        begin, width = self._kept[number]
-        rows = min(CHUNK, self.size - number * CHUNK) if width else 0
+        begin, width = self._spilled[index]
+        rows = min(CHUNK, self.size - index * CHUNK) if width else 0
         block = self.column.read(begin, begin + rows * width).reshape(rows, width)
         return block if width == self.width else resized(block, (rows, self.width), -1)
 
     def mark(self) -> dict[str, Any]:
-        """Put all rows that were not freed into the column, and return what finds them there again."""
-        if self._marked[0] != self.size:
-            # What is in there twice is little: blocks that are full are marked as they were before.
-            known = self._marked[1][: self._marked[0] // CHUNK]
-            known += self._kept[len(known) :]
-            rest = [self._to_column(number) for number in range(len(known), len(self._blocks))]
-            self._marked = self.size, known + rest
+        """Write all rows that were not freed to the column, and return a record for `restore`."""
+        if self._saved[0] != self.size:
+            # Full blocks keep their earlier location, so little is written twice.
+            known = self._saved[1][: self._saved[0] // CHUNK]
+            known += self._spilled[len(known) :]
+            rest = [self._to_column(index) for index in range(len(known), len(self._blocks))]
+            self._saved = self.size, known + rest
         name = self.column.name if self.column else ""
-        return {"name": name, "width": self.width, "size": self.size, "blocks": self._marked[1]}
+        return {"name": name, "width": self.width, "size": self.size, "blocks": self._saved[1]}
 
     @classmethod
-    def at(cls, mark: dict[str, Any], column: Column, most: int) -> "Level":
-        """Return the level as it was at a mark."""
-        level = cls(mark["width"], column, most)
-        level.size, level._kept = mark["size"], [*map(tuple, mark["blocks"])]
-        level._blocks = [np.empty((0, level.width), np.int32) for _ in level._kept]
-        if level._kept and level.size % CHUNK:
-            # Others may come behind the last rows: this block is not full.
-            level._blocks[-1] = resized(level._from_column(len(level._kept) - 1), (CHUNK, level.width))
-            level._kept.pop()
+    def at(cls, record: dict[str, Any], column: Column, max_blocks: int) -> "Level":
+        """Restore a level from a record that `save` returned."""
+        level = cls(record["width"], column, max_blocks)
+        level.size, level._spilled = record["size"], [*map(tuple, record["blocks"])]
+        level._blocks = [np.empty((0, level.width), np.int32) for _ in level._spilled]
+        if level._spilled and level.size % CHUNK:
+            # Load the last, partial block, because more rows may be appended to it.
+            level._blocks[-1] = resized(level._from_column(len(level._spilled) - 1), (CHUNK, level.width))
+            level._spilled.pop()
         return level
 
 
 class Origins:
-    """For every state but the first: where in the level before it was found from, and by which action.
+    """The parent and the action that discovered each state except the initial one, in six bytes.
 
-    A state is told by its depth and its place in that level; an action by its place among the candidates of
-    the state it is taken in. Six bytes a state.
+    A state is identified by its depth and its index in that level. An action is identified by its *ordinal*,
+    its index among the parent's candidate actions.
     """
 
     def __init__(self, parents: Column, ordinals: Column) -> None:
         self.starts = [0]
-        """For each level, how many of the origins are of levels before it."""
+        """The offset of each level in the columns."""
         self._parents, self._ordinals = parents, ordinals
 
     def begin_level(self) -> None:
-        """Take what is appended from now on for the states of the next level."""
+        """Assign subsequent entries to the next level."""
         self.starts.append(self._parents.size)
 
     def append(self, parents: Array, ordinals: Array) -> None:
-        """Keep where the next states of a level came from."""
+        """Record the predecessors of the next states in the current level."""
         self._parents.append(parents)
         self._ordinals.append(ordinals)
 
-    def of(self, depth: int, place: int) -> tuple[int, int]:
-        """Return where a state came from: its place in the level before, and the place of an action."""
-        at = self.starts[depth] + place
-        return int(self._parents.read(at, at + 1)[0]), int(self._ordinals.read(at, at + 1)[0])
+    def of(self, depth: int, index: int) -> tuple[int, int]:
+        """Return a state's parent index and action ordinal."""
+        offset = self.starts[depth] + index
+        return int(self._parents.read(offset, offset + 1)[0]), int(self._ordinals.read(offset, offset + 1)[0])
 
-    def path(self, depth: int, place: int) -> list[int]:
-        """Return the places of the actions that lead from the first state to this one."""
+    def path(self, depth: int, index: int) -> list[int]:
+        """Return the action ordinals that lead from the initial state to this one."""
         ordinals = []
-        for at in range(depth, 0, -1):
-            place, ordinal = self.of(at, place)
+        for level in range(depth, 0, -1):
+            index, ordinal = self.of(level, index)
             ordinals.append(ordinal)
         return ordinals[::-1]

@@ -1,10 +1,9 @@
-"""Where a search keeps what grows with its states: which were visited, the rows, the origins.
+"""The state store interface and its in-memory implementation.
 
-One search for several stores. It *expands* a batch of rows and offers what they lead to; the store *settles*
-which of it is new, and tells it by keys: the row in its level << 16 | the place of the action among the
-candidates. Their order is that of discovery, whatever the order in which they were offered. Then the search
-*builds* these rows. The store in memory settles at once; others settle when they must, at the latest at the
-end of a level.
+The search expands a batch of rows and submits the successors. The store deduplicates them, and the search
+builds the rows of the new ones. Steps are identified by keys, ``row << 16 | action index``, whose order is
+the discovery order however they were submitted. The in-memory store deduplicates immediately. Others may
+defer that until the end of the level.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -23,64 +22,66 @@ NONE: Array = np.empty(0, np.uint64)
 
 
 class Store:
-    """All in memory; what was found is settled at once."""
+    """Holds the visited set, the levels and the predecessor links in memory."""
 
-    keeps = False
-    """Whether it can be kept for a later run."""
+    is_persistent = False
+    """Whether the store can write checkpoints."""
     memory: int | None = None
-    """With how many bytes the whole program is to get along; None: the store sets no limit."""
-    kept: Any = None
-    """What the search said of itself when it was last kept; None: it begins."""
+    """The memory limit for the whole process in bytes, if the store enforces one."""
+    saved: Any = None
+    """The checkpoint record to resume from, or None for a new search."""
 
     def __init__(self) -> None:
         self.visited = Visited()
-        self.origins = Origins(InMemory(), InMemory())
+        self.predecessors = Origins(InMemory(), InMemory())
 
     @property
     def is_full(self) -> bool:
-        """Whether it must settle before more is offered."""
+        """Whether `deduplicate` must be called before more successors are submitted."""
         return False
 
     @property
     def is_due(self) -> bool:
-        """Whether it is time to settle, and to `keep` how far the search is."""
+        """Whether it is time for a checkpoint."""
         return False
 
     @property
     def states(self) -> int:
-        """How many states were visited, as far as that is settled."""
+        """The number of visited states, excluding pending ones."""
         return self.visited.states
 
-    def begin(self, prints: Array, buckets: Array) -> None:
-        """Take the first state as visited."""
-        self.visited.put(prints, buckets)
+    def begin(self, fingerprints: Array, buckets: Array) -> None:
+        """Mark states as visited."""
+        self.visited.put(fingerprints, buckets)
 
     def level(self, width: int) -> Level:
-        """Return a level without a row."""
+        """Return an empty level."""
         return Level(width)
 
-    def offer(self, crew: Crew, first: int) -> bool:
-        """Take what the workers found in a block that begins with this row of the level.
+    def submit(self, pool: Crew, first: int) -> bool:
+        """Accept the workers' successors for the block that starts at row `first`.
 
-        Return whether they know now what of it is new; if not, `settle` will tell.
+        Returns True if the new ones are now flagged in `Worker.fresh`, or False if they await `deduplicate`.
         """
-        del first  # the workers build what is new before they go on
-        crew.admit(self.visited)
+        del first  # needed only when deduplication is deferred
+        pool.admit(self.visited)
         return True
 
-    def settle(self) -> Array:
-        """Return the keys of what is new of all that was offered and not told to the workers, ascending."""
+    def deduplicate(self) -> Array:
+        """Return the sorted keys of the pending steps that reach new states."""
         return NONE
 
     def asked(self, keys: Array) -> None:
-        """Take note of what the model was asked at once: local state << 32 | event, ascending."""
+        """Record a batch of model queries, as the keys that `Tables.fill` returns."""
 
-    def questions(self) -> Iterable[Array]:
-        """Return all that was `asked` before the search was kept, as `Tables.fill` takes it."""
+    def queries(self) -> Iterable[Array]:
+        """Return the recorded batches of queries, in the form that `Tables.fill` takes."""
         return ()
 
-    def attach(self, tables: Tables, watch: Watch) -> None:
+    def attach(self, tables: Tables, monitor: Watch) -> None:
         """Start recording what a later run needs to verify the model."""
 
-    def keep(self, levels: Sequence[Level], search: Mapping[str, Json], told: Mapping[str, Json]) -> None:
-        """Write down how far the search is, with the levels that it still needs; `told` is for people."""
+    def save_checkpoint(
+        self, levels: Sequence[Level], search: Mapping[str, Json], progress: Mapping[str, Json]
+    ) -> None:
+        """Write a checkpoint with the levels still needed. `progress` is the summary shown to the user."""
