@@ -15,6 +15,7 @@ from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
 from seatrial.article.settle import Court
+from seatrial.checker import clock
 from seatrial.checker.search import budget
 from seatrial.core import platform
 
@@ -69,7 +70,7 @@ def no_default_deadlines() -> Iterator[None]:
     earliest = budget._earliest
 
     def postponed(seconds):
-        if seconds is None or seconds < 5 or budget.monotonic is not time.monotonic:
+        if seconds is None or seconds < 5 or clock.monotonic is not time.monotonic:
             return earliest(seconds)
         return min(earliest(None), budget._Deadline(budget.clock.now() + seconds + 3600, seconds))
 

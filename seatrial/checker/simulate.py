@@ -267,7 +267,7 @@ def _run_macro_searches(case: Case, plan: Plan, budget: Budget, on_progress: Tel
     searches: list[Calm] = []
     if plan.late is None or not any(kind.about for kind in case.system.kinds):
         return ()
-    if not is_kept("calm"):
+    if not is_kept("expand_macro_steps"):
         search_calmly(case.system, (), 0, Limits(states=1))
     for late in range(plan.late + 1):
         if not budget.seconds_left:

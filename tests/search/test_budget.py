@@ -32,7 +32,7 @@ MACHINE: dict[str, int] = {}
 @pytest.fixture(autouse=True)
 def machine(monkeypatch):
     MACHINE.update(now=0, resident=0, available=8 * GIB)
-    monkeypatch.setattr(budget, "monotonic", lambda: MACHINE["now"])
+    monkeypatch.setattr("seatrial.checker.clock.monotonic", lambda: MACHINE["now"])
     monkeypatch.setattr(budget.clock, "_state", (0.0, None))
     monkeypatch.setattr(budget, "resident_bytes", lambda: MACHINE["resident"])
     monkeypatch.setattr(budget, "available_memory", lambda: MACHINE["available"])

@@ -349,7 +349,7 @@ def test_the_time_limit_ends_it(monkeypatch: pytest.MonkeyPatch) -> None:
     """A time limit that is reached ends a simulation."""
     case = make_case("raft", {})
     batches: list[Any] = []
-    monkeypatch.setattr("seatrial.checker.search.budget.monotonic", lambda: 0.04 * len(batches))
+    monkeypatch.setattr("seatrial.checker.clock.monotonic", lambda: 0.04 * len(batches))
     result = walk(case.system, case.checked, Plan(runs=500_000, steps=100, seconds=0.1), batches.append)
     assert len(batches) == 3
     assert result.stopped_by == "the limit of 0.1 seconds"

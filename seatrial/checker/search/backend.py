@@ -15,7 +15,8 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from seatrial.checker.search.budget import clock, memory_limit
+from seatrial.checker.clock import clock
+from seatrial.checker.search.budget import memory_limit
 from seatrial.checker.search.cluster.head import Head
 from seatrial.checker.search.cluster.machines import Machines
 from seatrial.checker.search.cluster.node import Problem

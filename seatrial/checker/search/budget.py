@@ -12,10 +12,10 @@ from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from math import inf
 from pathlib import Path
-from threading import Lock, get_ident
-from time import monotonic
+from threading import get_ident
 from typing import NamedTuple, TypeVar
 
+from seatrial.checker.clock import clock
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, raised
@@ -57,36 +57,6 @@ def memory_limit(requested: int | None = None) -> int:
         return min(requested, usable * 9 // 10)
     # The floor is for systems that report little available memory but free more on demand.
     return min(usable * 3 // 4, max(usable // 4, resident_bytes() + available_memory() * 9 // 10))
-
-
-class _Clock:
-    """The clock for time limits. It is paused during the one-time compilation of kernels."""
-
-    def __init__(self) -> None:
-        self.pauses = 0
-        self._lock = Lock()
-        self._state: tuple[float, float | None] = 0.0, None  # the offset, and the reading while paused
-
-    def now(self) -> float:
-        offset, frozen = self._state
-        return monotonic() - offset if frozen is None else frozen
-
-    @contextmanager
-    def paused(self) -> Iterator[None]:
-        """Exempt a block from time limits and from interruption."""
-        with self._lock:
-            self.pauses += 1
-            self._state = 0.0, self.now()
-        try:
-            yield
-        finally:
-            with self._lock:
-                self.pauses -= 1
-                if not self.pauses:
-                    self._state = monotonic() - self.now(), None
-
-
-clock = _Clock()
 
 
 class _Deadline(NamedTuple):

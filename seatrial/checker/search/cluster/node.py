@@ -92,7 +92,7 @@ class Share:
     violated: frozenset[str]
     witnesses: Mapping[str, str]
     asked: frozenset[str]
-    is_local: Array
+    plain: Array
     """The (local state, event) pairs that this node evaluated without the shared log."""
     arguments: Sequence[int]
     """The journal of the node's `PropertyMonitor`, for the coordinator's checkpoint."""

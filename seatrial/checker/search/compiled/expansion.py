@@ -92,7 +92,7 @@ class Expansion:
             if worker.counters[STUCK] >= 0 and self.stuck is None:
                 self.stuck = first + int(worker.counters[STUCK])
 
-    def counts(self) -> Array:
+    def counted(self) -> Array:
         """Return how often each action was taken, including self-loops."""
         self_loops = self.tables.self_loops()[: len(self.visits)].view(np.uint8)
         counts = resized(self.taken, (len(self.tables.actions),))

@@ -16,14 +16,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 from attrs import evolve
 
-from seatrial.checker.search.budget import (
-    STOPPED,
-    Budget,
-    LimitReached,
-    clock,
-    overtime,
-    stop_reason,
-)
+from seatrial.checker.clock import clock
+from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
 from seatrial.checker.search.compiled.limits import MAX_LEVEL_SIZE

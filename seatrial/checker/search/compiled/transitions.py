@@ -38,17 +38,17 @@ class TransitionTable:
     """
 
     system: System
-    ids: dict[tuple[int, Local], int]
+    numbers: dict[tuple[int, Local], int]
     locals: list[Local]
     messages: list[Message]
     message_numbers: dict[Message, int]
     actions: list[Action]
     parts: list[list[int]]
-    actions_by_kind: list[list[int]]
+    menu: list[list[int]]
     reactions: list[list[list[int]]]
     bounds: dict[str, int]
     """The bit of each bound in a mask."""
-    bounded_locals: list[Array]
+    within: list[Array]
     """The local states of each process that are within the bounds."""
     rows: Array | None
     """int32 [rows, processes]: the reachable combinations of local states. None allows all of them."""

@@ -74,7 +74,7 @@ class Watch:
 
         self._violates(evaluate, self._tables.system.processes, *first.locals)
 
-    def check(self, workers: Sequence[Worker]) -> None:
+    def look(self, workers: Sequence[Worker]) -> None:
         """Check every argument that the kernels have reported since the last call."""
         self._check_flagged()
         for worker in workers:

@@ -16,7 +16,7 @@ from typing import Any
 
 import numpy as np
 
-from seatrial.checker.search.budget import clock
+from seatrial.checker.clock import clock
 from seatrial.checker.search.compiled.kernels import kept
 from seatrial.checker.search.compiled.kernels.functions import KernelSource
 from seatrial.core import platform

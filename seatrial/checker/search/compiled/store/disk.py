@@ -273,7 +273,7 @@ class Disk(Store):
         """Return the number and the sum of the fingerprints, neither of which depends on their order."""
         return self._fingerprints.sync()
 
-    def values(self) -> list[Numbers]:
+    def numbers(self) -> list[Numbers]:
         """Return the stored journal of `ValueHasher`."""
         values = self._hashes.read(0, self._hashes.size).tolist()
         return [*zip(values[::2], values[1::2], strict=False)]
