@@ -1,1 +1,1 @@
-"""Proofs with Z3: lemmas about numbers of members, and inductions, which hold for runs of any length."""
+"""Proofs with Z3: lemmas that hold for every cluster size, and inductive invariants of protocols."""

@@ -1,7 +1,8 @@
-"""Whether a model takes only steps of an induction: each reaction is proved to consist of such steps.
+"""Check that an executable model refines the abstract transition system of an inductive proof.
 
-What is asked is not about one state, but about all in which the invariant holds, and a process and a message
-say what they say: there may be any number of other processes, and they may be in any local state.
+A reaction is one process handling one event. Each reaction must be a sequence of abstract steps from every
+abstract state that satisfies the invariant and is consistent with that process and message. The number and
+the states of the other processes are unconstrained.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,7 +12,7 @@ import z3
 from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import WORK, Unknown
-from seatrial.checker.proof.induction import changed_by
+from seatrial.checker.proof.induction import changed_by, load_hints
 from seatrial.checker.search.budget import (
     LimitReached,
 )
@@ -24,15 +25,15 @@ from seatrial.core.system import Action, Part, System
 from seatrial.core.text import Text, say
 
 READING = "reading"
-"""The hint for this: the parts that tell enough of a state to read a model."""
+"""The hint that lists the invariant conjuncts needed for refinement checks."""
 
 
 @frozen
 class Departure:
-    """A reaction that is not proved to consist of steps of the proof.
+    """A reaction that could not be proved to be a sequence of abstract steps.
 
-    `what` was not so: a condition of a `step` that was taken with the things `given`, or what a process or a
-    message says after all steps.
+    `condition` is the unproved precondition of `step`. If `step` is None, it is a constraint of the resulting
+    local state or of a sent message.
     """
 
     reaction: Part
@@ -42,138 +43,147 @@ class Departure:
 
     @property
     def named(self) -> Mapping[str, object]:
-        """The things that the step was taken with, or the letters of those that are not known."""
-        return {one: self.given.get(one, one) for one in self.step.parameters} if self.step else {}
+        """The step's arguments, with the parameter name in place of each unspecified one."""
+        return {name: self.given.get(name, name) for name in self.step.parameters} if self.step else {}
 
     @property
     def told(self) -> Text:
-        """Say what the proof asks for, or what need not be true."""
+        """The failed condition, as a sentence for reports."""
         if self.reaction.outcome and isinstance(self.reaction.outcome.local, Failure):
             return Text(self.what)
         if self.step is None:
-            return say("what {} then has or sends need not be true: {}", self.reaction.process, self.what)
-        doing, condition = (say(one, **self.named) for one in (self.step.told, self.what))
-        return say("in the proof, {} only if {}", doing, condition)
+            return say(
+                "the proof does not justify the new state or messages of {}: {}",
+                self.reaction.process,
+                self.what,
+            )
+        action, condition = (say(template, **self.named) for template in (self.step.told, self.what))
+        return say("in the proof, {} only if {}", action, condition)
 
     def __str__(self) -> str:
         return self.what.format(**self.named) if self.step else self.what
 
 
 class Conformance:
-    """Holds the reactions of a system against an induction; each question may take so many seconds."""
+    """Checks a system's reactions against a proof, allowing about `seconds` per solver query."""
 
     def __init__(self, induction: Induction, system: System, seconds: float = 2.0) -> None:
-        assert induction.reading is not None, "an induction that is held against a model can read it"
-        self._reading = induction.reading
+        assert induction.reading is not None, "a refinement check needs an abstraction"
+        self._abstraction = induction.reading
         self._steps = {step.name: step for step in induction.steps}
         self._state = state = Unknown(induction)
-        there = self._reading.things(system)
+        domains = self._abstraction.things(system)
+        hints = load_hints(induction)
         self._solver = z3.Solver()
         self._solver.set("rlimit", round(seconds * WORK))
         self._solver.add(
             *state.orders(),
-            *state.named(there),
+            *state.named(domains),
             *(axiom.holds(state) for axiom in induction.axioms),
-            *self._reading.group(state, there).values(),
+            *self._abstraction.group(state, domains).values(),
             *(
-                part.holds(state)
-                for part in induction.invariant
-                if part.name in induction.hints.get(READING, (part.name,))
+                conjunct.holds(state)
+                for conjunct in induction.invariant
+                if conjunct.name in hints.get(READING, (conjunct.name,))
             ),
         )
 
     def wrong_at_first(self, local: Local) -> str | None:
-        """Return what an initial local state says that is not so in the first state; None if nothing is."""
-        return self._first_open(self._reading.claims(self._state.first(), local))
+        """Return a constraint of `local` that is not proved for the initial abstract state, if any."""
+        return self._first_unproved(self._abstraction.claims(self._state.first(), local))
 
-    def changed_by_others(self, said: Local | Message, process: ProcessId | None = None) -> str | None:
-        """Return what a message, or a `process` in a local state, says and a step of another can make false.
+    def changed_by_others(self, subject: Local | Message, process: ProcessId | None = None) -> str | None:
+        """Return a constraint of `subject` that another process's step can invalidate, if any.
 
-        The first parameter of a step is the one that takes it. None if what is said stays so.
+        By convention, a step's first parameter is the process that takes it.
         """
         state = self._state
         for step in self._steps.values():
-            change, letter = changed_by(step, state), step.parameters[0]
+            transition, letter = changed_by(step, state), step.parameters[0]
             self._solver.push()
-            self._solver.add(*self._reading.claims(state, said).values(), *change.conditions.values())
+            self._solver.add(
+                *self._abstraction.claims(state, subject).values(), *transition.conditions.values()
+            )
             if process is not None:
                 self._solver.add(state.thing(letter, f"{step.name} {letter}") != state.of(letter, process))
-            what = self._first_open(self._reading.claims(state.after(change.updates), said))
+            label = self._first_unproved(self._abstraction.claims(state.after(transition.updates), subject))
             self._solver.pop()
-            if what is not None:
-                return f"{what} ({step.name})"
+            if label is not None:
+                return f"{label} ({step.name})"
         return None
 
     def departure(self, reaction: Part) -> Departure | None:
-        """Return how a reaction departs from the steps; None if it is proved to consist of them."""
-        if reaction.outcome is None or not self._reading.claims(self._state, reaction.local):
+        """Return the reaction's first deviation, or None if it refines the abstract steps."""
+        if reaction.outcome is None or not self._abstraction.claims(self._state, reaction.local):
             return None
         if isinstance(reaction.outcome.local, Failure):
             return Departure(reaction, str(reaction.outcome.local))
         self._solver.push()
         try:
-            return next(self._departures(reaction, reaction.outcome), None)
+            return next(self._deviations(reaction, reaction.outcome), None)
         finally:
             self._solver.pop()
 
-    def _departures(self, reaction: Part, outcome: Outcome) -> Iterator[Departure]:
+    def _deviations(self, reaction: Part, outcome: Outcome) -> Iterator[Departure]:
         state, before, event = self._state, reaction.local, reaction.event
-        self._solver.add(*self._reading.claims(state, before).values())
+        self._solver.add(*self._abstraction.claims(state, before).values())
         if isinstance(event, Receive):
-            self._solver.add(*self._reading.claims(state, event.message).values())
-        for number, (name, given) in enumerate(self._reading.steps(before, event, outcome)):
+            self._solver.add(*self._abstraction.claims(state, event.message).values())
+        for number, (name, arguments) in enumerate(self._abstraction.steps(before, event, outcome)):
             step = self._steps[name]
-            known = {one: state.of(one[0], what) for one, what in given.items()}
-            # What the model does not name may be any thing: one is shown to exist, and gets a name.
+            bound = {key: state.of(key[0], value) for key, value in arguments.items()}
+            # Unspecified arguments are existential: prove that values exist, then Skolemize them.
             free = {
-                one: state.thing(one, f"{name} {number} {one}") for one in step.parameters if one not in given
+                key: state.thing(key, f"{name} {number} {key}")
+                for key in step.parameters
+                if key not in arguments
             }
-            change = step.change(state, *({**free, **known}[one] for one in step.parameters))
-            what = self._first_open(change.conditions, list(free.values()))
-            if what is not None:
-                yield Departure(reaction, what, step, given)
-            # The last thing that follows rests on all others: Z3 need not find that argument again.
-            self._solver.add(*change.conditions.values(), *list(change.follows.values())[-1:])
-            state = state.after(change.updates)
-        for one in (outcome.local, *outcome.sends):
-            what = self._first_open(self._reading.claims(state, one))
-            if what is not None:
-                yield Departure(reaction, what)
+            transition = step.change(state, *({**free, **bound}[key] for key in step.parameters))
+            label = self._first_unproved(transition.conditions, list(free.values()))
+            if label is not None:
+                yield Departure(reaction, label, step, arguments)
+            # The other consequences only serve to prove the last one, so assume just that.
+            self._solver.add(*transition.conditions.values(), *list(transition.follows.values())[-1:])
+            state = state.after(transition.updates)
+        for subject in (outcome.local, *outcome.sends):
+            label = self._first_unproved(self._abstraction.claims(state, subject))
+            if label is not None:
+                yield Departure(reaction, label)
 
-    def _first_open(self, claims: Claims, free: Sequence[Any] = ()) -> str | None:
-        """Return the words of the first formula that is not proved; None if all are (of the same things)."""
-        formulas = list(claims.values())
+    def _first_unproved(self, constraints: Claims, free: Sequence[Any] = ()) -> str | None:
+        """Return the label of the first unproved constraint. All share the existential variables `free`."""
+        formulas = list(constraints.values())
         if not formulas or self._is_proved(formulas, free):
             return None
-        for at, words in enumerate(claims):
-            # What speaks of no free thing is easier to prove by itself.
-            if not self._is_proved(formulas[: at + 1] if free else [formulas[at]], free):
-                return words
+        for index, label in enumerate(constraints):
+            # Without shared existential variables, each formula is cheaper to prove alone.
+            if not self._is_proved(formulas[: index + 1] if free else [formulas[index]], free):
+                return label
         return None
 
     def _is_proved(self, formulas: Sequence[Formula], free: Sequence[Any]) -> bool:
-        """Return whether it is proved that there are things for which all formulas hold."""
-        together = z3.And(*formulas)
+        """Return whether some values of the `free` variables provably satisfy all formulas."""
+        conjunction = z3.And(*formulas)
         self._solver.push()
-        self._solver.add(z3.Not(z3.Exists(list(free), together) if free else together))
-        found = self._solver.check()
+        self._solver.add(z3.Not(z3.Exists(list(free), conjunction) if free else conjunction))
+        result = self._solver.check()
         self._solver.pop()
-        return bool(found == z3.unsat)
+        return bool(result == z3.unsat)
 
 
 def reactions(system: System) -> list[Part]:
-    """Return each reaction that occurs in a system, once, in the order in which a search meets them.
+    """Return the system's distinct reactions in search order, for one process per symmetry class.
 
-    Of processes that are interchangeable, those of one: the others do the same under other names.
-    Raises LimitReached if the search cannot visit every state.
+    Raises:
+        LimitReached: If the search cannot visit every state.
     """
-    met: dict[tuple[ProcessId, Local, Event], Part] = {}
-    left_out = {one for some in system.symmetries for one in some[1:]}
+    collected: dict[tuple[ProcessId, Local, Event], Part] = {}
+    redundant = {process for group in system.symmetries for process in group[1:]}
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         outcome = system.react(process, local, event)
-        if outcome is not None and process not in left_out and (outcome.local != local or outcome.sends):
-            met.setdefault((process, local, event), Part(process, event, local, outcome))
+        if outcome is not None and process not in redundant and (outcome.local != local or outcome.sends):
+            collected.setdefault((process, local, event), Part(process, event, local, outcome))
         return outcome
 
     result = Engine().search(evolve(system, react=react), ())
@@ -181,25 +191,25 @@ def reactions(system: System) -> list[Part]:
         raise KeyboardInterrupt
     if result.stopped_by:
         raise LimitReached(result.stopped_by)
-    return list(met.values())
+    return list(collected.values())
 
 
 def first_departure(
-    conformance: Conformance, system: System, run: Sequence[Action], correct: System
+    checker: Conformance, system: System, run: Sequence[Action], correct: System
 ) -> tuple[int, Departure] | None:
-    """Return the first step of a run that is none of the proof, counted from 1, and why; None if all are.
+    """Return the 1-based number and the deviation of the run's first non-refining step, if any.
 
-    What the `correct` system does as well is not asked about.
+    Reactions that are the same in the `correct` system are skipped.
     """
-    for number, (world, action) in enumerate(zip(states_of(system, run), run, strict=False), start=1):
-        for reaction in system.parts(world, action):
+    for number, (state, action) in enumerate(zip(states_of(system, run), run, strict=False), start=1):
+        for reaction in system.parts(state, action):
             if not does_too(correct, reaction):
-                found = conformance.departure(reaction)
-                if found is not None:
-                    return number, found
+                deviation = checker.departure(reaction)
+                if deviation is not None:
+                    return number, deviation
     return None
 
 
 def does_too(system: System, reaction: Part) -> bool:
-    """Return whether a system reacts in the same way."""
+    """Return whether `system` has the same outcome for the reaction's state and event."""
     return system.react(reaction.process, reaction.local, reaction.event) == reaction.outcome

@@ -1,7 +1,7 @@
-"""A state with a few things of each sort: there, "for every" is "and", and "there is" is "or".
+"""Ground first-order formulas over small finite domains, so that a SAT solver can find models.
 
-So a formula needs no quantifiers, and a solver for propositions finds a state. What is known at once, as that
-1 <= 2, is left out of it.
+Universal quantifiers expand to conjunctions and existential ones to disjunctions. Constant subformulas, such
+as 1 <= 2, are folded away.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -14,23 +14,23 @@ from seatrial.checker.proof.formula import Unknown
 from seatrial.core.lemma import Formula, Induction
 
 FEW = 3
-"""How many things there are of the first sort, and of each ordered one; of others there are two."""
+"""The domain size of the first sort and of ordered sorts. Other sorts have two elements."""
 
 
 class Truth:
-    """A formula without quantifiers: `YES`, `NO`, or a `join` of others: ``and``, ``or``, ``not``, a fact."""
+    """A propositional formula. `operator` is ``and``, ``or``, ``not`` or ``fact`` (an atom)."""
 
-    __slots__ = ("_in_z3", "join", "parts")
+    __slots__ = ("_expression", "operands", "operator")
 
-    def __init__(self, join: str, *parts: Any) -> None:
-        self.join, self.parts, self._in_z3 = join, parts, None
+    def __init__(self, operator: str, *operands: Any) -> None:
+        self.operator, self.operands, self._expression = operator, operands, None
 
     def __and__(self, other: "Truth") -> "Truth":
         if self is NO or other is YES:
             return self
         if self is YES or other is NO:
             return other
-        return Truth("and", *(self.parts if self.join == "and" else (self,)), other)
+        return Truth("and", *(self.operands if self.operator == "and" else (self,)), other)
 
     def __or__(self, other: "Truth") -> "Truth":
         if self is YES or other is NO:
@@ -40,73 +40,73 @@ class Truth:
     def __invert__(self) -> "Truth":
         if self is YES or self is NO:
             return NO if self is YES else YES
-        return self.parts[0] if self.join == "not" else Truth("not", self)
+        return self.operands[0] if self.operator == "not" else Truth("not", self)
 
     def __xor__(self, other: "Truth") -> "Truth":
         return (self & ~other) | (~self & other)
 
     def __bool__(self) -> bool:
-        raise TypeError("whether a formula holds depends on the state")
+        raise TypeError("a symbolic formula has no truth value; combine formulas with &, | and ~")
 
-    def in_z3(self, context: Any) -> Any:
-        """Return the formula for Z3; always the same one, so it belongs to the first context."""
+    def to_z3(self, context: Any) -> Any:
+        """Convert to a Z3 expression. The result is cached, so always pass the same context."""
         if self is YES or self is NO:
             return z3.BoolVal(self is YES, context)
-        if self._in_z3 is None:
-            if self.join == "fact":
-                self._in_z3 = z3.Bool(self.parts[0], context)
+        if self._expression is None:
+            if self.operator == "fact":
+                self._expression = z3.Bool(self.operands[0], context)
             else:
-                # As z3.And and z3.Or do, which take ten times as long to look at what they are given.
-                parts = [part.in_z3(context).ast for part in self.parts]
-                if self.join == "not":
-                    made = z3.Z3_mk_not(context.ref(), *parts)
+                # Use the C API: argument checking makes z3.And and z3.Or ten times slower.
+                operands = [operand.to_z3(context).ast for operand in self.operands]
+                if self.operator == "not":
+                    ast = z3.Z3_mk_not(context.ref(), *operands)
                 else:
-                    join = z3.Z3_mk_and if self.join == "and" else z3.Z3_mk_or
-                    made = join(context.ref(), len(parts), (z3.Ast * len(parts))(*parts))
-                self._in_z3 = z3.BoolRef(made, context)
-        return self._in_z3
+                    operator = z3.Z3_mk_and if self.operator == "and" else z3.Z3_mk_or
+                    ast = operator(context.ref(), len(operands), (z3.Ast * len(operands))(*operands))
+                self._expression = z3.BoolRef(ast, context)
+        return self._expression
 
 
 YES, NO = Truth("and"), Truth("or")
 
 
 def every(formulas: Iterable[Truth]) -> Truth:
-    """Return that all formulas hold."""
-    return _joined("and", YES, NO, formulas)
+    """Return the conjunction of the formulas."""
+    return _combine("and", YES, NO, formulas)
 
 
 def some(formulas: Iterable[Truth]) -> Truth:
-    """Return that one of the formulas holds, or more."""
-    return _joined("or", NO, YES, formulas)
+    """Return the disjunction of the formulas."""
+    return _combine("or", NO, YES, formulas)
 
 
-def _joined(join: str, idle: Truth, settled: Truth, formulas: Iterable[Truth]) -> Truth:
-    parts = []
-    for one in formulas:
-        if one is settled:
-            return settled
-        if one is not idle:
-            parts.append(one)
-    return Truth(join, *parts) if len(parts) > 1 else parts[0] if parts else idle
+def _combine(operator: str, identity: Truth, absorbing: Truth, formulas: Iterable[Truth]) -> Truth:
+    operands = []
+    for formula in formulas:
+        if formula is absorbing:
+            return absorbing
+        if formula is not identity:
+            operands.append(formula)
+    return Truth(operator, *operands) if len(operands) > 1 else operands[0] if operands else identity
 
 
 class Thing:
-    """One of a few things, or one that is not known: `may_be` says by its number when it is which."""
+    """A term over a finite domain. `cases` maps each possible value to the condition for having it."""
 
-    __slots__ = ("may_be",)
+    __slots__ = ("cases",)
 
-    def __init__(self, may_be: Mapping[int, Truth]) -> None:
-        self.may_be = may_be
+    def __init__(self, cases: Mapping[int, Truth]) -> None:
+        self.cases = cases
 
     def __eq__(self, other: object) -> Any:
-        assert isinstance(other, Thing), "things are compared with things"
-        return some(when & other.may_be[at] for at, when in self.may_be.items() if at in other.may_be)
+        assert isinstance(other, Thing), "a term can only be compared with a term"
+        return some(guard & other.cases[index] for index, guard in self.cases.items() if index in other.cases)
 
     def __ne__(self, other: object) -> Any:
         return ~(self == other)
 
     def __le__(self, other: "Thing") -> Truth:
-        return some(a & b for i, a in self.may_be.items() for j, b in other.may_be.items() if i <= j)
+        return some(a & b for i, a in self.cases.items() for j, b in other.cases.items() if i <= j)
 
     def __lt__(self, other: "Thing") -> Truth:
         return ~(other <= self)
@@ -115,60 +115,63 @@ class Thing:
 
 
 class Few(Unknown):
-    """A state of which nothing is known but how many things there are; constants are the first of theirs."""
+    """A symbolic state over finite domains. Each declared constant is the first element of its sort."""
 
-    no = NO
+    false = NO
 
     def __init__(self, induction: Induction) -> None:
         sorts = induction.sorts
-        many = {next(iter(sorts.values())), *induction.ordered}
+        large_sorts = {next(iter(sorts.values())), *induction.ordered}
         self._induction = induction
-        self._things = {
-            sort: [Thing({at: YES}) for at in range(FEW if sort in many else 2)] for sort in sorts.values()
+        self._domains = {
+            sort: [Thing({index: YES}) for index in range(FEW if sort in large_sorts else 2)]
+            for sort in sorts.values()
         }
-        self.unknown: dict[str, Thing] = {}
-        self.places = {**induction.fixed, **induction.relations}
-        self._known = {
-            **{name: self.all(letter)[0] for name, letter in induction.constants.items()},
-            **{name: _remembered(self._relation(name)) for name in self.places},
+        self.constants: dict[str, Thing] = {}
+        self.signatures = {**induction.fixed, **induction.relations}
+        self._symbols = {
+            **{name: self.domain(letter)[0] for name, letter in induction.constants.items()},
+            **{name: _memoize(self._relation(name)) for name in self.signatures},
         }
 
-    def all(self, name: str) -> Sequence[Thing]:
-        """Return the things of the sort that a name's first letter tells."""
-        return self._things[self._induction.sorts[name[0]]]
+    def domain(self, name: str) -> Sequence[Thing]:
+        """Return the elements of the sort indicated by the first letter of `name`."""
+        return self._domains[self._induction.sorts[name[0]]]
 
-    def thing(self, letter: str, name: str) -> Any:
-        """Return a thing that may be any of its sort."""
-        numbers = range(len(self.all(letter)))
-        return self.unknown.setdefault(name, Thing({at: Truth("fact", f"{name} is {at}") for at in numbers}))
+    def constant(self, letter: str, name: str) -> Any:
+        """Return an uninterpreted constant, encoded with one Boolean per possible value."""
+        numbers = range(len(self.domain(letter)))
+        return self.constants.setdefault(
+            name, Thing({index: Truth("fact", f"{name} is {index}") for index in numbers})
+        )
 
     def each_is_one(self) -> Iterator[Truth]:
-        """Yield that each unknown thing is one, and only one."""
-        for thing in self.unknown.values():
-            whens = list(thing.may_be.values())
-            yield some(whens)
-            yield from (~(a & b) for at, a in enumerate(whens) for b in whens[:at])
+        """Yield constraints that give each uninterpreted constant exactly one value."""
+        for term in self.constants.values():
+            guards = list(term.cases.values())
+            yield some(guards)
+            yield from (~(a & b) for index, a in enumerate(guards) for b in guards[:index])
 
     def facts(self) -> Iterator[tuple[str, tuple[int, ...], Truth]]:
-        """Yield each relation and the numbers of things for which it may hold."""
-        for name, places in self.places.items():
-            for numbers in product(*(range(len(self.all(one))) for one in places)):
+        """Yield the relation name, arguments and proposition of every ground atom."""
+        for name, signature in self.signatures.items():
+            for numbers in product(*(range(len(self.domain(letter))) for letter in signature)):
                 yield name, numbers, self._fact(name, numbers)
 
     def _fact(self, name: str, numbers: Iterable[int]) -> Truth:
         return Truth("fact", f"{name} {' '.join(map(str, numbers))}")
 
     def _relation(self, name: str) -> Callable[..., Truth]:
-        def holds(*things: Thing) -> Truth:
+        def holds(*terms: Thing) -> Truth:
             return some(
-                every(when for _, when in which) & self._fact(name, (at for at, _ in which))
-                for which in product(*(thing.may_be.items() for thing in things))
+                every(guard for _, guard in assignment) & self._fact(name, (index for index, _ in assignment))
+                for assignment in product(*(term.cases.items() for term in terms))
             )
 
         return holds
 
     def after(self, updates: Mapping[str, Callable[..., Formula]]) -> Any:
-        return super().after({name: _remembered(update) for name, update in updates.items()})
+        return super().after({name: _memoize(update) for name, update in updates.items()})
 
     def forall(self, body: Callable[..., Formula]) -> Truth:
         return every(self._instances(body))
@@ -179,20 +182,20 @@ class Few(Unknown):
     def _instances(self, body: Callable[..., Formula]) -> Iterator[Truth]:
         code = body.__code__
         names = code.co_varnames[: code.co_argcount]
-        return (body(*things) for things in product(*map(self.all, names)))
+        return (body(*terms) for terms in product(*map(self.domain, names)))
 
     def orders(self) -> list[Formula]:
         return []
 
 
-def _remembered(relation: Callable[..., Truth]) -> Callable[..., Truth]:
-    """Return a relation that is worked out once for the same things."""
-    known: dict[tuple[int, ...], Truth] = {}
+def _memoize(relation: Callable[..., Truth]) -> Callable[..., Truth]:
+    """Memoize a relation by the identity of its arguments."""
+    cache: dict[tuple[int, ...], Truth] = {}
 
-    def holds(*things: Thing) -> Truth:
-        key = tuple(map(id, things))
-        if key not in known:
-            known[key] = relation(*things)
-        return known[key]
+    def holds(*terms: Thing) -> Truth:
+        key = tuple(map(id, terms))
+        if key not in cache:
+            cache[key] = relation(*terms)
+        return cache[key]
 
     return holds

@@ -1,4 +1,7 @@
-"""A state without values: relations of which Z3 knows only what formulas say of them."""
+"""Encode the states of an inductive proof as uninterpreted Z3 sorts, constants and relations.
+
+Symbol names affect Z3's heuristics, so renaming a symbol can change how long a proof takes.
+"""
 
 import inspect
 from collections.abc import Callable, Mapping, Sequence
@@ -10,11 +13,11 @@ import z3
 from seatrial.core.lemma import Formula, Induction
 
 WORK = 2_000_000
-"""What Z3 does in about a second, by its own count: so a busy machine proves no less than an idle one."""
+"""About one second in Z3 resource units. Unlike a timeout, this limit is independent of machine load."""
 
 
 class Thing(z3.ExprRef):  # type: ignore[misc]  # z3 ships no types
-    """A thing of some sort; those of an ordered sort can be compared."""
+    """A term of an uninterpreted sort. Terms of ordered sorts support ``<`` and ``<=``."""
 
     def __le__(self, other: Any) -> Formula:
         return _order(self.sort())(self, other)
@@ -28,77 +31,74 @@ def _order(sort: Any) -> Any:
 
 
 class Unknown:
-    """A state of which nothing is known: each relation of an induction is an attribute, and each constant.
+    """An arbitrary state, with each of the proof's relations and constants as an attribute."""
 
-    `after` gives the state after a step, and `thing` a name for one thing, of the sort that its letter tells.
-    """
-
-    no: Formula = z3.BoolVal(False)  # noqa: FBT003  # Z3's
+    false: Formula = z3.BoolVal(False)  # noqa: FBT003  # Z3's signature
 
     def __init__(self, induction: Induction) -> None:
         self._induction = induction
         self._sorts = {sort: z3.DeclareSort(sort) for sort in induction.sorts.values()}
-        known = {name: self.thing(letter, name) for name, letter in induction.constants.items()}
-        for name, places in {**induction.fixed, **induction.relations}.items():
-            known[name] = z3.Function(name, *(self.sort(one) for one in places), z3.BoolSort())
-        self._known: Mapping[str, Any] = known
+        symbols = {name: self.constant(letter, name) for name, letter in induction.constants.items()}
+        for name, signature in {**induction.fixed, **induction.relations}.items():
+            symbols[name] = z3.Function(name, *(self.sort(letter) for letter in signature), z3.BoolSort())
+        self._symbols: Mapping[str, Any] = symbols
 
     def __getattr__(self, name: str) -> Any:
         try:
-            return self.__dict__["_known"][name]
+            return self.__dict__["_symbols"][name]
         except KeyError:
             raise AttributeError(name) from None
 
     def sort(self, name: str) -> Any:
-        """Return the sort that a name's first letter tells."""
+        """Return the sort indicated by the first letter of `name`."""
         return self._sorts[self._induction.sorts[name[0]]]
 
-    def thing(self, letter: str, name: str) -> Thing:
-        return _thing(z3.Const(name, self.sort(letter)))
+    def constant(self, letter: str, name: str) -> Thing:
+        return _term(z3.Const(name, self.sort(letter)))
 
-    def of(self, letter: str, what: object) -> Thing:
-        """Return the thing of a sort that a model calls so: a name or a number."""
-        return self.thing(letter, f"{self._induction.sorts[letter]} {what}")
+    def of(self, letter: str, value: object) -> Thing:
+        """Return the constant that represents a concrete model value, such as a name or a number."""
+        return self.constant(letter, f"{self._induction.sorts[letter]} {value}")
 
-    def named(self, things: Mapping[str, Sequence[object]]) -> list[Formula]:
-        """Return that the things of a model are different ones; if ordered, with nothing in between."""
+    def domain_axioms(self, domains: Mapping[str, Sequence[object]]) -> list[Formula]:
+        """Return axioms that the model's values are distinct and, in ordered sorts, consecutive."""
         letters = {sort: letter for letter, sort in self._induction.sorts.items()}
         facts = []
-        for sort, some in things.items():
-            known = [self.of(letters[sort], one) for one in some]
-            facts.append(z3.Distinct(known))
-            for a, b in pairwise(known if sort in self._induction.ordered else ()):
-                other = _thing(z3.FreshConst(self._sorts[sort], "between"))
+        for sort, values in domains.items():
+            symbols = [self.of(letters[sort], value) for value in values]
+            facts.append(z3.Distinct(symbols))
+            for a, b in pairwise(symbols if sort in self._induction.ordered else ()):
+                other = _term(z3.FreshConst(self._sorts[sort], "between"))
                 facts.append((a < b) & z3.ForAll([other], (other <= a) | (b <= other)))
         return facts
 
     def after(self, updates: Mapping[str, Callable[..., Formula]]) -> Self:
-        """Return the state in which these relations are as their updates return them."""
+        """Return the successor state in which `updates` redefines some relations."""
         changed = object.__new__(type(self))
-        changed.__dict__.update(self.__dict__, _known={**self._known, **updates})
+        changed.__dict__.update(self.__dict__, _symbols={**self._symbols, **updates})
         return changed
 
     def first(self) -> Self:
-        """Return the first state: what it does not name is empty."""
-        empty = {name: lambda *_: self.no for name in self._induction.relations}
+        """Return the initial state. Relations without an initial definition are empty."""
+        empty = {name: lambda *_: self.false for name in self._induction.relations}
         return self.after({**empty, **self._induction.first(self)})
 
     def forall(self, body: Callable[..., Formula]) -> Formula:
-        return self._bound(body, z3.ForAll)
+        return self._quantify(body, z3.ForAll)
 
     def exists(self, body: Callable[..., Formula]) -> Formula:
-        return self._bound(body, z3.Exists)
+        return self._quantify(body, z3.Exists)
 
-    def _bound(self, body: Callable[..., Formula], quantifier: Any) -> Formula:
-        names = [_thing(z3.FreshConst(self.sort(name), name)) for name in inspect.signature(body).parameters]
+    def _quantify(self, body: Callable[..., Formula], quantifier: Any) -> Formula:
+        names = [_term(z3.FreshConst(self.sort(name), name)) for name in inspect.signature(body).parameters]
         return quantifier(names, body(*names))
 
     def orders(self) -> list[Formula]:
-        """Return that the ordered sorts are ordered, and that their constants are the least."""
+        """Return axioms that each ordered sort is totally ordered, with its constants as the minimum."""
         return [axiom for sort in self._induction.ordered for axiom in self._order(sort)]
 
     def _order(self, sort: str) -> list[Formula]:
-        a, b, c = (_thing(z3.FreshConst(self._sorts[sort], name)) for name in "abc")
+        a, b, c = (_term(z3.FreshConst(self._sorts[sort], name)) for name in "abc")
         sorts = self._induction.sorts
         least = (name for name, letter in self._induction.constants.items() if sorts[letter] == sort)
         return [
@@ -108,9 +108,9 @@ class Unknown:
                 & z3.Implies((a <= b) & (b <= a), a == b)
                 & z3.Implies((a <= b) & (b <= c), a <= c),
             ),
-            *(z3.ForAll([a], self._known[name] <= a) for name in least),
+            *(z3.ForAll([a], self._symbols[name] <= a) for name in least),
         ]
 
 
-def _thing(expression: Any) -> Thing:
+def _term(expression: Any) -> Thing:
     return Thing(expression.as_ast(), expression.ctx)

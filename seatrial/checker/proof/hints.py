@@ -1,83 +1,84 @@
-"""The hints of an induction: which parts of its invariant suffice to prove each of its statements.
+"""Regenerate the proof hints in ``hint_data/``. Run this with ``make hints``.
 
-Without them Z3 looks at all parts for every question, and takes ten times as long. They save time and prove
-nothing: a hint that is wrong leaves a question open. ``make hints`` writes them anew: it begins with those
-that there are, and looks at the whole invariant where they do not suffice.
+A hint lists the invariant conjuncts that suffice to prove one goal, which makes Z3 about ten times faster.
+Hints only remove assumptions, so a wrong hint can make a proof fail but never succeed. They are minimized
+unsat cores, starting from the existing hint or, if that is insufficient, the whole invariant.
 """
 
+import json
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 import z3
-from attrs import evolve
 
 from seatrial.checker.proof.conformance import READING
 from seatrial.checker.proof.formula import WORK, Unknown
-from seatrial.checker.proof.induction import FIRST, Question, questions
-from seatrial.core.catalogue import find_induction
+from seatrial.checker.proof.induction import FIRST, Question, hints_path, load_hints, questions
+from seatrial.core.catalogue import find_induction, inductions
 from seatrial.core.lemma import Formula, Induction
 
-PATIENCE = 30.0
-"""Seconds that a question may take with the whole invariant."""
-HASTE = 0.3
-"""Seconds in which it should be answered without the parts that it does not need."""
+FULL_SECONDS = 30.0
+"""The solver budget for an obligation that assumes the whole invariant."""
+HINTED_SECONDS = 0.3
+"""The solver budget for an obligation that assumes only a candidate hint."""
 
 
-def hints(induction: Induction) -> dict[str, tuple[str, ...]]:
-    """Return for each statement the parts that suffice after every step, in their order."""
-    state, without = Unknown(induction), evolve(induction, hints={})
-    parts = (*induction.invariant, *induction.conclusions)
-    held = {part.name: part.holds(state) for part in parts}
-    found: dict[str, set[str]] = {}
-    for hinted, question in zip(questions(induction, state), questions(without, state), strict=True):
-        if question.after != FIRST:
-            found.setdefault(question.what, set()).update(_needed(hinted, question, held))
-    kept = {what: used for what, used in induction.hints.items() if what == READING}
-    return kept | {
-        what: tuple(part.name for part in parts if part.name in used) for what, used in found.items()
+def compute_hints(induction: Induction) -> dict[str, tuple[str, ...]]:
+    """Return, for each goal, the conjuncts that suffice to prove it after every step."""
+    state = Unknown(induction)
+    conjuncts = (*induction.invariant, *induction.conclusions)
+    formulas = {conjunct.name: conjunct.holds(state) for conjunct in conjuncts}
+    cores: dict[str, set[str]] = {}
+    unhinted = questions(induction, state, use_hints=False)
+    for hinted, obligation in zip(questions(induction, state), unhinted, strict=True):
+        if obligation.after != FIRST:
+            cores.setdefault(obligation.what, set()).update(_minimize(hinted, obligation, formulas))
+    # The refinement hint belongs to no obligation, so it is carried over.
+    preserved = {name: used for name, used in load_hints(induction).items() if name == READING}
+    return preserved | {
+        name: tuple(conjunct.name for conjunct in conjuncts if conjunct.name in used)
+        for name, used in cores.items()
     }
 
 
-def _needed(hinted: Question, question: Question, held: dict[str, Formula]) -> Sequence[str]:
-    """Return parts of which none can be left out, if Z3 is not to take longer."""
-    names = [part.name for part in question.parts]
-    needed = _core(question, held, [part.name for part in hinted.parts], HASTE)
-    needed = _core(question, held, names, PATIENCE) if needed is None else needed
+def _minimize(hinted: Question, obligation: Question, formulas: dict[str, Formula]) -> Sequence[str]:
+    """Return a minimal set of conjuncts that proves the obligation within the solver budget."""
+    names = [conjunct.name for conjunct in obligation.parts]
+    needed = _unsat_core(obligation, formulas, [conjunct.name for conjunct in hinted.parts], HINTED_SECONDS)
+    needed = _unsat_core(obligation, formulas, names, FULL_SECONDS) if needed is None else needed
     if needed is None:
-        sys.stderr.write(f"not proved: {question.what} ({question.after})\n")
+        sys.stderr.write(f"not proved: {obligation.what} ({obligation.after})\n")
         return names
     for name in tuple(needed):
         if name in needed:
-            fewer = _core(question, held, [one for one in needed if one != name], HASTE)
+            fewer = _unsat_core(
+                obligation, formulas, [label for label in needed if label != name], HINTED_SECONDS
+            )
             needed = needed if fewer is None else fewer
     return needed
 
 
-def _core(
-    question: Question, held: dict[str, Formula], names: Sequence[str], seconds: float
+def _unsat_core(
+    obligation: Question, formulas: dict[str, Formula], names: Sequence[str], seconds: float
 ) -> list[str] | None:
-    """Return those of the parts that a proof from them uses; None if there is none in time."""
+    """Return the unsat core among the named conjuncts, or None if no proof is found in time."""
     solver = z3.SolverFor("UF")
     solver.set("rlimit", round(seconds * WORK))
-    solver.add(*question.known, z3.Not(question.goal))
+    solver.add(*obligation.known, z3.Not(obligation.goal))
     for name in names:
-        solver.assert_and_track(held[name], name)
+        solver.assert_and_track(formulas[name], name)
     if solver.check() != z3.unsat:
         return None
-    used = {str(one) for one in solver.unsat_core()}
+    used = {str(label) for label in solver.unsat_core()}
     return [name for name in names if name in used]
 
 
-def module(found: dict[str, tuple[str, ...]]) -> Iterator[str]:
-    """Yield the lines of the module that keeps hints."""
-    yield '"""The parts that suffice to prove each statement: written by `seatrial.checker.proof.hints`."""'
-    yield "\nHINTS = {"
-    for what, used in found.items():
-        yield f'    "{what}": ('
-        yield from (f'        "{name}",' for name in used)
-        yield "    ),"
-    yield "}"
+def write_hints(induction: Induction) -> None:
+    """Recompute a proof's hints and replace its JSON file."""
+    text = json.dumps(compute_hints(induction), indent=2)
+    hints_path(induction).write_text(f"{text}\n", encoding="utf-8")
 
 
 if __name__ == "__main__":
-    sys.stdout.write("\n".join([*module(hints(find_induction(sys.argv[1]))), ""]))
+    for proof in [find_induction(name) for name in sys.argv[1:]] or inductions():
+        write_hints(proof)

@@ -1,11 +1,14 @@
-"""Proving an induction: one question to Z3 for each part of the invariant and each step.
+"""Prove an invariant inductive, with one Z3 query per conjunct and step.
 
-May the invariant hold, the step be taken, and the part not hold afterwards? No question is about numbers.
-Where none has a variable that depends on another of its own sort, Z3 can always find an answer.
+Each query checks whether the step can lead from a state that satisfies the invariant to one that violates the
+conjunct. The queries use no arithmetic. They are decidable as long as quantifier alternations form no cycle
+among the sorts.
 """
 
+import json
 from collections.abc import Iterator, Mapping
 from enum import Enum
+from pathlib import Path
 from time import monotonic
 
 import z3
@@ -15,14 +18,16 @@ from seatrial.checker.proof.formula import WORK, Unknown
 from seatrial.core.lemma import Change, Formula, Induction, Part, Step
 
 FIRST, ALWAYS = "first", "always"
-"""What a question is about that is about no step."""
+"""Used instead of a step name for obligations about the initial state and about every state."""
+
+HINTS_DIRECTORY = Path(__file__).with_name("hint_data")
 
 
 @frozen
 class Question:
-    """One thing to prove: `what` is true after the step `after`, `FIRST` in the first state, or `ALWAYS`.
+    """A `goal` to prove from `assumptions` and some `conjuncts` of the invariant.
 
-    It may be proved from what is `known` and from `parts` of the invariant.
+    `after` is the name of a step, `FIRST` or `ALWAYS`.
     """
 
     after: str
@@ -33,17 +38,17 @@ class Question:
 
 
 class Answer(Enum):
-    """What Z3 says to a question."""
+    """The result of checking a proof obligation."""
 
     PROVED = "proved"
     REFUTED = "refuted"
-    """There is a state that the invariant allows, from which the step leads to one that it does not."""
+    """Z3 found a counterexample to induction, which need not be a reachable state."""
     UNKNOWN = "unknown"
 
 
 @frozen
 class Proved:
-    """What became of an induction: how many `questions` were asked, and those that are not proved."""
+    """The result of an inductive proof: the number of obligations, and those left unproved."""
 
     induction: Induction
     questions: int
@@ -52,59 +57,86 @@ class Proved:
 
     @property
     def left(self) -> frozenset[Answer]:
-        """The answers to what is not proved; none if all is."""
+        """The distinct results of the unproved obligations. Empty if the proof succeeded."""
         return frozenset(answer for _, answer in self.open)
 
 
 def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> Proved:
-    """Prove an induction, with as many seconds for each question."""
-    began, state, count, left = monotonic(), Unknown(induction), 0, []
-    held = {part.name: part.holds(state) for part in (*induction.invariant, *induction.conclusions)}
-    for question in questions(induction, state):
-        answer = ask(question, held, seconds, seed)
+    """Check every proof obligation, allowing about `seconds` for each."""
+    start, state, count, unproved = monotonic(), Unknown(induction), 0, []
+    formulas = {
+        conjunct.name: conjunct.holds(state) for conjunct in (*induction.invariant, *induction.conclusions)
+    }
+    for obligation in questions(induction, state):
+        result = ask(obligation, formulas, seconds, seed)
         count += 1
-        if answer is not Answer.PROVED:
-            left.append((question, answer))
-    return Proved(induction, count, monotonic() - began, tuple(left))
+        if result is not Answer.PROVED:
+            unproved.append((obligation, result))
+    return Proved(induction, count, monotonic() - start, tuple(unproved))
 
 
-def questions(induction: Induction, state: Unknown) -> Iterator[Question]:
-    """Yield all that is to be proved, each with the parts that suffice, as the hints have it."""
+def hints_path(induction: Induction) -> Path:
+    """Return the JSON file that stores a proof's generated hints."""
+    return HINTS_DIRECTORY / f"{induction.name}.json"
 
-    def using(what: str, held: tuple[Part, ...]) -> tuple[Part, ...]:
-        return tuple(one for one in held if one.name in induction.hints.get(what, (one.name,)))
 
-    facts = (*state.orders(), *(axiom.holds(state) for axiom in induction.axioms))
-    first, held = state.first(), induction.invariant
-    for part in induction.invariant:
-        yield Question(FIRST, part.name, facts, (), part.holds(first))
-    for part in induction.conclusions:
-        yield Question(ALWAYS, part.name, facts, using(part.name, held), part.holds(state))
-        held = (*held, part)
+def load_hints(induction: Induction) -> Mapping[str, tuple[str, ...]]:
+    """Return the conjuncts to assume for each goal: the stored hints, overridden by `Induction.hints`."""
+    path = hints_path(induction)
+    stored = json.loads(path.read_bytes()) if path.is_file() else {}
+    return {**{goal: tuple(names) for goal, names in stored.items()}, **induction.hints}
+
+
+def questions(induction: Induction, state: Unknown, *, use_hints: bool = True) -> Iterator[Question]:
+    """Yield every proof obligation. A goal without a hint assumes the whole invariant."""
+    hints = load_hints(induction) if use_hints else {}
+
+    def using(goal: str, available: tuple[Part, ...]) -> tuple[Part, ...]:
+        return tuple(conjunct for conjunct in available if goal not in hints or conjunct.name in hints[goal])
+
+    axioms = (*state.orders(), *(axiom.holds(state) for axiom in induction.axioms))
+    initial, assumed = state.first(), induction.invariant
+    for conjunct in induction.invariant:
+        yield Question(FIRST, conjunct.name, axioms, (), conjunct.holds(initial))
+    for conjunct in induction.conclusions:
+        yield Question(ALWAYS, conjunct.name, axioms, using(conjunct.name, assumed), conjunct.holds(state))
+        assumed = (*assumed, conjunct)
     for step in induction.steps:
-        change = changed_by(step, state)
-        after, known = state.after(change.updates), (*facts, *change.conditions.values())
-        for words, formula in change.follows.items():
-            yield Question(step.name, words, known, using(words, held), formula)
-            known = (*known, formula)
-        for part in induction.invariant:
-            yield Question(step.name, part.name, known, using(part.name, held), part.holds(after))
-        for part in induction.preserved:
-            yield Question(step.name, part.name, known, using(part.name, held), part.holds(state, after))
+        transition = changed_by(step, state)
+        after, premises = state.after(transition.updates), (*axioms, *transition.conditions.values())
+        for label, formula in transition.follows.items():
+            yield Question(step.name, label, premises, using(label, assumed), formula)
+            premises = (*premises, formula)
+        for conjunct in induction.invariant:
+            yield Question(
+                step.name, conjunct.name, premises, using(conjunct.name, assumed), conjunct.holds(after)
+            )
+        for conjunct in induction.preserved:
+            yield Question(
+                step.name,
+                conjunct.name,
+                premises,
+                using(conjunct.name, assumed),
+                conjunct.holds(state, after),
+            )
 
 
 def changed_by(step: Step, state: Unknown) -> Change:
-    """Return what a step asks for and changes, with parameters of which nothing else is known."""
-    return step.change(state, *(state.thing(name, f"{step.name} {name}") for name in step.parameters))
+    """Return a step's transition with uninterpreted constants as its arguments."""
+    return step.change(state, *(state.constant(name, f"{step.name} {name}") for name in step.parameters))
 
 
-def ask(question: Question, held: Mapping[str, Formula], seconds: float, seed: int = 0) -> Answer:
-    """Ask Z3 one question; `held` has the formulas of all parts by name."""
+def ask(obligation: Question, formulas: Mapping[str, Formula], seconds: float, seed: int = 0) -> Answer:
+    """Check one obligation with Z3. `formulas` maps conjunct names to their formulas."""
     solver = z3.SolverFor("UF")
     solver.set("rlimit", max(1, round(seconds * WORK)))
     solver.set("random_seed", seed)
-    solver.add(*question.known, *(held[part.name] for part in question.parts), z3.Not(question.goal))
-    return _ANSWERS[str(solver.check())]
+    solver.add(
+        *obligation.known,
+        *(formulas[conjunct.name] for conjunct in obligation.parts),
+        z3.Not(obligation.goal),
+    )
+    return _RESULTS[str(solver.check())]
 
 
-_ANSWERS = {"unsat": Answer.PROVED, "sat": Answer.REFUTED, "unknown": Answer.UNKNOWN}
+_RESULTS = {"unsat": Answer.PROVED, "sat": Answer.REFUTED, "unknown": Answer.UNKNOWN}

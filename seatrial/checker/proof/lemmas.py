@@ -1,10 +1,7 @@
-"""Proving lemmas: Z3 looks for a counterexample, and for a reason to distrust finding none.
+"""Prove lemmas with Z3 by showing that their negation is unsatisfiable.
 
-A lemma's claim is a formula; its free variables stand for every value. Three things can be wrong with
-"no counterexample": there was no time to look (*unknown*); a premise can never be met, so that nothing
-was said (*vacuous*); or there is one after all (*refuted*), and then the smallest teaches most.
-
-The answer depends on the formula alone: each lemma is proved in a context of its own with a fixed seed.
+A lemma's free variables are universally quantified. Each premise is also checked for satisfiability, to
+detect vacuous proofs. Every lemma gets a fresh Z3 context and a fixed seed, so results are reproducible.
 """
 
 from collections.abc import Iterator, Mapping
@@ -21,30 +18,30 @@ from seatrial.core.lemma import Lemma
 SEED = 0
 
 IRRATIONAL_DIGITS = 12
-"""A counterexample's value that is no fraction is given as one, to so many digits."""
+"""The decimal precision to which irrational counterexample values are approximated."""
 
 Value = bool | int | Fraction
 
 
 class Outcome(Enum):
-    """What became of a lemma."""
+    """The verdict on a lemma."""
 
     PROVED = "proved"
-    """There is no counterexample, and every premise can be met."""
+    """There is no counterexample, and every premise is satisfiable."""
     REFUTED = "refuted"
     """There is a counterexample."""
     VACUOUS = "vacuous"
-    """There is no counterexample because a premise can never be met."""
+    """There is no counterexample, but a premise is unsatisfiable."""
     UNKNOWN = "unknown"
-    """Z3 gave up, or its time was over."""
+    """Z3 gave up or timed out."""
 
 
 @frozen
 class Proof:
-    """The answer about a lemma.
+    """The result of checking a lemma.
 
-    `counterexample` gives each variable its value where the lemma is refuted, and `told` says it in the
-    lemma's words; `reason` says why it is vacuous or unknown.
+    A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous or unknown
+    outcome has a `reason`.
     """
 
     lemma: Lemma
@@ -56,104 +53,109 @@ class Proof:
 
     @property
     def as_expected(self) -> bool:
-        """Whether it is what the lemma expects: some lemmas are stated to be refuted."""
+        """Whether the outcome is the expected one. Some lemmas are deliberately false."""
         return self.outcome.value == self.lemma.expected
 
     def __str__(self) -> str:
-        why = self.told or self.reason
-        return f"{self.lemma.name} is {self.outcome.value}" + (f": {why}" if why else "")
+        detail = self.told or self.reason
+        return f"{self.lemma.name} is {self.outcome.value}" + (f": {detail}" if detail else "")
 
 
 def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
-    """Prove a lemma or find its smallest counterexample, in about so many seconds.
+    """Prove a lemma or find a minimal counterexample, within about `seconds`.
 
-    The smallest has the least sum of its whole numbers (without their signs), then the least of each in
-    the order of their names; where there is no time to find it, any counterexample is given. Raises
-    TypeError where the claim is no formula, and KeyboardInterrupt where the search is interrupted.
+    Minimization considers the sum of the integers' absolute values, then each integer in name order. If it
+    times out, the counterexample is arbitrary.
+
+    Raises:
+        TypeError: If the lemma does not return a formula.
+        KeyboardInterrupt: If the solver is interrupted.
     """
-    began = monotonic()
+    start = monotonic()
 
-    def answer(outcome: Outcome, reason: str | None = None, **more: Any) -> Proof:
-        return Proof(lemma, outcome, monotonic() - began, reason=reason, **more)
+    def finish(outcome: Outcome, reason: str | None = None, **details: Any) -> Proof:
+        return Proof(lemma, outcome, monotonic() - start, reason=reason, **details)
 
     def solve(solver: Any, formula: Any) -> tuple[Any, Any]:
-        return _solve(solver, formula, seconds - (monotonic() - began))
+        return _solve(solver, formula, seconds - (monotonic() - start))
 
     claim = _formula(lemma)
-    refuting = z3.Not(claim)
-    found, more = solve(z3.Solver(ctx=claim.ctx), refuting)
-    if found == z3.unknown:
-        return answer(Outcome.UNKNOWN, f"Z3 gave up: {more}")
-    if found == z3.sat:
-        smallest, model = solve(_by_size(refuting), refuting)
-        model = model if smallest == z3.sat else more
+    negation = z3.Not(claim)
+    result, details = solve(z3.Solver(ctx=claim.ctx), negation)
+    if result == z3.unknown:
+        return finish(Outcome.UNKNOWN, f"Z3 gave up: {details}")
+    if result == z3.sat:
+        smallest, model = solve(_minimizer(negation), negation)
+        model = model if smallest == z3.sat else details
         counterexample = {str(name): _value(model, name) for name in _variables(claim)}
-        return answer(Outcome.REFUTED, counterexample=counterexample, told=lemma.told(counterexample))
+        return finish(Outcome.REFUTED, counterexample=counterexample, told=lemma.told(counterexample))
     for premise in _premises(claim):
-        met, why = solve(z3.Solver(ctx=claim.ctx), premise)
-        if met == z3.unsat:
-            return answer(Outcome.VACUOUS, f"nothing meets its premise: {' '.join(str(premise).split())}")
-        if met == z3.unknown:
-            return answer(Outcome.UNKNOWN, f"whether its premise can be met, Z3 did not find out: {why}")
-    return answer(Outcome.PROVED)
+        satisfiable, detail = solve(z3.Solver(ctx=claim.ctx), premise)
+        if satisfiable == z3.unsat:
+            return finish(Outcome.VACUOUS, f"its premise is unsatisfiable: {' '.join(str(premise).split())}")
+        if satisfiable == z3.unknown:
+            return finish(
+                Outcome.UNKNOWN, f"Z3 could not decide whether its premise is satisfiable: {detail}"
+            )
+    return finish(Outcome.PROVED)
 
 
 def _formula(lemma: Lemma) -> Any:
-    """Return the claim in a context of its own, where no earlier lemma has left a trace."""
+    """Return the lemma's formula in a fresh context, unaffected by earlier lemmas."""
     claim = lemma.claim()
     if isinstance(claim, bool):
         claim = z3.BoolVal(claim)
     if not isinstance(claim, z3.BoolRef):
-        raise TypeError(f"the claim of {lemma.name} is {claim!r}; expected a Z3 formula")
+        raise TypeError(f"lemma {lemma.name} returned {claim!r}; return a Z3 formula instead")
     return claim.translate(z3.Context())
 
 
-def _premises(claim: Any, *above: Any) -> Iterator[Any]:
-    """Yield what must be possible for the claim to say anything: each premise, with those above it."""
+def _premises(claim: Any, *enclosing: Any) -> Iterator[Any]:
+    """Yield each implication's premise, conjoined with the enclosing premises."""
     if z3.is_and(claim):
-        for part in claim.children():
-            yield from _premises(part, *above)
+        for term in claim.children():
+            yield from _premises(term, *enclosing)
     elif z3.is_implies(claim):
         premise, conclusion = claim.children()
-        under = (*above, premise)
-        yield z3.And(*under) if above else premise
-        yield from _premises(conclusion, *under)
+        premises = (*enclosing, premise)
+        yield z3.And(*premises) if enclosing else premise
+        yield from _premises(conclusion, *premises)
 
 
-def _by_size(refuting: Any) -> Any:
+def _minimizer(negation: Any) -> Any:
     """Return a solver that finds the smallest counterexample."""
-    optimizer = z3.Optimize(ctx=refuting.ctx)
-    sizes = [z3.If(name < 0, -name, name) for name in _variables(refuting) if z3.is_int(name)]
+    optimizer = z3.Optimize(ctx=negation.ctx)
+    sizes = [z3.If(name < 0, -name, name) for name in _variables(negation) if z3.is_int(name)]
     for size in [z3.Sum(sizes), *sizes] if len(sizes) > 1 else sizes:
         optimizer.minimize(size)
     return optimizer
 
 
 def _solve(solver: Any, formula: Any, seconds: float) -> tuple[Any, Any]:
-    """Return Z3's answer, with the model if there is one, or with the reason if there is no answer."""
+    """Return Z3's result, with the model if sat or the reason if unknown."""
     solver.set("random_seed", SEED)
     solver.set("timeout", max(1, round(seconds * 1000)))
     solver.add(formula)
-    found = solver.check()
-    if found == z3.sat:
-        return found, solver.model()
-    reason = solver.reason_unknown() if found == z3.unknown else None
+    result = solver.check()
+    if result == z3.sat:
+        return result, solver.model()
+    reason = solver.reason_unknown() if result == z3.unknown else None
     if reason is not None and "interrupted" in reason:
         raise KeyboardInterrupt
-    return found, reason
+    return result, reason
 
 
 def _variables(formula: Any) -> list[Any]:
     """Return the free variables, by name."""
-    found, waiting, known = {}, [formula], set()
-    while waiting:
-        part = waiting.pop()
-        if part.get_id() not in known:
-            known.add(part.get_id())
-            waiting.extend(part.children())
-            if z3.is_const(part) and part.decl().kind() == z3.Z3_OP_UNINTERPRETED:
-                found[str(part)] = part
-    return [found[name] for name in sorted(found)]
+    variables, stack, visited = {}, [formula], set()
+    while stack:
+        term = stack.pop()
+        if term.get_id() not in visited:
+            visited.add(term.get_id())
+            stack.extend(term.children())
+            if z3.is_const(term) and term.decl().kind() == z3.Z3_OP_UNINTERPRETED:
+                variables[str(term)] = term
+    return [variables[name] for name in sorted(variables)]
 
 
 def _value(model: Any, name: Any) -> Value:
@@ -166,4 +168,4 @@ def _value(model: Any, name: Any) -> Value:
         return Fraction(value.numerator_as_long(), value.denominator_as_long())
     if z3.is_true(value) or z3.is_false(value):
         return bool(z3.is_true(value))
-    raise TypeError(f"{name} is {value}; expected an integer, a real number, true or false")
+    raise TypeError(f"{name} is {value}; use only integer, real and Boolean variables in a lemma")

@@ -1,8 +1,8 @@
-"""What becomes of a proof when one rule of the protocol is mutated.
+"""Locate where a mutant deviates from the inductive proof of its protocol.
 
-A run that violates what was proved has a step that is none of the proof: that one is the mistake. If there is
-no such run, each reaction within the bounds is looked at in which the mutant does something else than the
-correct protocol. That proves nothing about larger bounds, so a mutant is never said to be proved.
+A run that violates a proved property must contain a step that the proof does not allow. If no such run is
+found, every reaction within the bounds that differs from the correct protocol is checked instead. This does
+not cover larger bounds, so a mutant is never reported as proved.
 """
 
 from collections.abc import Mapping
@@ -33,16 +33,21 @@ from seatrial.core.system import System
 from seatrial.core.text import say
 
 CALM = Limits(states=2_000_000)
-"""Bounds the search for a mutant with too many states to exhaust. It counts work, so every machine agrees."""
+"""Limits for mutants too large to search exhaustively. A state count is the same on every machine."""
 
 
 @frozen
 class Judged:
-    """Where a mutant departs from the proof; without a `departure`, none was found in the run or the bounds.
+    """The result of comparing a mutant with a proof.
 
-    With a `run`, the departure is its step `at`, counted from 1. `broken` is what the step breaks if it does
-    not ask for what was not so. Without a run, so many `reactions` were looked at; if none departs, `report`
-    is that of the search. `stopped_by` names the limit that prevented the comparison.
+    Attributes:
+        run: The run that was examined, if any.
+        step_number: The 1-based position of the deviation in `run`.
+        deviation: The first deviation, or None if none was found.
+        counterexample: Shows how the invariant fails without the violated precondition.
+        reactions: The number of reactions checked, if there is no run.
+        report: The search report, if no reaction deviates.
+        stopped_by: The limit that prevented the comparison, if any.
     """
 
     mutant: Mutant
@@ -57,26 +62,26 @@ class Judged:
 
 
 def judge_mutant(induction: Induction, name: str) -> Judged:
-    """Hold a mutant, one of the catalogue or ``my_module:Class``, against the proof of its protocol."""
-    exhibit = {one.name: one for one in exhibits(induction.scenario)}.get(name)
-    if exhibit is None or exhibit.is_exhausted:
+    """Compare a built-in mutant or ``my_module:Class`` with the proof of its protocol."""
+    entry = {candidate.name: candidate for candidate in exhibits(induction.scenario)}.get(name)
+    if entry is None or entry.is_exhausted:
         report = check(induction.scenario, mutant=name)
         if report.result.interrupted:
             raise KeyboardInterrupt
         trace, stopped_by = report.trace, report.result.stopped_by
     else:
-        report, (trace, stopped_by) = None, _search_calmly(exhibit)
-    judged = None if trace is None else judge_run(induction, replay(trace))
-    if judged is not None and judged.departure is not None:
-        return judged
+        report, (trace, stopped_by) = None, _macro_step_search(entry)
+    comparison = None if trace is None else judge_run(induction, replay(trace))
+    if comparison is not None and comparison.departure is not None:
+        return comparison
     scenario = find_scenario(induction.scenario)
-    mutant, hunted_with = find_mutant(scenario, name)
-    parameters = scenario.complete(hunted_with)
+    mutant, overrides = find_mutant(scenario, name)
+    parameters = scenario.complete(overrides)
     if stopped_by:
         return Judged(mutant, parameters, stopped_by=stopped_by)
     system, correct = built(scenario, parameters, mutant)[0], built(scenario, parameters, None)[0]
-    conformance, count = Conformance(induction, system), 0
-    # A mutated rule may look at names: the processes are not taken for interchangeable.
+    checker, count = Conformance(induction, system), 0
+    # A mutated rule may depend on process names, so symmetry is disabled.
     try:
         occurring = reactions(evolve(system, symmetries=()))
     except LimitReached as error:
@@ -84,64 +89,71 @@ def judge_mutant(induction: Induction, name: str) -> Judged:
     for reaction in occurring:
         if not does_too(correct, reaction):
             count += 1
-            departure = conformance.departure(reaction)
-            if departure is not None:
-                return Judged(mutant, parameters, None, None, departure, _broken(induction, departure), count)
+            deviation = checker.departure(reaction)
+            if deviation is not None:
+                return Judged(
+                    mutant, parameters, None, None, deviation, _counterexample(induction, deviation), count
+                )
     return Judged(mutant, parameters, reactions=count, report=report)
 
 
-def _search_calmly(exhibit: Exhibit) -> tuple[Trace | None, str]:
-    """Return the counterexample that a calm search finds, if any, and why the search is not exhaustive."""
+def _macro_step_search(entry: Exhibit) -> tuple[Trace | None, str]:
+    """Run a macro-step search. Return its counterexample, if any, and why it is not exhaustive."""
     from seatrial.checker.search.compiled.calm import search_calmly  # noqa: PLC0415  # it loads NumPy
 
-    case = make_case(exhibit.found_as, {}, exhibit.name, exhibit.hunt.killed_by)
-    look = case.scenario.description.look
-    calm = search_calmly(case.system, case.checked, exhibit.hunt.late or 0, CALM, look=look)
-    if calm.interrupted:
+    case = make_case(entry.found_as, {}, entry.name, entry.hunt.killed_by)
+    projection = case.scenario.description.look
+    result = search_calmly(case.system, case.checked, entry.hunt.late or 0, CALM, look=projection)
+    if result.interrupted:
         raise KeyboardInterrupt
     trace = None
-    if calm.violation is not None:
-        violated = next(prop for prop in case.checked if prop.name == calm.violation.property)
-        violation = shrink(case.system, violated, calm.violation)
+    if result.violation is not None:
+        violated = next(prop for prop in case.checked if prop.name == result.violation.property)
+        violation = shrink(case.system, violated, result.violation)
         trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
-    return trace, calm.stopped_by or "the end of the calm search"
+    return trace, result.stopped_by or "the end of the macro-step search"
 
 
 def judge_run(induction: Induction, run: Replay) -> Judged:
-    """Find the first step of a run with a mutant that is none of the proof."""
+    """Find the first step of a mutant's run that the proof does not allow."""
     if run.trace.mutant is None or run.trace.scenario != induction.scenario:
-        raise WrongUsage(f"{run.trace.id} is no run of a mutant of {induction.name}")
+        raise WrongUsage(
+            f"{run.trace.id} is not a trace of a mutant of {induction.name}; create one with "
+            f"seatrial check {induction.scenario} --mutant NAME -o FILE.json"
+        )
     mutant = find_mutant(run.scenario, run.trace.mutant)[0]
     parameters = run.scenario.complete(run.trace.parameters)
-    found = _departure(induction, run)
-    judged = partial(Judged, mutant, parameters, run)
-    return judged() if found is None else judged(*found, _broken(induction, found[1]))
+    located = _locate_deviation(induction, run)
+    comparison = partial(Judged, mutant, parameters, run)
+    return comparison() if located is None else comparison(*located, _counterexample(induction, located[1]))
 
 
-def with_departure(narrative: Narrative, again: Replay) -> Narrative:
-    """Return the narrative of a run in which the first step that is none of the proof, if any, says so."""
-    proof = next((one for one in inductions() if one.scenario == again.trace.scenario), None)
-    if proof is None or again.trace.mutant is None:
+def with_departure(narrative: Narrative, replayed: Replay) -> Narrative:
+    """Annotate the first step of a narrative that the proof does not allow, if any."""
+    proof = next(
+        (candidate for candidate in inductions() if candidate.scenario == replayed.trace.scenario), None
+    )
+    if proof is None or replayed.trace.mutant is None:
         return narrative
-    found = _departure(proof, again)
-    if found is None:
+    located = _locate_deviation(proof, replayed)
+    if located is None:
         return narrative
-    at, departure = found
+    number, deviation = located
     moments = list(narrative.moments)
-    moments[at] = evolve(
-        moments[at], departure=say("from here on nothing is proved of this run: {}", departure.told)
+    moments[number] = evolve(
+        moments[number], departure=say("the proof does not cover this run from here on: {}", deviation.told)
     )
     return evolve(narrative, moments=tuple(moments))
 
 
-def _departure(induction: Induction, run: Replay) -> tuple[int, Departure] | None:
-    """Return the first step of a run that is none of the proof, and why."""
+def _locate_deviation(induction: Induction, run: Replay) -> tuple[int, Departure] | None:
+    """Return the number and the deviation of the first step that the proof does not allow."""
     correct: System = built(run.scenario, run.scenario.complete(run.trace.parameters), None)[0]
     return first_departure(Conformance(induction, run.system), run.system, run.run, correct)
 
 
-def _broken(induction: Induction, departure: Departure) -> Broken | None:
-    """Return what breaks if the step that was taken does not ask for what was not so."""
-    if departure.step is None:
+def _counterexample(induction: Induction, deviation: Departure) -> Broken | None:
+    """Return a counterexample to induction for the step without its violated precondition."""
+    if deviation.step is None:
         return None
-    return broken_without(induction, departure.step, departure.what)
+    return broken_without(induction, deviation.step, deviation.what)

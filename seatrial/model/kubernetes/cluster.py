@@ -1,4 +1,4 @@
-"""A cluster as a system: its processes on their hosts, their actions, its bounds."""
+"""Build a checkable `System` from a cluster specification."""
 
 from collections.abc import Iterator, Mapping
 
@@ -46,9 +46,22 @@ HANDLERS: Mapping[type[Part], Handlers] = {
 
 
 def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
-    """Return the system of a cluster that follows a protocol within its budgets."""
+    """Build the transition system of a Kubernetes cluster.
+
+    Args:
+        spec: The cluster's components, initial objects and fault budgets.
+        protocol: The rules to follow: `Kubernetes`, or a subclass such as a mutant.
+
+    Returns:
+        A system with one process per component, bounded by ``spec.budgets``.
+
+    Example:
+        A user creates a pod on three stacked control-plane nodes::
+
+            cluster(Spec(stacked(3), plan=(Create(Pod("web")),), budgets=Budgets(revisions=1)))
+    """
     rules = protocol(tuple(_identities(spec)), spec.replicas, spec.addresses)
-    parts = tuple(_parts(spec))
+    states = tuple(_initial_states(spec))
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == FAULTS:
@@ -56,9 +69,9 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
         return HANDLERS[type(local)][type(event)](rules, local, event)
 
     return System(
-        processes=(*(part.id for part in parts), FAULTS),
+        processes=(*(state.id for state in states), FAULTS),
         initial_locals=(
-            *parts,
+            *states,
             Faults(dead=spec.dead, cut=frozenset(cuttable(spec)) if spec.cut_off else frozenset()),
         ),
         react=react,
@@ -86,17 +99,17 @@ def _identities(spec: Spec) -> Iterator[Identity]:
         yield Identity(proxy_on(worker.name), Role.PROXY, worker.name)
 
 
-def _parts(spec: Spec) -> Iterator[Part]:
-    """Yield each process's initial state; those on dead hosts are crashed."""
+def _initial_states(spec: Spec) -> Iterator[Part]:
+    """Yield each process's initial state. Processes on failed hosts start crashed."""
     data = data_of(spec.stored)
     yield store_of(spec.topology.member_hosts, data, spec.dead)
     for host in spec.topology.control_hosts:
         cache = data if host in spec.cached else None
         yield Apiserver(apiserver_on(host), is_up=host not in spec.dead, cache=cache)
     for number, host in enumerate(spec.topology.control_hosts):
-        for role in [role for where, role in spec.placed if where == host]:
-            made = Component(component_on(host, role), role, spec.elects, newest_first=number % 2 == 1)
-            yield made if host not in spec.dead else evolve(made, memory=None)
+        for role in [role for location, role in spec.placed if location == host]:
+            initial = Component(component_on(host, role), role, spec.elects, newest_first=number % 2 == 1)
+            yield initial if host not in spec.dead else evolve(initial, memory=None)
     for worker in spec.workers:
         yield from _worker(spec, worker, data)
     if spec.balancer:
@@ -108,10 +121,10 @@ def _parts(spec: Spec) -> Iterator[Part]:
 
 def _worker(spec: Spec, worker: Worker, data: Data) -> Iterator[Part]:
     if worker.has_kubelet:
-        # Not by the rules: what ran before was not started by a mutant.
-        range_of_node = addresses_of(worker.name, spec.addresses)
+        # Bypass the rules, so that a mutant cannot change the initial state.
+        addresses = addresses_of(worker.name, spec.addresses)
         sandboxes = frozenset(
-            Sandbox(pod, uid, range_of_node[number], (State.RUNNING,) * worker.containers)
+            Sandbox(pod, uid, addresses[number], (State.RUNNING,) * worker.containers)
             for number, (pod, uid) in enumerate(worker.runs)
         )
         memory = kubelet.Memory(
@@ -127,5 +140,5 @@ def _worker(spec: Spec, worker: Worker, data: Data) -> Iterator[Part]:
             sandboxes=frozenset() if worker.name in spec.dead else sandboxes,
         )
     if worker.has_proxy:
-        told = data.values(Endpoints)
-        yield Proxy(proxy_on(worker.name), told[0].addresses if told else frozenset())
+        endpoints = data.values(Endpoints)
+        yield Proxy(proxy_on(worker.name), endpoints[0].addresses if endpoints else frozenset())

@@ -1,6 +1,7 @@
-"""Kubernetes as one class of rules: every decision of the cluster, named and cited.
+"""The decisions that Kubernetes components make, each as a method that cites its source.
 
-The handlers only call these. A mutant overrides one of them (`seatrial.model.kubernetes.mutants`).
+Event handlers delegate to these rules. A mutant (`seatrial.model.kubernetes.mutants`) overrides one of them.
+The first paragraph of a rule's docstring appears in reports.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -22,27 +23,43 @@ DOCS = "Kubernetes documentation"
 
 @frozen
 class Kubernetes:
-    """The rules of a cluster: who is who, how many replicas are wanted, and the ranges of the nodes."""
+    """The rules of a correct cluster.
+
+    Args:
+        identities: The clients that hold a certificate.
+        replicas: The ReplicaSet's desired number of pods.
+        addresses: The number of pod addresses per node.
+
+    Example:
+        Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::
+
+            class NoQuorum(Kubernetes):
+                def write_quorum(self, members):
+                    return 1
+    """
 
     identities: tuple[Identity, ...] = ()
     replicas: int = 1
     addresses: int = 2
 
-    # The store
+    # etcd
 
     @rule(cites="etcd documentation, Failure modes; §5.3 of the Raft paper")
     def write_quorum(self, members: int) -> int:
-        """A write is committed once a majority of all members, dead ones included, has it on disk."""
+        """A write commits once a majority of all members, counting failed ones, has it on disk."""
         return majority(members)
 
     @rule(cites="§5.4.1 of the Raft paper")
     def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
-        """A member leads only if the logs of a majority of all members are no further than its own."""
+        """A member is elected only if its log is at least as up to date as those of a majority."""
         return sum(voter <= position for voter in voters) >= majority(members)
 
     @rule(cites="§8 of the Raft paper; etcd documentation, KV API guarantees")
     def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
-        """A quorum read waits until the leader has committed all its writes and hears from a majority."""
+        """A linearizable read waits until the leader has no uncommitted write and reaches a majority.
+
+        `has_tail` is true if it has an uncommitted write. `heard` is the number of members it reaches.
+        """
         return not has_tail and heard >= majority(members)
 
     @rule(cites="§5.1 of the Raft paper: updated on stable storage before responding")
@@ -51,41 +68,41 @@ class Kubernetes:
         return True
 
     @rule(cites="etcd documentation, Disaster recovery")
-    def restored(self, snapshot: Data, current: Data) -> Data:  # noqa: ARG002  # a mutant may look at what is there
-        """A restore brings back exactly the snapshot: later writes are lost, and the revision goes back."""
+    def restored(self, snapshot: Data, current: Data) -> Data:  # a mutant may look at what is there
+        """A restore resets the data and the revision to the snapshot. Later writes are lost."""
         return snapshot
 
     @rule(cites="etcd documentation, Disaster recovery; kubernetes/kubernetes#107457, #95958, #118501")
     def may_restore(self, *, apiserver_runs: bool) -> bool:
-        """All apiservers are stopped before the store is restored."""
+        """All API servers are stopped before etcd is restored."""
         return not apiserver_runs
 
     @rule(cites=f"{DOCS}, Operating etcd clusters, Restoring: restart what may rely on stale data")
     def may_restore_beside(self, *, watcher_runs: bool) -> bool:
-        """Clients that watch are stopped, too: they may have seen revisions beyond the snapshot."""
+        """Watch clients are stopped before a restore, since they may have seen later revisions."""
         return not watcher_runs
 
     @rule(cites=f"{DOCS}, Options for highly available topology; kubernetes/kubernetes#72102")
     def reaches_store(self, members_up: Sequence[bool]) -> bool:
-        """An apiserver knows all members of the store, and uses any that is up."""
+        """An API server is configured with all etcd endpoints and uses any that is up."""
         return any(members_up)
 
     @rule(cites=f"{DOCS}, Operating etcd clusters, Securing etcd")
     def store_trusts(self, *, is_apiserver: bool) -> bool:
-        """The store takes requests from apiservers only."""
+        """Etcd accepts requests only from API servers."""
         return is_apiserver
 
-    # The apiserver
+    # The API server
 
     @rule(cites=f"{DOCS}, Authenticating")
     def identity(self, process: ProcessId) -> Identity:
-        """A client is who its certificate says; a client without one is anonymous."""
+        """A client is identified by its certificate, and is anonymous without one."""
         anonymous = Identity(process, Role.ANONYMOUS)
         return next((known for known in self.identities if known.id == process), anonymous)
 
     @rule(cites=f"{DOCS}, Using RBAC and Node authorization")
     def may(self, who: Identity, request: Request) -> bool:
-        """Each client may do what its role needs; a kubelet, only to its own node and its pods."""
+        """A request is authorized by role. A kubelet may modify only its own node and pods."""
         if isinstance(request, Report | Ended | Heartbeat):
             return who.role is Role.KUBELET and who.node == request.node
         if isinstance(request, Update) and isinstance(request.value, Lease):
@@ -99,7 +116,7 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Object names and IDs; StatefulSet, Deployment and scaling guarantees; PR#35235")
     def name_is_free(self, item: Item | None) -> bool:
-        """An object is created only under a free name: a pod, only after its predecessor is removed."""
+        """An object's name must be unused, so a pod is created only after its predecessor is removed."""
         return item is None
 
     @rule(cites=f"{DOCS}, Kubernetes API concepts; Binding, pod must be unbound")
@@ -114,7 +131,7 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Termination of pods, Forced pod termination")
     def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:
-        """A deleted pod is only marked until its kubelet reports its end, unless it is deleted by force."""
+        """A deleted pod stays in etcd until its kubelet confirms termination, unless force-deleted."""
         return force or pod.node is None
 
     @rule(cites="Kubernetes API concepts, Efficient detection of changes")
@@ -131,62 +148,62 @@ class Kubernetes:
 
     @rule(cites="kubernetes/kubernetes, kubelet admission: OutOfcpu, OutOfpods")
     def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:
-        """A kubelet starts no pod for which its node has no room."""
+        """A kubelet admits a pod only if its node has free capacity."""
         return len(sandboxes) < capacity
 
     @rule(cites="kubernetes/kubernetes#59848")
     def trusts_listing(self, revision: int, seen: int, *, is_cached: bool) -> bool:
-        """A kubelet uses a cached list only if it is no older than the last one; after a restart, never."""
+        """A kubelet rejects a cached list that is older than its last list, or its first after a restart."""
         return not is_cached or 0 < seen <= revision
 
     @rule(cites=f"{DOCS}, Cluster networking: non-overlapping IP addresses; kubernetes/kubernetes#21458")
     def range_of(self, node: NodeName) -> tuple[Address, ...]:
-        """Each node has its own range of addresses; the ranges do not overlap."""
+        """Each node has its own pod CIDR, and the ranges do not overlap."""
         return addresses_of(node, self.addresses)
 
     @rule(cites="Container Network Interface specification; Kubernetes documentation, Cluster networking")
     def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:
-        """An address of the node's range is free once the sandbox that had it has ended."""
+        """An address can be reused only after its sandbox has terminated."""
         taken = {sandbox.address for sandbox in sandboxes}
         return tuple(address for address in self.range_of(node) if address not in taken)
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Termination of pods")
     def has_ended(self, pod: Pod, sandboxes: Sandboxes) -> bool:
-        """A kubelet reports a pod's end only when nothing of it is left on the node."""
+        """A kubelet reports a pod as terminated only after its sandbox is gone."""
         return all((sandbox.pod, sandbox.uid) != (pod.name, pod.uid) for sandbox in sandboxes)
 
     @rule(cites=f"{DOCS}, Pod lifecycle, Container restart policy")
     def restarts(self, state: State) -> bool:
-        """A kubelet restarts failed containers, even if it cannot reach an apiserver."""
+        """A kubelet restarts failed containers, even if no API server is reachable."""
         return state is State.FAILED
 
     @rule(cites=f"{DOCS}, Troubleshooting clusters, API server VM shutdown")
     def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:
-        """Running pods go on when no apiserver can be reached."""
+        """Pods keep running when no API server is reachable."""
         return sandboxes
 
     # The scheduler
 
     @rule(cites=f"{DOCS}, Kubernetes scheduler, filtering; taints and tolerations")
     def fits(self, node: Node, bound: int) -> bool:
-        """A pod is bound only to a node that has room for it and is not tainted."""
+        """A pod is bound only to an untainted node with free capacity."""
         return bound < node.capacity and not node.tainted
 
     @rule(cites="kubernetes/kubernetes, scheduler cache: assumed pods")
     def room_taken(self, bound: int, assumed: int) -> int:
-        """A scheduler counts the pods that it has bound, even before a list shows them."""
+        """A scheduler counts assumed pods, which it has bound but not yet observed, against capacity."""
         return bound + assumed
 
-    # Leaders among components
+    # Leader election
 
     @rule(cites="client-go, tools/leaderelection")
     def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:
-        """A component may take a lease that nobody holds, or that was not renewed since it last looked."""
+        """A lease can be acquired if it has no holder or was not renewed since it was last observed."""
         return lease is None or lease == seen
 
     @rule(cites="client-go, tools/leaderelection")
     def leads(self, lease: Lease | None, me: ProcessId) -> bool:
-        """A component acts as the leader if the lease named it when it last looked."""
+        """A component acts as the leader if it held the lease in its latest list response."""
         return lease is not None and lease.holder == me
 
     # The controllers
@@ -203,62 +220,69 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Nodes, Heartbeats: node-monitor-grace-period")
     def is_silent(self, lease: Lease, seen: Lease | None) -> bool:
-        """A node is silent if its lease was not renewed since the controller last looked."""
+        """A node is unreachable if its lease was not renewed since the controller last observed it."""
         return seen is not None and lease.renewals == seen.renewals
 
     @rule(cites=f"{DOCS}, Taints and Tolerations, Taint based evictions; Nodes, Heartbeats")
     def may_untaint(self, lease: Lease | None, seen: Lease | None) -> bool:
-        """A taint is removed once the node is heard: its lease was renewed between two lists."""
+        """A taint is removed once the node's lease is renewed between two list responses."""
         return lease is not None and seen is not None and lease.renewals != seen.renewals
 
     @rule(cites=f"{DOCS}, Nodes, Rate limits on eviction; kubernetes/kubernetes#105617")
     def may_evict(self, silent: int, nodes: int) -> bool:
-        """Nothing is evicted when every node is silent: the controller itself may be cut off."""
+        """No pod is evicted if all nodes are unreachable, since the controller may be partitioned."""
         return silent < nodes
 
     @rule(cites=f"{DOCS}, Force delete StatefulSet pods; kubernetes/kubernetes#54368, PR#35235")
     def evicts_by_force(self) -> bool:
-        """A pod on a silent node is marked for deletion, not removed by force."""
+        """A pod on an unreachable node is marked for deletion, not force-deleted."""
         return False
 
     @rule(cites=f"{DOCS}, Service, EndpointSlices")
     def backs_service(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
-        """A service leads to a pod that runs, is not marked for deletion, and whose node is not silent."""
+        """A Service routes to running pods that are neither terminating nor on an unreachable node."""
         return pod.address is not None and not pod.deleting and pod.node not in tainted
 
     # The proxy and the load balancer
 
     @rule(cites=f"{DOCS}, Virtual IPs and service proxies")
-    def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:  # noqa: ARG002  # a mutant may keep them
-        """A proxy replaces its rules by the latest list."""
+    def backends_told(
+        self, told: frozenset[Address], backends: frozenset[Address]
+    ) -> frozenset[Address]:  # a mutant may keep them
+        """kube-proxy replaces its rules with the latest endpoints.
+
+        `told` holds the addresses just received, and `backends` those in the current rules.
+        """
         return told
 
     @rule(cites=f"{DOCS}, Virtual IPs and service proxies; kubernetes/kubernetes#28674, #67875")
     def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:
-        """A proxy that cannot reach an apiserver keeps its last rules, dead backends included."""
+        """kube-proxy keeps its rules, even stale ones, while no API server is reachable."""
         return backends
 
     @rule(cites=f"{DOCS}, Kubernetes API health endpoints; kubernetes/kubernetes#99602")
     def passes_check(self, *, is_up: bool, answers: bool) -> bool:
-        """An apiserver passes a health check if it answers: an open port is not enough."""
+        """An API server passes a health check only if it responds. An open port is not enough."""
         return is_up and answers
 
     @rule(
         cites=f"{DOCS}, Creating highly available clusters with kubeadm; kubernetes/kubernetes#44557, #48638"
     )
-    def backend_for(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:  # noqa: ARG002  # a mutant may stay with it
-        """The balancer sends a request to an apiserver that has passed its health check."""
+    def backend_for(
+        self, pool: Sequence[ProcessId], last: ProcessId | None
+    ) -> ProcessId | None:  # a mutant may stay with it
+        """The load balancer forwards to an API server that passed its health check."""
         return pool[0] if pool else None
 
-    # What is not decided, only looked up
+    # Helpers
 
     @staticmethod
     def revision_of(item: Item | None) -> int:
-        """Return the revision of what is stored, 0 where nothing is."""
+        """Return an item's revision, or 0 if the item does not exist."""
         return 0 if item is None else item.revision
 
 
 Handler = Callable[[Kubernetes, Any, Any], Outcome | None]
-"""What a part does at an event: a function of the rules, the local state and the event."""
+"""An event handler: takes the rules, a local state and an event; returns None if disabled."""
 
 Handlers = Mapping[type[Event], Handler]

@@ -1,4 +1,4 @@
-"""What a cluster consists of, what its store has at the beginning, and its budgets."""
+"""The specification of a cluster: its components, initial objects and fault budgets."""
 
 from attrs import field, frozen
 from attrs.validators import ge
@@ -19,9 +19,16 @@ ANY_USER = Identity(USER, Role.USER)
 
 @frozen
 class Worker:
-    """A worker: room for so many pods, so many containers in each, and its own static pods.
+    """A worker node.
 
-    `runs` are the pods (name and uid) that run on it when the run begins.
+    Args:
+        name: The node's name.
+        capacity: The maximum number of pods.
+        containers: The number of containers per pod.
+        static: The names of its static pods.
+        runs: The name and UID of each pod that is running initially.
+        has_kubelet: Whether to model its kubelet.
+        has_proxy: Whether to model its kube-proxy.
     """
 
     name: NodeName
@@ -35,10 +42,22 @@ class Worker:
 
 @frozen
 class Budgets:
-    """How much may happen in a whole run."""
+    """Upper bounds on writes and faults in one run.
+
+    Args:
+        revisions: etcd writes, including those of the initial objects.
+        deaths: Host failures.
+        returns: Host recoveries.
+        crashes: Kubelet crashes.
+        failures: Container failures.
+        cuts: Network partitions.
+        give_ups: Request timeouts.
+
+    Raises:
+        ValueError: If a bound is negative.
+    """
 
     revisions: int = field(default=0, validator=ge(0))
-    """Writes, those included that were made before the run begins."""
     deaths: int = field(default=0, validator=ge(0))
     returns: int = field(default=0, validator=ge(0))
     crashes: int = field(default=0, validator=ge(0))
@@ -49,16 +68,38 @@ class Budgets:
 
 @frozen
 class Spec:
-    """A cluster, with only the parts that its scenario needs.
+    """A cluster to build with `cluster`. Omit unneeded components to keep the state space small.
 
-    `components` run on the control-plane hosts `managers` (None: on all); `elects` says whether those of
-    a role elect a leader. `cached` are the control-plane hosts whose apiservers keep a cache, and
-    `reads_cache` the roles that may list from it. `via` are the hosts of the apiservers that workers and
-    users talk to (None: of all). `mortal` are the hosts that may die, `dead` those that are when the run
-    begins; `severed` those whose members of the store may be cut off from the others; `fragile` are the
-    nodes whose kubelets may crash: where there are any, no other kubelet lists from a cache.
-    `cut_off` says that all workers are cut off when the run begins, for ever. `read` are the hosts of the
-    members that the user reads from (None: of all).
+    Args:
+        topology: The layout of control-plane nodes and etcd members.
+        workers: The worker nodes.
+        components: The scheduler and controller roles to run.
+        managers: The control-plane nodes that run `components` (None: all).
+        elects: Whether the components use leader election.
+        replicas: The ReplicaSet's desired number of pods.
+        addresses: The number of pod addresses per node.
+        stored: The objects initially in etcd.
+        cached: The hosts whose API servers have a watch cache.
+        reads_cache: The roles that may list from a watch cache.
+        via: The hosts whose API servers serve workers and users (None: all).
+        plan: The requests that the user sends, in order.
+        user: The user's identity.
+        user_reads: Whether the user also reads.
+        read: The etcd members that the user reads from (None: all).
+        user_reaches_store: Whether the user can send requests directly to etcd.
+        balancer: Whether the user's requests go through a load balancer.
+        checks_health: Whether the load balancer runs health checks.
+        operator: Whether an operator backs up and restores etcd.
+        hangs: Whether API servers may hang.
+        mortal: The hosts that may fail.
+        severed: The etcd members that may be partitioned from their peers.
+        fragile: The nodes whose kubelets may crash. If set, only these kubelets list from a cache.
+        cut_off: Whether all workers are permanently partitioned from the control plane.
+        dead: The hosts that are down initially.
+        budgets: The bounds on writes and faults.
+
+    Example:
+        ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``
     """
 
     topology: Topology = SINGLE
@@ -90,12 +131,12 @@ class Spec:
 
     @property
     def entrances(self) -> tuple[str, ...]:
-        """The hosts of the apiservers that workers and users talk to."""
+        """The hosts whose API servers serve workers and users."""
         return self.topology.control_hosts if self.via is None else self.via
 
     @property
     def placed(self) -> tuple[tuple[str, Role], ...]:
-        """Which component runs on which host."""
+        """The host and role of each scheduler and controller."""
         hosts = self.topology.control_hosts if self.managers is None else self.managers
         return tuple((host, role) for host in hosts for role in self.components)
 
@@ -130,42 +171,42 @@ def component_on(host: str, role: Role) -> ProcessId:
 
 
 def processes_on(spec: Spec, host: str) -> tuple[ProcessId, ...]:
-    """Return the processes of a host; a member of the store is a part of one."""
-    found: list[ProcessId] = []
+    """Return the processes on a host, except etcd, whose members are modelled as one process."""
+    processes: list[ProcessId] = []
     if host in spec.topology.control_hosts:
-        found.append(apiserver_on(host))
-    found += [component_on(where, role) for where, role in spec.placed if where == host]
+        processes.append(apiserver_on(host))
+    processes += [component_on(location, role) for location, role in spec.placed if location == host]
     if host in spec.nodes:
-        found.append(kubelet_on(host))
-    found += [proxy_on(worker.name) for worker in spec.workers if worker.name == host and worker.has_proxy]
-    return tuple(found)
+        processes.append(kubelet_on(host))
+    processes += [
+        proxy_on(worker.name) for worker in spec.workers if worker.name == host and worker.has_proxy
+    ]
+    return tuple(processes)
 
 
 def member_of(spec: Spec, apiserver: ProcessId) -> str | None:
-    """Name the member that an apiserver talks to; None where any will do."""
+    """Return an API server's local etcd member, or None with external etcd."""
     if spec.topology.kind is Kind.EXTERNAL:
         return None
     return next(host for host in spec.topology.control_hosts if apiserver_on(host) == apiserver)
 
 
 def sessions_of(spec: Spec, client: ProcessId) -> range:
-    """Return the sessions that a client can have: one for each start."""
+    """Return the possible values of a client's restart count."""
     returns = spec.budgets.returns if any(client in processes_on(spec, host) for host in spec.mortal) else 0
     is_stopped = spec.operator and reads_cache(spec, client, Role.KUBELET)
-    is_fragile = client in {kubelet_on(node) for node in spec.fragile} or is_stopped
-    return range(1 + returns + (spec.budgets.crashes if is_fragile else 0))
+    may_crash = client in {kubelet_on(node) for node in spec.fragile} or is_stopped
+    return range(1 + returns + (spec.budgets.crashes if may_crash else 0))
 
 
 def cuttable(spec: Spec) -> tuple[ProcessId, ...]:
-    """Return the clients that may be cut off from the apiservers: the proxies if there are any, else the
-    kubelets.
-    """
+    """Return the clients that may be partitioned: the proxies if any, otherwise the kubelets."""
     proxies = tuple(proxy_on(worker.name) for worker in spec.workers if worker.has_proxy)
     return proxies or tuple(kubelet_on(node) for node in spec.nodes)
 
 
 def carry(spec: Spec, client: ProcessId) -> tuple[tuple[ProcessId, Event], ...]:
-    """Return the condition for a message to pass between a client and an apiserver."""
+    """Return the guard that blocks a client's messages while it is partitioned."""
     return ((FAULTS, faults.Carry(client)),) if may_be_cut(spec, client) else ()
 
 
@@ -177,5 +218,5 @@ def reads_cache(spec: Spec, client: ProcessId, role: Role) -> bool:
 
 
 def may_be_cut(spec: Spec, client: ProcessId) -> bool:
-    """Return whether a client is ever cut off."""
+    """Return whether a client can be partitioned from the API servers."""
     return (spec.budgets.cuts > 0 or spec.cut_off) and client in cuttable(spec)

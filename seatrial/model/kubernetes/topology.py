@@ -1,7 +1,7 @@
-"""Topologies: the hosts of a cluster, what runs on each, and with which of them dead it is manageable.
+"""Control-plane topologies (stacked or external etcd) and the host failures that they tolerate.
 
-A cluster is *manageable* if a requested pod eventually runs. That takes an apiserver that reaches the
-store, and a majority of the store's members.
+A cluster is *manageable* if a newly created pod eventually runs. This requires a running API server and an
+etcd quorum.
 """
 
 from enum import Enum
@@ -13,16 +13,16 @@ from seatrial.model.raft.quorum import is_quorum, tolerated
 
 
 class Kind(Enum):
-    """How the store is placed."""
+    """The placement of etcd relative to the control-plane nodes."""
 
     SINGLE = "single"
-    """One control-plane host, with the store on it."""
+    """One control-plane node, which also runs etcd."""
     STACKED = "stacked"
-    """Every control-plane host has a member, and its apiserver talks to that member only."""
+    """Each control-plane node runs an etcd member, and its API server uses only that member."""
     EXTERNAL = "external"
-    """The members have hosts of their own, and each apiserver talks to any of them."""
+    """etcd runs on separate hosts, and each API server can use any member."""
 
-    # The value's own hash, without the detour that Enum takes through Python code.
+    # Faster than Enum.__hash__, which is implemented in Python.
     __hash__ = object.__hash__
 
     def __str__(self) -> str:
@@ -31,7 +31,7 @@ class Kind(Enum):
 
 @frozen(cache_hash=True)
 class Topology:
-    """A number of control planes, and of members of the store; they are equal if both share hosts."""
+    """The numbers of control-plane nodes and etcd members, which are equal unless etcd is external."""
 
     kind: Kind
     control_planes: int = field(validator=ge(1))
@@ -41,43 +41,43 @@ class Topology:
     def _share_hosts(self, _: object, members: int) -> None:
         if self.kind is not Kind.EXTERNAL and members != self.control_planes:
             raise ValueError(
-                f"a {self.kind} topology has a member on each control-plane host; expected as many members "
-                f"as hosts, not {members} beside {self.control_planes}"
+                f"a {self.kind} topology has one etcd member per control-plane node; "
+                f"set members to {self.control_planes}, not {members}"
             )
         if self.kind is Kind.SINGLE and members != 1:
-            raise ValueError(f"a single topology has one control-plane host, not {members}")
+            raise ValueError(f"a single topology has one control-plane node, not {members}")
 
     @property
     def control_hosts(self) -> tuple[str, ...]:
-        """The hosts with an apiserver."""
+        """The hosts that run an API server."""
         return tuple(f"cp{number}" for number in range(1, self.control_planes + 1))
 
     @property
     def member_hosts(self) -> tuple[str, ...]:
-        """The hosts with a member of the store."""
+        """The hosts that run an etcd member."""
         if self.kind is not Kind.EXTERNAL:
             return self.control_hosts
         return tuple(f"db{number}" for number in range(1, self.members + 1))
 
     @property
     def hosts(self) -> tuple[str, ...]:
-        """The hosts of the control plane; the workers are beside them."""
+        """All control-plane and etcd hosts. Workers are not included."""
         return tuple(dict.fromkeys((*self.control_hosts, *self.member_hosts)))
 
     def is_manageable(self, dead: frozenset[str]) -> bool:
-        """Return whether a requested pod eventually runs while these hosts are dead."""
+        """Return whether a new pod eventually runs while the hosts in `dead` are down."""
         apiservers = sum(host not in dead for host in self.control_hosts)
         members = sum(host not in dead for host in self.member_hosts)
         return apiservers >= 1 and is_quorum(members, self.members)
 
     @property
     def tolerated(self) -> int:
-        """How many hosts can be dead, whichever they are, while the cluster is manageable."""
+        """The number of arbitrary host failures that leave the cluster manageable."""
         return tolerated_by(self.kind, self.control_planes, self.members)
 
     @property
     def name(self) -> str:
-        """Its name in one word."""
+        """An identifier such as ``stacked-3`` or ``external-2-3``."""
         numbers = f"{self.control_planes}-{self.members}" if self.kind is Kind.EXTERNAL else self.members
         return f"{self.kind}-{numbers}"
 
@@ -88,21 +88,21 @@ class Topology:
 
 
 def single() -> Topology:
-    """Return the topology of one control-plane host."""
+    """Return the topology with one control-plane node."""
     return Topology(Kind.SINGLE, 1, 1)
 
 
 def stacked(hosts: int) -> Topology:
-    """Return the topology of so many hosts that each have a member of the store."""
+    """Return a stacked etcd topology with `hosts` control-plane nodes."""
     return Topology(Kind.STACKED, hosts, hosts)
 
 
 def external(control_planes: int, members: int) -> Topology:
-    """Return the topology of control-plane hosts beside hosts of the store."""
+    """Return an external etcd topology."""
     return Topology(Kind.EXTERNAL, control_planes, members)
 
 
 def tolerated_by(kind: Kind, control_planes: int, members: int) -> int:
-    """Return how many failures are tolerated in the worst case: the minimum of both parts."""
-    bears = tolerated(members)
-    return bears if kind is not Kind.EXTERNAL else min(control_planes - 1, bears)
+    """Return the worst-case number of host failures that both etcd and the API servers tolerate."""
+    etcd_tolerance = tolerated(members)
+    return etcd_tolerance if kind is not Kind.EXTERNAL else min(control_planes - 1, etcd_tolerance)

@@ -1,4 +1,4 @@
-"""A user with kubectl: makes one request after the other, waits or gives up, and reads."""
+"""A kubectl user who sends requests one at a time, may time out, and reads objects back."""
 
 from attrs import frozen
 
@@ -12,10 +12,15 @@ from seatrial.model.kubernetes.store.objects import Identity, Part, Thing
 
 @frozen(cache_hash=True)
 class User(Part):
-    """A user, with the outcome of each request; it `waits` for the last one until that has an outcome.
+    """The user's state and request history.
 
-    `due` are the things acknowledged before the current read began. Those that a read did not show are
-    `missed`, with whether the read was cached or serializable.
+    Attributes:
+        who: The user's identity.
+        outcomes: The completed requests and their results.
+        waits: The pending request, if any.
+        reads: Whether the pending read may be stale (cached or serializable); None if there is none.
+        due: The objects acknowledged before the pending read began.
+        missed: Each such object that a read omitted, with whether that read was allowed to be stale.
     """
 
     who: Identity
@@ -27,7 +32,7 @@ class User(Part):
 
     @property
     def acknowledged(self) -> frozenset[str]:
-        """The names of the things whose creation was acknowledged."""
+        """The names of the generic objects whose creation was acknowledged."""
         return frozenset(
             request.value.name
             for request, result in self.outcomes
@@ -37,43 +42,43 @@ class User(Part):
         )
 
 
-def on_submit(rules: Kubernetes, user: User, event: Submit) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_submit(rules: Kubernetes, user: User, event: Submit) -> Outcome | None:  # the table's signature
     if user.waits is not None or event.number != len(user.outcomes) + 1:
         return None
-    ask = Ask(event.request, user.id, event.number)
-    return Outcome(evolve(user, waits=event.request), (Message(user.id, event.via, ask),))
+    payload = Ask(event.request, user.id, event.number)
+    return Outcome(evolve(user, waits=event.request), (Message(user.id, event.via, payload),))
 
 
-def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:  # the table's signature
     payload = event.message.payload
     if isinstance(payload, Listing):
-        return Outcome(_has_read(user, payload))
+        return Outcome(_finish_read(user, payload))
     assert isinstance(payload, Answer)
     if user.waits is None or payload.number != len(user.outcomes) + 1:
         return Outcome(user)
-    return Outcome(_ended(user, payload.result))
+    return Outcome(_finish_request(user, payload.result))
 
 
-def on_give_up(rules: Kubernetes, user: User, event: GiveUp) -> Outcome | None:  # noqa: ARG001  # the table's signature
-    return None if user.waits is None else Outcome(_ended(user, Result.UNKNOWN))
+def on_give_up(rules: Kubernetes, user: User, event: GiveUp) -> Outcome | None:  # the table's signature
+    return None if user.waits is None else Outcome(_finish_request(user, Result.UNKNOWN))
 
 
-def on_begin_list(rules: Kubernetes, user: User, event: BeginList) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_begin_list(rules: Kubernetes, user: User, event: BeginList) -> Outcome | None:  # the table's signature
     if user.reads is not None:
         return None
     return Outcome(evolve(user, reads=event.is_cached, due=user.acknowledged))
 
 
-def _ended(user: User, result: Result) -> User:
+def _finish_request(user: User, result: Result) -> User:
     assert user.waits is not None
     return evolve(user, outcomes=(*user.outcomes, (user.waits, result)), waits=None)
 
 
-def _has_read(user: User, listing: Listing) -> User:
+def _finish_read(user: User, listing: Listing) -> User:
     if user.reads is None:
         return user
-    lacked = user.due - {thing.name for thing in values_in(listing.items, Thing)}
-    missed = user.missed | {(name, user.reads) for name in lacked}
+    missing = user.due - {obj.name for obj in values_in(listing.items, Thing)}
+    missed = user.missed | {(name, user.reads) for name in missing}
     return evolve(user, reads=None, due=frozenset(), missed=missed)
 
 

@@ -1,1 +1,1 @@
-"""Kubernetes: its properties, scenarios and hunts, and how its values are described."""
+"""Properties, scenarios and trace descriptions for the Kubernetes model."""

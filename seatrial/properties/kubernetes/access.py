@@ -1,4 +1,4 @@
-"""Properties on access: every message passes an apiserver, which allows only what its client may do."""
+"""Access control properties: all traffic goes through an API server, which authorizes each request."""
 
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.property import Finding, Shape, always, each_step, sometimes
@@ -18,26 +18,26 @@ from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.kubernetes.user import User
 
 
-def _relays(process: ProcessId) -> bool:
+def _is_api_endpoint(process: ProcessId) -> bool:
     return process.startswith("apiserver-") or process == BALANCER
 
 
 @always(Shape.MESSAGE, Payload, cites="Kubernetes documentation, Components")
 def apiserver_between(message: Message) -> Finding:
-    """Every message of the control plane goes to an apiserver or comes from one.
+    """Every control-plane message is sent to or by an API server.
 
-    That somebody knocks at the store's door is no message of the control plane: an answer would be.
+    A client's attempt to contact etcd directly is not a violation, but a response from etcd is.
     """
-    is_knock = isinstance(message.payload, Ask) and message.destination == ETCD
-    if is_knock or _relays(message.source) or _relays(message.destination):
+    is_direct_request = isinstance(message.payload, Ask) and message.destination == ETCD
+    if is_direct_request or _is_api_endpoint(message.source) or _is_api_endpoint(message.destination):
         return None
     return say("{} sends a message directly to {}: {}", message.source, message.destination, message.payload)
 
 
 def is_entitled(user: User, request: Request) -> bool:
-    """Return whether a user may make a request: a kubelet, only about its own node.
+    """Return whether a request should be authorized, independently of the rule `Kubernetes.may`.
 
-    This is defined independently of the rule `may`: all others may do what kubelets may not.
+    A kubelet may send only status updates and heartbeats for its own node. Other clients may send the rest.
     """
     is_kubelet = user.who.role is Role.KUBELET
     if isinstance(request, Report | Ended | Heartbeat):
@@ -47,7 +47,7 @@ def is_entitled(user: User, request: Request) -> bool:
 
 @always(Shape.ONE, User, cites="Kubernetes documentation, Using Node authorization")
 def unauthorised_is_refused(user: User) -> Finding:
-    """A request that its client may not make is never acknowledged."""
+    """An unauthorized request is never acknowledged."""
     for request, result in user.outcomes:
         if result is Result.ACKNOWLEDGED and not is_entitled(user, request):
             return say("{} is {}, and was allowed to {}", user.id, user.who, request)
@@ -71,10 +71,10 @@ def address_of_own_node(store: Store) -> Finding:
 
 @each_step(Store, cites="Kubernetes documentation, Authorization")
 def nothing_is_deleted(before: Store, after: Store) -> Finding:
-    """No pod is deleted unless a client that may delete it asks."""
-    kept = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
-    gone = [pod for pod in before.members[0].data.values(Pod) if (pod.name, pod.uid) not in kept]
-    return say("{} is deleted, but no client that may delete it has asked", gone[0]) if gone else None
+    """No pod is deleted without an authorized request."""
+    remaining = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
+    deleted = [pod for pod in before.members[0].data.values(Pod) if (pod.name, pod.uid) not in remaining]
+    return say("{} is deleted, but no client that may delete it has asked", deleted[0]) if deleted else None
 
 
 @sometimes(Shape.ONE, User)
@@ -86,6 +86,6 @@ def request_refused(user: User) -> Finding:
 
 @sometimes(Shape.ONE, User)
 def request_allowed(user: User) -> Finding:
-    """A request that its client may make is acknowledged."""
-    done = [request for request, result in user.outcomes if result is Result.ACKNOWLEDGED]
-    return say("{} was allowed: {}", user.id, done[0]) if done else None
+    """An authorized request is acknowledged."""
+    acknowledged = [request for request, result in user.outcomes if result is Result.ACKNOWLEDGED]
+    return say("{} was allowed: {}", user.id, acknowledged[0]) if acknowledged else None

@@ -1,4 +1,4 @@
-"""The clusters of the scenarios, each with only the parts that it needs."""
+"""Functions that build each scenario's cluster specification from its parameter values."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -35,54 +35,54 @@ def lease(node: NodeName) -> Lease:
     return Lease(node, kubelet_on(node))
 
 
-def budgets(given: Values) -> Budgets:
-    """Return the budgets that a scenario's parameters say."""
-    known = ("revisions", "deaths", "returns", "crashes", "failures", "cuts", "give-ups")
-    return Budgets(**{name.replace("-", "_"): given[name] for name in known if name in given})
+def budgets(values: Values) -> Budgets:
+    """Return the budgets set by a scenario's parameters."""
+    names = ("revisions", "deaths", "returns", "crashes", "failures", "cuts", "give-ups")
+    return Budgets(**{name.replace("-", "_"): values[name] for name in names if name in values})
 
 
-def writes(given: Values) -> Spec:
-    """Members of the store crash and restart while a user writes and reads."""
-    topology = external(1, given["members"])
+def writes(values: Values) -> Spec:
+    """Etcd members crash and restart while a user writes and reads."""
+    topology = external(1, values["members"])
     return Spec(
         topology=topology,
         plan=(A, B),
         user_reads=True,
         mortal=topology.member_hosts,
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def partition(given: Values) -> Spec:
-    """The same, and they are cut off from the others, too."""
-    spec = writes(given)
+def partition(values: Values) -> Spec:
+    """Like `writes`, but members can also be partitioned from their peers."""
+    spec = writes(values)
     return evolve(spec, severed=spec.mortal)
 
 
-def deposed(given: Values) -> Spec:
-    """The first member, which leads, is cut off, and the user reads from it alone."""
-    return evolve(partition(given), plan=(A,), severed=("db1",), read=("db1",))
+def deposed(values: Values) -> Spec:
+    """The initial etcd leader is partitioned, and the user reads only from that member."""
+    return evolve(partition(values), plan=(A,), severed=("db1",), read=("db1",))
 
 
-def retry(given: Values) -> Spec:
-    """Members of the store crash and restart while a user asks again for what got no answer."""
-    return evolve(writes(given), plan=(A,) * given["requests"], user_reads=False)
+def retry(values: Values) -> Spec:
+    """Etcd members crash and restart while a user retries a request that timed out."""
+    return evolve(writes(values), plan=(A,) * values["requests"], user_reads=False)
 
 
-def restore(given: Values) -> Spec:
-    """An operator saves and restores the store, with an apiserver and a kubelet that watch."""
+def restore(values: Values) -> Spec:
+    """An operator backs up and restores etcd while an API server and a kubelet watch it."""
     return Spec(
         plan=(A, B, C),
         operator=True,
         cached=("cp1",),
         workers=(Worker(W1),),
         reads_cache=(Role.KUBELET,),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def intruder(given: Values) -> Spec:
-    """A client with the certificate of a kubelet, which asks for more than that kubelet may."""
+def intruder(values: Values) -> Spec:
+    """A client with a kubelet's certificate sends requests beyond that kubelet's permissions."""
     plan = (Report("b", 2, W2, address(W1, 2)), Delete(("pod", "b")), Report("a", 1, W1, address(W1, 2)))
     return Spec(
         workers=(Worker(W1, has_kubelet=False), Worker(W2, runs=(("b", 2),))),
@@ -90,57 +90,57 @@ def intruder(given: Values) -> Spec:
         user_reaches_store=True,
         stored=(Pod("a", 1, W1, address(W1)), Pod("b", 2, W2)),
         plan=plan,
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def one_control_plane(given: Values) -> Spec:
-    """One control-plane host, two workers, and one replica too few: a pod that was lost."""
+def one_control_plane(values: Values) -> Spec:
+    """One control-plane node, two workers, and a ReplicaSet that has lost a pod."""
     return Spec(
         topology=single(),
         components=(Role.SCHEDULER, Role.REPLICA_SET),
         workers=(
-            Worker(W1, capacity=2, containers=given["containers"], static=("static",), runs=(("p1", 2),)),
+            Worker(W1, capacity=2, containers=values["containers"], static=("static",), runs=(("p1", 2),)),
             Worker(W2),
         ),
         replicas=2,
         stored=(Node(W2), Pod("p1", 2, W1, address(W1))),
         mortal=("cp1",),
-        dead=frozenset({"cp1"}) if given["down"] else frozenset(),
-        budgets=budgets(given),
+        dead=frozenset({"cp1"}) if values["down"] else frozenset(),
+        budgets=budgets(values),
     )
 
 
-def schedulers(given: Values) -> Spec:
-    """Schedulers on several control-plane hosts, with queues in different orders, and pods to place."""
-    nodes = (W1, W2, W3)[: given["nodes"]]
+def schedulers(values: Values) -> Spec:
+    """Schedulers on separate control-plane nodes process pending pods in different orders."""
+    nodes = (W1, W2, W3)[: values["nodes"]]
     pods = tuple(
-        Pod(name, len(nodes) + number) for number, name in enumerate("abc"[: given["pods"]], start=1)
+        Pod(name, len(nodes) + number) for number, name in enumerate("abc"[: values["pods"]], start=1)
     )
     return Spec(
-        topology=external(given["schedulers"], 1),
+        topology=external(values["schedulers"], 1),
         components=(Role.SCHEDULER,),
-        elects=bool(given["elect"]),
-        workers=tuple(Worker(node, has_kubelet=bool(given["kubelets"])) for node in nodes),
+        elects=bool(values["elect"]),
+        workers=tuple(Worker(node, has_kubelet=bool(values["kubelets"])) for node in nodes),
         via=("cp1",),
         stored=(*map(Node, nodes), *pods),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def tainted_node(given: Values) -> Spec:
-    """Two pods to place: one node has room and a taint, the other has room for one."""
+def tainted_node(values: Values) -> Spec:
+    """Two pods are pending. Each of two nodes has capacity for one, but one node is tainted."""
     return Spec(
         topology=external(1, 1),
         components=(Role.SCHEDULER,),
         workers=(Worker(W1), Worker(W2)),
         stored=(Node(W1, tainted=True), Node(W2), Pod("a", 3), Pod("b", 4)),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def stateful(given: Values) -> Spec:
-    """A StatefulSet's pod is deleted on one node and created on another; one apiserver's cache lags."""
+def stateful(values: Values) -> Spec:
+    """A StatefulSet pod is recreated on another node while one API server's cache is stale."""
     return Spec(
         topology=external(2, 1),
         managers=("cp1",),
@@ -152,21 +152,21 @@ def stateful(given: Values) -> Spec:
         stored=(Node(W2), Pod("db-0", 2, W1, address(W1))),
         plan=(Delete(("pod", "db-0")),),
         fragile=(W1,),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
 def silent(role: Role, pod: str) -> Callable[[Values], Spec]:
-    """A node that falls silent, or dies, with a pod on it that a controller made, and another node."""
+    """Return a builder for two nodes, of which the one running `pod` becomes unreachable or fails."""
 
-    def build(given: Values) -> Spec:
+    def build(values: Values) -> Spec:
         return Spec(
             components=(Role.SCHEDULER, role, Role.NODE_LIFECYCLE),
             workers=(Worker(W1, runs=((pod, 4),)), Worker(W2)),
             stored=(Node(W1), Node(W2), lease(W1), Pod(pod, 4, W1, address(W1))),
             mortal=(W1,),
-            dead=frozenset({W1}) if given.get("down") else frozenset(),
-            budgets=budgets(given),
+            dead=frozenset({W1}) if values.get("down") else frozenset(),
+            budgets=budgets(values),
         )
 
     return build
@@ -175,83 +175,83 @@ def silent(role: Role, pod: str) -> Callable[[Values], Spec]:
 stateful_silent, silent_node = silent(Role.STATEFUL_SET, "db-0"), silent(Role.REPLICA_SET, "p1")
 
 
-def surplus(given: Values) -> Spec:
-    """One pod more than a ReplicaSet wants: one has run for long, and the other waits for a node."""
+def surplus(values: Values) -> Spec:
+    """A ReplicaSet with one desired replica has two pods, one running and one pending."""
     return Spec(
         components=(Role.SCHEDULER, Role.REPLICA_SET),
         workers=(Worker(W1, capacity=2, runs=(("p1", 2),)),),
         stored=(Node(W1, capacity=2), Pod("p1", 2, W1, address(W1)), Pod("p2", 3)),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def all_silent(given: Values) -> Spec:
-    """Every node is cut off from the control plane, and works; one may have a taint."""
+def all_silent(values: Values) -> Spec:
+    """Every node is healthy but partitioned from the control plane. One may start tainted."""
     return Spec(
         components=(Role.NODE_LIFECYCLE,),
         workers=(Worker(W1, runs=(("p1", 5),)), Worker(W2)),
         cut_off=True,
         stored=(
-            Node(W1, tainted=bool(given["tainted"])),
+            Node(W1, tainted=bool(values["tainted"])),
             Node(W2),
             lease(W1),
             lease(W2),
             Pod("p1", 5, W1, address(W1)),
         ),
-        budgets=budgets(given),
+        budgets=budgets(values),
     )
 
 
-def addresses(given: Values) -> Spec:
-    """A ReplicaSet's pod is deleted, twice, on the one node there is, which has room for one more."""
+def addresses(values: Values) -> Spec:
+    """A ReplicaSet's pod is repeatedly deleted on a single node with capacity for two pods."""
     return Spec(
         components=(Role.SCHEDULER, Role.REPLICA_SET),
         workers=(Worker(W1, capacity=2, runs=(("p1", 2),)),),
         stored=(Node(W1, capacity=2), Pod("p1", 2, W1, address(W1))),
-        plan=(Delete(("pod", "p1")),) * given["requests"],
-        budgets=budgets(given),
+        plan=(Delete(("pod", "p1")),) * values["requests"],
+        budgets=budgets(values),
     )
 
 
-def proxy(given: Values) -> Spec:
-    """A service of two pods that are deleted one after the other, and a proxy that is cut off meanwhile."""
-    behind = frozenset({address(W1), address(W2)})
+def proxy(values: Values) -> Spec:
+    """A Service's two pods are deleted in turn while kube-proxy may be partitioned."""
+    backends = frozenset({address(W1), address(W2)})
     return Spec(
         components=(Role.ENDPOINTS,),
         workers=(Worker(W1, runs=(("a", 1),)), Worker(W3, has_kubelet=False, has_proxy=True)),
-        stored=(Pod("a", 1, W1, address(W1)), Pod("b", 2, W2, address(W2)), Endpoints("web", behind)),
-        plan=(Delete(("pod", "a")), Delete(("pod", "b")))[: given["requests"]],
-        budgets=budgets(given),
+        stored=(Pod("a", 1, W1, address(W1)), Pod("b", 2, W2, address(W2)), Endpoints("web", backends)),
+        plan=(Delete(("pod", "a")), Delete(("pod", "b")))[: values["requests"]],
+        budgets=budgets(values),
     )
 
 
-def balancer(given: Values) -> Spec:
-    """Two apiservers behind a load balancer; the host of the first is dead, or the first hangs."""
+def balancer(values: Values) -> Spec:
+    """Two API servers are behind a load balancer, and the first is down or hangs."""
     return Spec(
         topology=external(2, 1),
-        dead=frozenset({"cp1"}) if given["down"] else frozenset(),
+        dead=frozenset({"cp1"}) if values["down"] else frozenset(),
         balancer=True,
-        checks_health=bool(given["checks"]),
-        hangs=bool(given["hangs"]),
-        plan=(A,) * given["requests"],
-        budgets=budgets(given),
+        checks_health=bool(values["checks"]),
+        hangs=bool(values["hangs"]),
+        plan=(A,) * values["requests"],
+        budgets=budgets(values),
     )
 
 
-def topology(given: Values) -> Spec:
-    """A topology, some of its hosts dead, and a pod that is asked for on a worker that lives.
+def topology(values: Values) -> Spec:
+    """A user creates a pod while some control-plane or etcd hosts are down.
 
-    `dead` is a set of the topology's hosts, as a number: see `seatrial.core.parameter.Parameter`. Of the
-    schedulers only one is there, on the first control-plane host that lives, as only one leads. Users and
-    kubelets are sent to apiservers that live, as by a load balancer that checks their health.
+    The ``dead`` parameter is a bit mask over `Topology.hosts`. Only the leading scheduler is modelled, on the
+    first running control-plane node. Clients use only running API servers, as they would behind a load
+    balancer with health checks.
     """
-    shape = shape_of(given)
-    dead = frozenset(host for place, host in enumerate(shape.hosts) if given["dead"] >> place & 1)
-    living = [host for host in shape.control_hosts if host not in dead]
+    layout = shape_of(values)
+    dead = frozenset(host for index, host in enumerate(layout.hosts) if values["dead"] >> index & 1)
+    running = [host for host in layout.control_hosts if host not in dead]
     return Spec(
-        topology=shape,
-        managers=tuple(living[:1]),
-        via=tuple(living),
+        topology=layout,
+        managers=tuple(running[:1]),
+        via=tuple(running),
         components=(Role.SCHEDULER,),
         workers=(Worker(W1),),
         stored=(Node(W1),),
@@ -261,7 +261,7 @@ def topology(given: Values) -> Spec:
     )
 
 
-def shape_of(given: Values) -> Topology:
-    """Return the topology that the parameters say: without members of their own, it is stacked."""
-    members = given["members"]
-    return external(given["control-planes"], members) if members else stacked(given["control-planes"])
+def shape_of(values: Values) -> Topology:
+    """Return the topology for the parameters. ``members=0`` selects stacked etcd."""
+    members = values["members"]
+    return external(values["control-planes"], members) if members else stacked(values["control-planes"])

@@ -1,4 +1,4 @@
-"""Properties of each scheduler and controller: it makes no request without a reason."""
+"""Invariants that each request of a scheduler or controller is justified by the state it observed."""
 
 from seatrial.core.property import Finding, Shape, always
 from seatrial.core.text import say
@@ -6,20 +6,20 @@ from seatrial.model.kubernetes.control_plane.component import Component
 
 
 def _unjustified(component: Component, verb: str) -> str | None:
-    """Return the first such note of the observer, if there is one."""
-    return min((said for said in component.unjustified if said.startswith(f"{verb} ")), default=None)
+    """Return the first request with this verb that the monitor flagged, if any."""
+    return min((request for request in component.unjustified if request.startswith(f"{verb} ")), default=None)
 
 
 @always(Shape.ONE, Component, cites="client-go, tools/leaderelection")
 def lease_is_taken_when_expired(component: Component) -> Finding:
-    """A component takes a lease from another only if it was not renewed between two lists."""
-    taken = _unjustified(component, "take")
-    return say("{} asks to {}, but has not seen it expire", component.id, taken) if taken else None
+    """A component takes over a lease only if it was not renewed between two list responses."""
+    request = _unjustified(component, "take")
+    return say("{} asks to {}, but has not seen it expire", component.id, request) if request else None
 
 
 @always(Shape.ONE, Component, cites="client-go, tools/leaderelection")
 def leads_by_the_lease(component: Component) -> Finding:
-    """A component that acts as the leader was named by the lease when it last looked."""
+    """A component that acts as the leader held the lease in its latest list response."""
     memory = component.memory
     if not component.elects or memory is None or not memory.leads:
         return None
@@ -31,20 +31,22 @@ def leads_by_the_lease(component: Component) -> Finding:
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Nodes, Heartbeats")
 def suspicion_has_a_reason(component: Component) -> Finding:
-    """A node is tainted and its pods evicted only if its lease was not renewed between two lists."""
-    said = _unjustified(component, "taint") or _unjustified(component, "evict")
-    return say("{} asks to {}, but the node is not silent", component.id, said) if said else None
+    """A node is tainted and its pods are evicted only after it misses a heartbeat."""
+    request = _unjustified(component, "taint") or _unjustified(component, "evict")
+    return say("{} asks to {}, but the node is not silent", component.id, request) if request else None
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Service, EndpointSlices")
 def service_is_of_the_living(component: Component) -> Finding:
-    """A service leads only to running pods that are not marked for deletion."""
-    said = _unjustified(component, "serve")
-    return say("{} asks to {}, but no pod runs there that will stay", component.id, said) if said else None
+    """A Service routes only to running pods that are not terminating."""
+    request = _unjustified(component, "serve")
+    return (
+        say("{} asks to {}, but no pod runs there that will stay", component.id, request) if request else None
+    )
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Taints and Tolerations")
 def no_pod_goes_to_a_tainted_node(component: Component) -> Finding:
-    """A scheduler binds a pod only to a node that bears no taint, as far as it has seen."""
-    said = _unjustified(component, "bind")
-    return say("{} asks to {}, which it has seen tainted", component.id, said) if said else None
+    """A scheduler never binds a pod to a node that it has observed as tainted."""
+    request = _unjustified(component, "bind")
+    return say("{} asks to {}, which it has seen tainted", component.id, request) if request else None

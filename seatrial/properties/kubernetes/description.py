@@ -1,4 +1,4 @@
-"""How the values of a cluster are shown to a reader."""
+"""Format the states and messages of the Kubernetes model for traces and reports."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -24,12 +24,12 @@ from seatrial.properties.raft.description import RaftDescription
 
 
 class KubernetesDescription(Description):
-    """Describes the parts of a cluster; what happens to it from outside is in the background."""
+    """Describes cluster processes. The fault injector is treated as a background process."""
 
     def is_background(self, identity: str) -> bool:
         return identity == FAULTS
 
-    def summary(self, local: Any) -> str | None:  # noqa: PLR0911  # a case a line
+    def summary(self, local: Any) -> str | None:  # noqa: PLR0911  # one return per case
         match local:
             case Store():
                 return _store(local)
@@ -42,14 +42,14 @@ class KubernetesDescription(Description):
             case Proxy(backends=backends):
                 return say("sends to {}", joined(", ", sorted(backends)) or "nobody")
             case Balancer(pool=pool, last=last):
-                to = "forwards to {}, last to {}" if last else "forwards to {}"
-                return say(to, joined(", ", pool) or "nobody", last)
+                template = "forwards to {}, last to {}" if last else "forwards to {}"
+                return say(template, joined(", ", pool) or "nobody", last)
             case User():
                 return _user(local)
             case Faults(dead=dead, cut=cut):
                 parts = (("dead: {}", dead), ("cut off: {}", cut))
-                told = (say(what, joined(", ", sorted(who))) for what, who in parts if who)
-                return joined("; ", told) or "nothing yet"
+                text = (say(label, joined(", ", sorted(names))) for label, names in parts if names)
+                return joined("; ", text) or "nothing yet"
         return None
 
     def fields(self, local: Any) -> Fields | None:
@@ -62,18 +62,18 @@ class KubernetesDescription(Description):
                 ("kubelet", "crashed" if local.memory is None else str(local.memory)),
                 ("runs", joined(", ", in_order(local.sandboxes)) or "nothing"),
                 ("newest revision seen", local.memory and local.memory.seen),
-                ("lives", local.session + 1),
+                ("incarnation", local.session + 1),
             ]
         if isinstance(local, Apiserver):
             cache = "none" if local.cache is None else _data(local.cache)
-            return [("is", _condition(local)), ("cache", cache), ("events under way", local.watches)]
+            return [("status", _status(local)), ("cache", cache), ("events in flight", local.watches)]
         if isinstance(local, Component):
             return _component_fields(local)
         if isinstance(local, Proxy):
             return [
-                ("is", "up" if local.is_up else "down"),
+                ("status", "up" if local.is_up else "down"),
                 ("sends to", joined(", ", sorted(local.backends)) or "nobody"),
-                ("list under way", local.lists),
+                ("list pending", local.lists),
             ]
         return None
 
@@ -112,13 +112,13 @@ class KubernetesDescription(Description):
 
 
 class OnRaftDescription(RaftDescription):
-    """Describes a Raft group with an apiserver before it."""
+    """Describes a Raft group with an API server as its client."""
 
     def summary(self, local: Any) -> str | None:
         if not isinstance(local, RaftApiserver):
             return super().summary(local)
-        told = (joined(", ", sorted(values)) or "nothing" for values in (local.acknowledged, local.under_way))
-        return say("acknowledged {}; under way {}", *told)
+        text = (joined(", ", sorted(values)) or "nothing" for values in (local.acknowledged, local.under_way))
+        return say("acknowledged {}; pending {}", *text)
 
 
 def _data(data: Data) -> str:
@@ -129,9 +129,9 @@ def _data(data: Data) -> str:
 def _store(store: Store) -> str:
     up = sum(member.is_up for member in store.members)
     cut = [member.id for member in store.members if member.is_up and member.is_cut]
-    known = store.leading or max(store.members, key=lambda member: member.position)
+    newest = store.leading or max(store.members, key=lambda member: member.position)
     return _with_tail(
-        known,
+        newest,
         say("led by {}", store.leader) if store.leader else "no leader",
         say("{} of {} members up", up, len(store.members)) if len(store.members) > 1 else None,
         say("{} cut off", cut) if cut else None,
@@ -142,13 +142,13 @@ def _member(member: Member) -> str:
     return _with_tail(member, "up" if member.is_up else "down", say("term {}", member.term))
 
 
-def _with_tail(member: Member, *said: str | None) -> str:
-    """Return clauses about a member, and its data."""
-    told = clauses(*said, _data(member.data))
-    return say("{}; {}", told, member.tail) if member.tail else told
+def _with_tail(member: Member, *details: str | None) -> str:
+    """Join `details` with a member's data and its uncommitted write, if any."""
+    text = clauses(*details, _data(member.data))
+    return say("{}; {}", text, member.tail) if member.tail else text
 
 
-def _condition(apiserver: Apiserver) -> str:
+def _status(apiserver: Apiserver) -> str:
     if not apiserver.is_up:
         return "down"
     return "hung" if apiserver.is_hung else "up"
@@ -156,38 +156,38 @@ def _condition(apiserver: Apiserver) -> str:
 
 def _apiserver(apiserver: Apiserver) -> str:
     cache = apiserver.cache
-    return clauses(_condition(apiserver), cache and say("cache at revision {}", cache.revision))
+    return clauses(_status(apiserver), cache and say("cache at revision {}", cache.revision))
 
 
 def _component(component: Component) -> str:
     memory = component.memory
     if memory is None:
         return "down"
-    leads = "takes itself for the leader" if memory.leads else "does not lead"
+    leads = "acts as the leader" if memory.leads else "on standby"
     return clauses(component.elects and leads, "waits for a list" if memory.lists else "idle")
 
 
 def _component_fields(component: Component) -> Fields:
     memory = component.memory
-    fields: list[tuple[str, Any]] = [("is", "down" if memory is None else "up")]
+    fields: list[tuple[str, Any]] = [("status", "down" if memory is None else "up")]
     if memory is not None:
         lease = [("leads", memory.leads), ("lease seen", memory.lease)] if component.elects else []
         remembered = joined(", ", sorted(map(str, memory.remembered))) or "nothing"
-        fields += [("list under way", memory.lists), *lease, ("remembers", remembered)]
-    noted = joined(", ", sorted(component.unjustified)) or "nothing"
-    return [*fields, ("asked for without a reason", noted)]
+        fields += [("list pending", memory.lists), *lease, ("cached", remembered)]
+    flagged = joined(", ", sorted(component.unjustified)) or "nothing"
+    return [*fields, ("unjustified requests", flagged)]
 
 
 def _kubelet(kubelet: Kubelet) -> str:
-    how = "kubelet down, runs {}" if kubelet.memory is None else "kubelet up, runs {}"
-    return say(how, joined(", ", in_order(kubelet.sandboxes)) or "nothing")
+    template = "kubelet down, runs {}" if kubelet.memory is None else "kubelet up, runs {}"
+    return say(template, joined(", ", in_order(kubelet.sandboxes)) or "nothing")
 
 
 def _user(user: User) -> str:
-    ended = [say("{}: {}", request, result) for request, result in user.outcomes]
-    waits = [say("waits for: {}", user.waits)] if user.waits is not None else []
+    completed = [say("{}: {}", request, result) for request, result in user.outcomes]
+    pending = [say("waits for: {}", user.waits)] if user.waits is not None else []
     missed = [say("missed {}", name) for name, _ in sorted(user.missed)]
-    return joined("; ", (*ended, *waits, *missed)) or "has asked for nothing yet"
+    return joined("; ", (*completed, *pending, *missed)) or "no requests yet"
 
 
 KUBERNETES_DESCRIPTION = KubernetesDescription()

@@ -1,4 +1,4 @@
-"""How the parts of a cluster are drawn on a page to play with: on their hosts, colours by revision."""
+"""Draw cluster processes for ``seatrial play``, grouped by host and coloured by etcd revision."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.store.state import Member, Store
 
 
 def hosted(identity: str, local: Any) -> Iterator[Hosted]:
-    """Yield what of a process runs on which host."""
+    """Yield a figure for each host that a process runs on."""
     name, _, host = identity.partition("-")
     match local:
         case Store():
@@ -26,8 +26,8 @@ def hosted(identity: str, local: Any) -> Iterator[Hosted]:
         case Apiserver(cache=cache):
             role = "down" if not local.is_up else "hung" if local.is_hung else "up"
             revision = 0 if cache is None else cache.revision
-            era = say("cache at revision {}", revision) if cache is not None else ""
-            yield Hosted(host, name, Figure(role, era, revision), not local.is_up)
+            caption = say("cache at revision {}", revision) if cache is not None else ""
+            yield Hosted(host, name, Figure(role, caption, revision), not local.is_up)
         case Component(memory=memory):
             role = "down" if memory is None else "waits for a list" if memory.lists else "up"
             leads = local.elects and local.leads
@@ -36,30 +36,30 @@ def hosted(identity: str, local: Any) -> Iterator[Hosted]:
             boxes = tuple(map(_pod, in_order(local.sandboxes)))
             yield Hosted(host, name, Figure("down" if memory is None else "up", boxes=boxes), memory is None)
         case Proxy():
-            boxes = tuple(Box(str(one), is_final=True) for one in sorted(local.backends))
+            boxes = tuple(Box(str(address), is_final=True) for address in sorted(local.backends))
             yield Hosted(host, name, Figure("up" if local.is_up else "down", boxes=boxes), not local.is_up)
 
 
 def _member(member: Member, *, leads: bool) -> Figure:
     role = "down" if not member.is_up else "cut off" if member.is_cut else "leader" if leads else "follower"
-    shown = (_item(item) for item in sorted(member.data.items, key=lambda item: item.revision))
+    stored = (_item(item) for item in sorted(member.data.items, key=lambda item: item.revision))
     tail = () if member.tail is None else (Box(member.tail.key[1]),)
-    boxes = (*(box for box in shown if box is not None), *tail)
+    boxes = (*(box for box in stored if box is not None), *tail)
     revision = member.data.revision
-    first = leads and member.is_up
-    return Figure(role, say("revision {}", revision), revision, boxes=boxes, stands_out=first)
+    highlighted = leads and member.is_up
+    return Figure(role, say("revision {}", revision), revision, boxes=boxes, stands_out=highlighted)
 
 
 def _item(item: Item) -> Box | None:
-    """Return the box of what is stored; None for what is there from the beginning, or only renewed."""
+    """Return the box for a stored object, or None for Nodes, Leases and tombstones."""
     if item.value is None or isinstance(item.value, Node | Lease):
         return None
-    where = f" → {item.value.node}" if isinstance(item.value, Pod) and item.value.node else ""
-    return Box(f"{item.key[1]}{where}", item.revision, is_final=True)
+    binding = f" → {item.value.node}" if isinstance(item.value, Pod) and item.value.node else ""
+    return Box(f"{item.key[1]}{binding}", item.revision, is_final=True)
 
 
 def _pod(sandbox: Sandbox) -> Box:
-    """Return the box of a pod that runs: with a ✓ if all its containers do."""
+    """Return the box for a pod sandbox, marked ✓ if all its containers are running."""
     failed = sum(state is State.FAILED for state in sandbox.containers)
     sign = " …" if sandbox.is_ending else " ✗" if failed else ""
     return Box(f"{sandbox.pod}{sign}", sandbox.uid, sandbox.is_running)

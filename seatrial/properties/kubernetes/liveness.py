@@ -1,4 +1,4 @@
-"""The liveness properties of a cluster, and their fairness."""
+"""Liveness properties of the Kubernetes model and their fairness assumptions."""
 
 from typing import Any
 
@@ -12,21 +12,21 @@ from seatrial.properties.kubernetes.pods import pods_and_what_runs, what_runs
 from seatrial.properties.kubernetes.traffic import backends_and_what_runs, dead_backend
 
 RUNTIME = Fairness(
-    "weak on the start of each container and on what each kubelet does by itself; none on all else",
+    "weak for container starts, container restarts and static pods; none for other actions",
     weak=("start", "restart-container", "static-pod"),
 )
 
 WORKING = Fairness(
-    "strong on the arrival of each message; weak on each list, and on the start and the end of what runs; "
-    "none on all else",
+    "strong for message delivery; weak for list requests, container starts and pod termination; "
+    "none for other actions",
     weak=("list", "start", "end"),
     strong=("deliver", "admit"),
 )
 
 
-def container_failed(parts: tuple[Any, ...]) -> Lack:
-    """Return which container has failed and does not run again yet."""
-    for kubelet in parts:
+def container_failed(states: tuple[Any, ...]) -> Lack:
+    """Describe a failed container that has not been restarted, if any."""
+    for kubelet in states:
         for sandbox in in_order(kubelet.sandboxes) if isinstance(kubelet, Kubelet) else ():
             if State.FAILED in sandbox.containers:
                 return say("a container of {} on {} has failed", sandbox.pod, kubelet.node)
@@ -40,23 +40,23 @@ def container_failed(parts: tuple[Any, ...]) -> Lack:
     cites="Kubernetes documentation, Container restart policy",
     sees=what_runs,
 )
-def failed_containers_are_restarted(parts: tuple[Any, ...]) -> Lack:
+def failed_containers_are_restarted(states: tuple[Any, ...]) -> Lack:
     """A failed container is eventually restarted by its kubelet, even without a control plane."""
-    return container_failed(parts)
+    return container_failed(states)
 
 
-def marked_pod_runs(parts: tuple[Any, ...]) -> Lack:
-    """Return which pod is marked for deletion, and still has something on its node."""
-    marked = {
+def marked_pod_runs(states: tuple[Any, ...]) -> Lack:
+    """Describe a terminating pod that still has a sandbox, if any."""
+    terminating = {
         (pod.name, pod.uid)
-        for store in parts
+        for store in states
         if isinstance(store, Store)
         for pod in store.members[0].data.values(Pod)
         if pod.deleting
     }
-    for kubelet in parts:
+    for kubelet in states:
         for sandbox in in_order(kubelet.sandboxes) if isinstance(kubelet, Kubelet) else ():
-            if (sandbox.pod, sandbox.uid) in marked:
+            if (sandbox.pod, sandbox.uid) in terminating:
                 return say("{} is marked for deletion, but runs on {}", sandbox.pod, kubelet.node)
     return None
 
@@ -68,26 +68,24 @@ def marked_pod_runs(parts: tuple[Any, ...]) -> Lack:
     cites="Kubernetes documentation, Pod lifecycle, Termination of pods",
     sees=pods_and_what_runs,
 )
-def marked_pods_end(parts: tuple[Any, ...]) -> Lack:
-    """A pod that is marked for deletion eventually ends."""
-    return marked_pod_runs(parts)
+def marked_pods_end(states: tuple[Any, ...]) -> Lack:
+    """A pod that is marked for deletion eventually terminates."""
+    return marked_pod_runs(states)
 
 
 CONNECTED = Fairness(
-    "strong on the arrival of each message; weak on each list, on the start and the end of what runs, and on "
-    "the healing of who is cut off; none on all else",
+    "strong for message delivery; weak for list requests, container starts, pod termination and "
+    "healing partitions; none for other actions",
     weak=("list", "start", "end", "heal"),
     strong=("deliver", "admit"),
 )
 
 
-def dead_backend_served(parts: tuple[Any, ...]) -> Lack:
-    """Return which proxy sends connections to where nothing runs."""
-    served = dead_backend(parts)
+def dead_backend_served(states: tuple[Any, ...]) -> Lack:
+    """Describe a kube-proxy rule that points to an address with no pod, if any."""
+    stale = dead_backend(states)
     return (
-        None
-        if served is None
-        else say("{} sends connections to {}, where nothing runs", served[0], served[1])
+        None if stale is None else say("{} sends connections to {}, where nothing runs", stale[0], stale[1])
     )
 
 
@@ -98,14 +96,14 @@ def dead_backend_served(parts: tuple[Any, ...]) -> Lack:
     cites="Kubernetes documentation, Virtual IPs and service proxies",
     sees=backends_and_what_runs,
 )
-def dead_backends_are_dropped(parts: tuple[Any, ...]) -> Lack:
-    """A proxy eventually drops a backend at which nothing runs."""
-    return dead_backend_served(parts)
+def dead_backends_are_dropped(states: tuple[Any, ...]) -> Lack:
+    """kube-proxy eventually removes an endpoint whose pod is gone."""
+    return dead_backend_served(states)
 
 
 BUSY = Fairness(
-    "strong on the arrival of each message; weak on the user's request, on each list, on the start of each "
-    "container, and on what the store's leader sends; none on all else",
+    "strong for message delivery; weak for user requests, list requests, container starts, and etcd "
+    "replication and elections; none for other actions",
     weak=("submit", "list", "start", "replicate", "elect"),
     strong=("deliver", "admit"),
 )
@@ -118,7 +116,7 @@ BUSY = Fairness(
     sees=what_runs,
 )
 def the_pod_runs(kubelets: tuple[Kubelet, ...]) -> Lack:
-    """A requested pod eventually runs: the cluster is manageable."""
+    """A requested pod eventually runs."""
     if any(sandbox.is_running for kubelet in kubelets for sandbox in kubelet.sandboxes):
         return None
     return "the requested pod does not run"

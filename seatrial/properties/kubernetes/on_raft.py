@@ -1,4 +1,4 @@
-"""The cluster whose store is a Raft group: it tests what the model of the store assumes."""
+"""The ``kubernetes-on-raft`` scenario, which checks the abstract etcd model's assumptions against Raft."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -19,36 +19,38 @@ from seatrial.properties.raft import safety as raft_safety
 
 
 def disks_and_apiserver(local: Any) -> Any:
-    """See the logs, who leads, and what the apiserver has acknowledged."""
+    """Project a local state onto Raft server state and acknowledged writes."""
     if isinstance(local, Server):
         return Server(local.id, local.durable, local.volatile)
     return RaftApiserver(acknowledged=local.acknowledged) if isinstance(local, RaftApiserver) else None
 
 
 @always(Shape.ALL, object, cites="etcd documentation, KV API guarantees; §5.3", sees=disks_and_apiserver)
-def acknowledged_on_majority_of_disks(parts: tuple[Any, ...]) -> Finding:
+def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> Finding:
     """An acknowledged object is in the logs of a majority of the Raft group."""
-    servers = [part for part in parts if isinstance(part, Server)]
-    apiservers = [part for part in parts if isinstance(part, RaftApiserver)]
-    for value in sorted(value for part in apiservers for value in part.acknowledged):
-        holders = [one.id for one in servers if any(entry.value == value for entry in one.durable.log)]
+    servers = [state for state in states if isinstance(state, Server)]
+    apiservers = [state for state in states if isinstance(state, RaftApiserver)]
+    for value in sorted(value for state in apiservers for value in state.acknowledged):
+        holders = [
+            server.id for server in servers if any(entry.value == value for entry in server.durable.log)
+        ]
         if len(holders) < majority(len(servers)):
-            where = "the disk of {} only" if holders else "no disk"
-            return say(f"{{}} was acknowledged, but is on {where}", value, holders)
+            location = "the disk of {} only" if holders else "no disk"
+            return say(f"{{}} was acknowledged, but is on {location}", value, holders)
     return None
 
 
 @sometimes(Shape.ONE, RaftApiserver)
 def object_acknowledged(apiserver: RaftApiserver) -> Finding:
-    """The apiserver acknowledges an object."""
+    """The API server acknowledges an object."""
     return say("{} is acknowledged", min(apiserver.acknowledged)) if apiserver.acknowledged else None
 
 
 @sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", sees=disks_and_apiserver)
-def object_committed_unheard(parts: tuple[Any, ...]) -> Finding:
-    """An object is committed, but neither the apiserver nor its user knows."""
-    acknowledged = {v for part in parts if isinstance(part, RaftApiserver) for v in part.acknowledged}
-    for server in parts:
+def object_committed_unheard(states: tuple[Any, ...]) -> Finding:
+    """An object is committed but not yet acknowledged by the API server."""
+    acknowledged = {v for state in states if isinstance(state, RaftApiserver) for v in state.acknowledged}
+    for server in states:
         if isinstance(server, Server) and server.volatile is not None:
             for entry in server.durable.log[: server.volatile.commit_index]:
                 if entry.value not in acknowledged:
@@ -58,21 +60,21 @@ def object_committed_unheard(parts: tuple[Any, ...]) -> Finding:
     return None
 
 
-def build(given: Mapping[str, Any], protocol: type | None = None) -> System:
-    """Return the cluster, its store correct unless another protocol is given."""
-    bounds = {name.replace("-", "_"): value for name, value in given.items()}
+def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+    """Build the system with `protocol`, which defaults to correct Raft."""
+    bounds = {name.replace("-", "_"): value for name, value in values.items()}
     return cluster_on_raft(RaftBounds(**bounds), protocol or Raft)
 
 
 ON_RAFT = Scenario(
     name="kubernetes-on-raft",
-    sentence="An apiserver writes to a store that is a Raft group, whose members crash and restart.",
+    sentence="An API server writes to a Raft group whose members crash and restart.",
     parameters=(
-        Parameter("servers", "members of the store", 3, least=1, most=5),
+        Parameter("servers", "etcd members", 3, least=1, most=5),
         Parameter("terms", "the highest term", 2),
         Parameter(
             "requests",
-            "objects that the user asks to be stored",
+            "objects that the user creates",
             1,
             most=MAX_SIZE,
             enables=("object-acknowledged", "object-committed-unheard"),

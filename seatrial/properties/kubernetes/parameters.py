@@ -1,4 +1,4 @@
-"""How a scenario of a cluster is made from its parts, its parameters and its mutants."""
+"""The parameters shared by the Kubernetes scenarios, and a helper that defines a scenario."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -22,27 +22,27 @@ MUTANTS: Mapping[str, Mutant] = {
 }
 
 SAID = {
-    "revisions": "the store's highest revision: one for each write, before the run, too",
-    "members": "members of the store",
-    "deaths": "hosts that die",
-    "returns": "dead hosts that return",
-    "crashes": "kubelets that crash",
-    "failures": "containers that fail",
-    "cuts": "times that a worker, or a member of the store, is cut off; it can be connected again at no cost",
-    "give-ups": "requests on which the user gives up",
-    "down": "1: a host is dead when the run begins",
-    "containers": "containers of a pod",
-    "schedulers": "control-plane hosts, each with a scheduler",
-    "elect": "1: the schedulers elect a leader by a lease",
+    "revisions": "maximum etcd revision; each write and each initial object uses one",
+    "members": "etcd members",
+    "deaths": "host failures",
+    "returns": "host recoveries",
+    "crashes": "kubelet crashes",
+    "failures": "container failures",
+    "cuts": "network partitions of a worker or an etcd member; healing is not counted",
+    "give-ups": "user requests that time out",
+    "down": "1: a host is down initially",
+    "containers": "containers per pod",
+    "schedulers": "control-plane nodes, each with a scheduler",
+    "elect": "1: the schedulers use leader election",
     "kubelets": "1: the nodes have kubelets",
-    "nodes": "nodes, each with room for one pod",
-    "pods": "pods to be placed",
-    "checks": "1: the load balancer checks the apiservers' health",
-    "hangs": "1: an apiserver may stop answering, with its port open",
-    "tainted": "1: a node is tainted as unreachable when the run begins",
-    "control-planes": "control-plane hosts",
-    "dead": "the control plane's hosts that are dead: cp1,cp2 or cp1,db2, say",
-    "requests": "requests of the user",
+    "nodes": "nodes, each with capacity for one pod",
+    "pods": "pods to schedule",
+    "checks": "1: the load balancer health-checks the API servers",
+    "hangs": "1: an API server may hang with its port open",
+    "tainted": "1: a node is initially tainted as unreachable",
+    "control-planes": "control-plane nodes",
+    "dead": "the control-plane and etcd hosts that are down, such as cp1,cp2 or cp1,db2",
+    "requests": "user requests",
 }
 
 ENABLES = {
@@ -62,7 +62,7 @@ ENABLES = {
     "kubelets": ("pod-runs", "pods-have-addresses", "node-within-capacity", "silence-stops-nothing"),
     "checks": ("retry-succeeds", "admit"),
 }
-"""For each parameter, the names that need not occur if it is switched off."""
+"""The witnesses, properties and action kinds that may go unexercised when a parameter is 0."""
 
 LEAST = {
     "members": 1,
@@ -91,9 +91,9 @@ MOST = {
 }
 
 NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
-    "dead": lambda given: shape_of(given).hosts,
+    "dead": lambda values: shape_of(values).hosts,
 }
-"""Of the parameters that are sets of names, the names."""
+"""The allowed elements of each set-valued parameter."""
 
 Hunted = (
     tuple[str, Property | LivenessProperty, Mapping[str, int | None]]
@@ -107,33 +107,35 @@ def scenario(
     spec: Callable[[Mapping[str, Any]], Spec],
     defaults: Mapping[str, int],
     properties: tuple[Property, ...],
-    *hunts: Hunted,
+    *mutation_tests: Hunted,
     liveness: tuple[LivenessProperty, ...] = (),
     least: Mapping[str, int] = LEAST,
     never: tuple[str, ...] = (),
 ) -> Scenario:
-    """Return a scenario of a cluster. A hunt is a mutant's name, the property that it violates, parameters,
-    and perhaps weights.
+    """Define the scenario ``kubernetes-NAME``, or ``kubernetes`` if `name` is empty.
+
+    Each mutation test is a tuple of a mutant's name, the property that it violates, parameter overrides and
+    optional action weights. `never` names the witnesses, properties and action kinds expected not to occur.
     """
 
-    def build(given: Mapping[str, Any], protocol: type | None = None) -> System:
-        return cluster(spec(given), protocol or Kubernetes)
+    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+        return cluster(spec(values), protocol or Kubernetes)
 
     return Scenario(
-        name=f"kubernetes-{name}",
+        name=f"kubernetes-{name}" if name else "kubernetes",
         sentence=sentence,
         parameters=tuple(
-            NameSet(one, SAID[one], value, names=NAMES[one], enables=ENABLES.get(one, ()))
-            if one in NAMES
+            NameSet(key, SAID[key], value, names=NAMES[key], enables=ENABLES.get(key, ()))
+            if key in NAMES
             else Parameter(
-                one, SAID[one], value, least.get(one, 0), MOST.get(one), enables=ENABLES.get(one, ())
+                key, SAID[key], value, least.get(key, 0), MOST.get(key), enables=ENABLES.get(key, ())
             )
-            for one, value in defaults.items()
+            for key, value in defaults.items()
         ),
         build=build,
         properties=(access.apiserver_between, *properties),
         liveness=liveness,
-        hunts=tuple(Hunt(MUTANTS[mutant], killer.name, *more) for mutant, killer, *more in hunts),
+        hunts=tuple(Hunt(MUTANTS[mutant], prop.name, *options) for mutant, prop, *options in mutation_tests),
         protocol=Kubernetes,
         description=KUBERNETES_DESCRIPTION,
         never=never,

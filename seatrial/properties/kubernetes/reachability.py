@@ -1,4 +1,4 @@
-"""The witnesses of a cluster: states that must be reachable, so that nothing holds vacuously."""
+"""Witnesses (reachability properties) that show the safety properties do not hold vacuously."""
 
 from seatrial.core.property import Finding, Shape, sometimes
 from seatrial.core.text import say
@@ -12,12 +12,14 @@ from seatrial.properties.kubernetes.pods import pods_and_what_runs, what_runs
 from seatrial.properties.kubernetes.store import NOBODY
 
 
-def _bound(store: Store) -> dict[NodeName, int]:
+def _pods_per_node(store: Store) -> dict[NodeName, int]:
     pods = [pod for member in store.members[:1] for pod in member.data.values(Pod)]
     return {pod.node: sum(other.node == pod.node for other in pods) for pod in pods if pod.node is not None}
 
 
-def _changed(before: Store, after: Store) -> tuple[dict[tuple[str, int], Pod], dict[tuple[str, int], Pod]]:
+def _pods_before_and_after(
+    before: Store, after: Store
+) -> tuple[dict[tuple[str, int], Pod], dict[tuple[str, int], Pod]]:
     """Return the pods of the first member before and after, by name and uid."""
     old, new = before.members[0].data.values(Pod), after.members[0].data.values(Pod)
     return {(pod.name, pod.uid): pod for pod in old}, {(pod.name, pod.uid): pod for pod in new}
@@ -35,7 +37,7 @@ def pod_runs(before: Kubelet, after: Kubelet) -> Finding:
 @sometimes(Shape.STEP, Store)
 def pod_bound(before: Store, after: Store) -> Finding:
     """A pod is bound to a node."""
-    old, new = _changed(before, after)
+    old, new = _pods_before_and_after(before, after)
     bound = [pod for key, pod in new.items() if pod.node is not None and key in old and old[key].node is None]
     return say("{} is bound to {}", bound[0].name, bound[0].node) if bound else None
 
@@ -43,29 +45,27 @@ def pod_bound(before: Store, after: Store) -> Finding:
 @sometimes(Shape.STEP, Store)
 def pod_replaced(before: Store, after: Store) -> Finding:
     """A new pod replaces one that is removed, or marked for deletion."""
-    old, new = _changed(before, after)
-    made = [pod for key, pod in new.items() if key not in old]
-    return say("{} is created", made[0].name) if made else None
+    old, new = _pods_before_and_after(before, after)
+    created = [pod for key, pod in new.items() if key not in old]
+    return say("{} is created", created[0].name) if created else None
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
 def surplus_removed(before: Store, after: Store) -> Finding:
     """A surplus pod is removed, and another stays."""
-    old, new = _changed(before, after)
+    old, new = _pods_before_and_after(before, after)
     removed = [pod for key, pod in old.items() if key not in new]
-    staying = [pod for pod in new.values() if not pod.deleting]
-    return (
-        say("{} is removed, and {} stays", removed[0].name, staying[0].name) if removed and staying else None
-    )
+    active = [pod for pod in new.values() if not pod.deleting]
+    return say("{} is removed, and {} stays", removed[0].name, active[0].name) if removed and active else None
 
 
 @sometimes(Shape.STEP, Store, cites="kubernetes/kubernetes, kubelet admission: OutOfpods")
 def node_overbooked(before: Store, after: Store) -> Finding:
-    """More pods are bound to a node than it has room for: its kubelet does not run them all."""
-    room = {node.name: node.capacity for node in after.members[0].data.values(Node)}
-    for name, bound in _bound(after).items():
-        if bound > room.get(name, bound) and _bound(before).get(name, 0) < bound:
-            return say("{} pods are bound to {}, which has room for {}", bound, name, room[name])
+    """More pods are bound to a node than its capacity allows, so some cannot run."""
+    capacity = {node.name: node.capacity for node in after.members[0].data.values(Node)}
+    for name, bound in _pods_per_node(after).items():
+        if bound > capacity.get(name, bound) and _pods_per_node(before).get(name, 0) < bound:
+            return say("{} pods are bound to {}, which has room for {}", bound, name, capacity[name])
     return None
 
 
@@ -87,31 +87,31 @@ def static_pod_runs(kubelet: Kubelet) -> Finding:
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, Taint based evictions")
 def pod_evicted(before: Store, after: Store) -> Finding:
-    """A pod on a silent node is marked for deletion."""
-    old, new = _changed(before, after)
+    """A pod on an unreachable node is marked for deletion."""
+    old, new = _pods_before_and_after(before, after)
     marked = [pod for key, pod in new.items() if pod.evicted and key in old and not old[key].evicted]
     return say("{} is evicted from {}", marked[0].name, marked[0].node) if marked else None
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, Termination of pods")
 def evicted_pod_removed(before: Store, after: Store) -> Finding:
-    """An evicted pod has ended on its node, and is removed."""
-    old, new = _changed(before, after)
-    gone = [pod for key, pod in old.items() if pod.evicted and key not in new]
-    return say("{} has ended on {}, and is removed", gone[0].name, gone[0].node) if gone else None
+    """An evicted pod terminates and is removed."""
+    old, new = _pods_before_and_after(before, after)
+    removed = [pod for key, pod in old.items() if pod.evicted and key not in new]
+    return say("{} has ended on {}, and is removed", removed[0].name, removed[0].node) if removed else None
 
 
 @sometimes(Shape.ALL, Part, cites="Kubernetes documentation, Nodes", sees=pods_and_what_runs)
-def evicted_pod_runs_on(parts: tuple[Part, ...]) -> Finding:
-    """An evicted pod still runs on its silent node, while its replacement runs elsewhere."""
+def evicted_pod_runs_on(states: tuple[Part, ...]) -> Finding:
+    """An evicted pod still runs on its unreachable node while its replacement runs elsewhere."""
     evicted = {
         (pod.name, pod.uid)
-        for store in parts
+        for store in states
         if isinstance(store, Store)
         for pod in store.members[0].data.values(Pod)
         if pod.evicted
     }
-    kubelets = [part for part in parts if isinstance(part, Kubelet)]
+    kubelets = [state for state in states if isinstance(state, Kubelet)]
     old = [k for k in kubelets for s in k.sandboxes if (s.pod, s.uid) in evicted and s.is_running]
     new = [k for k in kubelets for s in k.sandboxes if (s.pod, s.uid) not in evicted and s.is_running]
     for kubelet in old:
@@ -132,18 +132,20 @@ def pods_have_addresses(a: Part, b: Part) -> Finding:
     """Two pods run at the same time, with different addresses."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
-    for one in in_order(a.sandboxes):
+    for sandbox in in_order(a.sandboxes):
         for other in in_order(b.sandboxes):
-            if one.address != other.address and one.is_running and other.is_running:
-                return say("{} runs at {} and {} at {}", one.pod, one.address, other.pod, other.address)
+            if sandbox.address != other.address and sandbox.is_running and other.is_running:
+                return say(
+                    "{} runs at {} and {} at {}", sandbox.pod, sandbox.address, other.pod, other.address
+                )
     return None
 
 
-def beliefs(part: Part) -> Part:
-    """See whether a component acts as the leader."""
-    if not isinstance(part, Component):
+def beliefs(state: Part) -> Part:
+    """Project a local state onto whether the component acts as the leader."""
+    if not isinstance(state, Component):
         return NOBODY
-    return Component(part.id, part.role, elects=not part.leads)
+    return Component(state.id, state.role, elects=not state.leads)
 
 
 @sometimes(
@@ -161,7 +163,7 @@ def two_component_leaders(a: Part, b: Part) -> Finding:
 
 @sometimes(Shape.ONE, Faults)
 def host_died(faults: Faults) -> Finding:
-    """A host dies."""
+    """A host fails."""
     return say("{} is dead", min(faults.dead)) if faults.dead else None
 
 
@@ -175,7 +177,7 @@ def node_tainted(before: Store, after: Store) -> Finding:
 
 @sometimes(Shape.STEP, Component)
 def component_listed(before: Component, after: Component) -> Finding:
-    """A component gets a list, and decides."""
+    """A component receives a list response and reconciles."""
     if before.memory is None or after.memory is None or not before.memory.lists or after.memory.lists:
         return None
     return say("{} has decided", after.id)

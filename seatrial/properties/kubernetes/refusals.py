@@ -1,4 +1,4 @@
-"""Why a part of a cluster does not accept an event, in words."""
+"""Explain to the user why an event is disabled in a cluster process."""
 
 from typing import Any
 
@@ -33,30 +33,31 @@ from seatrial.model.kubernetes.store.objects import deleted
 from seatrial.model.kubernetes.store.state import Member, Store
 
 
-def refusal_of(process: str, local: Any, event: Any) -> str | None:  # noqa: PLR0911  # a case a line
-    """Return why a part does not accept an event; None if there is no better reason than the general one."""
+def refusal_of(process: str, local: Any, event: Any) -> str | None:  # noqa: PLR0911  # one return per case
+    """Return the reason that an event is disabled, or None to use the generic explanation."""
     match local, event:
         case Apiserver(), Admit(message) | TurnAway(message):
-            return _of_request(local, message, admits=isinstance(event, Admit))
+            return _explain_request(local, message, admits=isinstance(event, Admit))
         case Apiserver(), Probe():
-            answers = "answers" if local.answers else "answers nobody"
-            return say(f"{{}} {answers}, and its check says so", process)
+            if local.answers:
+                return say("{} is responsive, so it passes its health check", process)
+            return say("{} is unresponsive, so it fails its health check", process)
         case Apiserver() | Kubelet(), StandBy():
-            return say("{} still runs, and has to be stopped before the store is restored", process)
+            return say("{} must be stopped before etcd is restored", process)
         case Kubelet(), LoseContact():
-            return say("{} keeps its pods running when it reaches no apiserver", process)
+            return say("{} keeps its pods running when no API server is reachable", process)
         case Proxy(), LoseContact():
-            return say("{} keeps its rules when it reaches no apiserver", process)
+            return say("{} keeps its rules when no API server is reachable", process)
         case Store(), Elect(name):
-            return _of_election(local, name)
+            return _explain_election(local, name)
         case Store(), Show(is_quorum=True, member=name):
-            return _of_quorum_read(local, name)
+            return _explain_quorum_read(local, name)
         case Store(leader=None), Transact():
-            return "the store has no leader"
+            return "etcd has no leader"
     return None
 
 
-def deed(request: Request) -> str:  # noqa: PLR0911  # a case a line
+def deed(request: Request) -> str:  # noqa: PLR0911  # one return per case
     """Return a request as a verb and its object."""
     match request:
         case Create(value):
@@ -75,52 +76,61 @@ def deed(request: Request) -> str:  # noqa: PLR0911  # a case a line
             return say("taint node {}", node)
 
 
-def _of_request(apiserver: Apiserver, message: Message, *, admits: bool) -> str:
-    ask = message.payload
-    assert isinstance(ask, Ask)
+def _explain_request(apiserver: Apiserver, message: Message, *, admits: bool) -> str:
+    payload = message.payload
+    assert isinstance(payload, Ask)
     if not apiserver.answers:
-        return say("{} answers nobody", apiserver.id)
+        return say("{} is unresponsive", apiserver.id)
     if admits:
-        return say("{} refuses it, as {} may not {}", apiserver.id, ask.client, deed(ask.request))
-    return say("{} lets it through, as {} may {}", apiserver.id, ask.client, deed(ask.request))
+        return say(
+            "{} rejects the request because {} may not {}",
+            apiserver.id,
+            payload.client,
+            deed(payload.request),
+        )
+    return say(
+        "{} authorizes the request because {} may {}", apiserver.id, payload.client, deed(payload.request)
+    )
 
 
-def _of_election(store: Store, name: str) -> str | None:
+def _explain_election(store: Store, name: str) -> str | None:
     member, leader = store.member(name), store.leading
     if member is None:
         return None
     if member not in store.connected:
-        return _out_of_reach(member)
+        return _explain_unreachable(member)
     if leader is not None and not leader.is_cut:
         return say("the member on {} leads", leader.id)
-    further = [other.id for other in store.connected if other.position > member.position]
-    votes = len(store.connected) - len(further)
-    said = say("the member on {} gets {} of {} votes", name, votes, len(store.members))
-    return say("{}: the log of the member on {} goes further", said, further[0]) if further else said
+    ahead = [other.id for other in store.connected if other.position > member.position]
+    votes = len(store.connected) - len(ahead)
+    text = say("the member on {} gets {} of {} votes", name, votes, len(store.members))
+    return say("{}: the log of the member on {} is more up to date", text, ahead[0]) if ahead else text
 
 
-def _of_quorum_read(store: Store, name: str | None) -> str | None:
+def _explain_quorum_read(store: Store, name: str | None) -> str | None:
     member, leader = None if name is None else store.member(name), store.leading
     if member is not None and not member.is_up:
-        return _out_of_reach(member)
+        return _explain_unreachable(member)
     if member is not None and member.id in store.unaware:
         return say(
-            "the member on {} takes itself for the leader, and hears 1 of {} members, itself: "
-            "no majority says that it still leads",
+            "the member on {} acts as the leader but reaches only 1 of {} members, "
+            "so no quorum confirms its leadership",
             member.id,
             len(store.members),
         )
     if leader is None:
-        return "the store has no leader"
+        return "etcd has no leader"
     if leader.tail is not None:
-        return say("the leader on {} does not know yet that this is committed: {}", leader.id, _tail(leader))
+        return say(
+            "the leader on {} has an uncommitted write: {}", leader.id, _describe_pending_write(leader)
+        )
     return None
 
 
-def _tail(leader: Member) -> str:
-    assert leader.tail is not None, "asked of one that has a tail"
+def _describe_pending_write(leader: Member) -> str:
+    assert leader.tail is not None, "the leader must have an uncommitted write"
     return str(leader.tail.value or deleted(leader.tail.key))
 
 
-def _out_of_reach(member: Member) -> str:
+def _explain_unreachable(member: Member) -> str:
     return say("the member on {} is cut off" if member.is_up else "the member on {} is dead", member.id)

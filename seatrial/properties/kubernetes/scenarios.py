@@ -1,18 +1,116 @@
-"""The scenarios of a cluster, with their mutants."""
+"""The built-in Kubernetes scenarios, each with its default bounds, properties and mutation tests."""
 
 from seatrial.core.scenario import Scenario
-from seatrial.properties.kubernetes import clusters, components, liveness, pods, store, traffic
+from seatrial.properties.kubernetes import access, clusters, components, liveness, pods, store, traffic
 from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
 from seatrial.properties.kubernetes.parameters import scenario
-from seatrial.properties.kubernetes.store_scenarios import (
-    DEPOSED,
-    INTRUDER,
-    PARTITION,
-    RESTORE,
-    RETRY,
-    WRITES,
+
+# etcd and access control
+
+WRITES = scenario(
+    "writes",
+    "etcd members crash and restart while a user writes and reads.",
+    clusters.writes,
+    {"members": 3, "revisions": 2, "deaths": 2, "returns": 1, "give-ups": 2},
+    (
+        store.acknowledged_on_majority,
+        store.acknowledged_survives,
+        store.quorum_read_is_current,
+        store.write_acknowledged,
+        store.unknown_write_applied,
+        store.unacknowledged_write_lost,
+        store.serializable_read_is_stale,
+    ),
+    ("write-on-one-disk", store.acknowledged_survives, {}),
+    ("anyone-may-lead", store.acknowledged_survives, {}),
+    ("read-before-own-commit", store.quorum_read_is_current, {}),
+    ("forgets-in-crash", store.acknowledged_on_majority, {}),
+    never=("turn-away",),
 )
+
+PARTITION = scenario(
+    "partition",
+    "An etcd member, possibly the leader, is partitioned from its peers while a user writes and reads.",
+    clusters.partition,
+    {"members": 3, "revisions": 2, "deaths": 0, "cuts": 1, "give-ups": 2},
+    (*WRITES.properties[1:], store.leader_is_unaware),
+    ("read-without-quorum", store.quorum_read_is_current, {}),
+    never=("turn-away",),
+)
+
+DEPOSED = scenario(
+    "deposed-leader",
+    "A user reads from a stale etcd leader that has been partitioned and replaced.",
+    clusters.deposed,
+    {"members": 3, "revisions": 1, "deaths": 0, "cuts": 1, "give-ups": 1},
+    (
+        store.acknowledged_survives,
+        store.quorum_read_is_current,
+        store.write_acknowledged,
+        store.leader_is_unaware,
+        store.deposed_leader_answers,
+    ),
+    ("read-without-quorum", store.quorum_read_is_current, {}),
+    never=("turn-away",),
+)
+
+RETRY = scenario(
+    "retry",
+    "A user retries a request after a timeout while etcd members crash and restart.",
+    clusters.retry,
+    {"members": 3, "revisions": 2, "deaths": 1, "returns": 1, "give-ups": 1, "requests": 2},
+    (
+        store.acknowledged_survives,
+        store.created_once,
+        store.write_acknowledged,
+        store.unknown_write_applied,
+        store.unacknowledged_write_lost,
+        store.retry_finds_it_done,
+    ),
+    ("create-over", store.created_once, {}),
+    never=("turn-away",),
+)
+
+RESTORE = scenario(
+    "restore",
+    "An operator stops the API server and kubelet, restores etcd from a snapshot, and restarts them.",
+    clusters.restore,
+    {"revisions": 3, "crashes": 1},
+    (
+        store.cache_misses_nothing,
+        store.nobody_waits_for_the_past,
+        store.restore_is_exact,
+        store.write_acknowledged,
+        store.restore_loses_write,
+        store.revision_rewinds,
+    ),
+    ("restore-under-apiservers", store.cache_misses_nothing, {}),
+    ("restore-under-kubelets", store.nobody_waits_for_the_past, {}),
+    ("restore-keeps-later-writes", store.restore_is_exact, {}),
+    ("watch-skips-one", store.cache_misses_nothing, {}),
+    never=("turn-away",),
+)
+
+INTRUDER = scenario(
+    "intruder",
+    "A client with a kubelet's certificate sends requests beyond that kubelet's permissions.",
+    clusters.intruder,
+    {"revisions": 5, "give-ups": 3},
+    (
+        access.unauthorised_is_refused,
+        access.address_of_own_node,
+        access.nothing_is_deleted,
+        access.request_refused,
+        access.request_allowed,
+    ),
+    ("no-authoriser", access.address_of_own_node, {}),
+    ("one-certificate-for-all", access.unauthorised_is_refused, {}),
+    ("store-open-to-all", access.apiserver_between, {}),
+    never=("start", "end"),
+)
+
+# Pods, nodes and traffic
 
 RUNNING = (
     pods.at_most_one,
@@ -22,11 +120,11 @@ RUNNING = (
     pods.unbound_never_runs,
     pods.silence_stops_nothing,
 )
-"""What every cluster with nodes must keep."""
+"""The safety properties shared by all scenarios that run pods."""
 
 ONE_CONTROL_PLANE = scenario(
     "one-control-plane",
-    "The only control-plane host dies and returns: running pods go on, and a lost pod is replaced later.",
+    "The only control-plane node fails and recovers. Pods keep running, and a lost pod is replaced.",
     clusters.one_control_plane,
     {"revisions": 5, "deaths": 1, "returns": 1, "failures": 1, "containers": 1, "down": 0},
     (
@@ -44,7 +142,7 @@ ONE_CONTROL_PLANE = scenario(
 
 NO_CONTROL_PLANE = scenario(
     "no-control-plane",
-    "The only control-plane host stays dead: containers are restarted, but a lost pod is not replaced.",
+    "The only control-plane node stays down. Containers restart, but a lost pod is not replaced.",
     clusters.one_control_plane,
     {"revisions": 5, "returns": 0, "failures": 2, "containers": 2, "down": 1},
     ONE_CONTROL_PLANE.properties[1:],
@@ -66,7 +164,7 @@ NO_CONTROL_PLANE = scenario(
 
 SCHEDULERS = scenario(
     "two-schedulers",
-    "Two schedulers that both act as the leader bind pods to nodes with room for one pod each.",
+    "Two schedulers that both act as the leader bind pods to nodes with capacity for one pod each.",
     clusters.schedulers,
     {"revisions": 8, "schedulers": 2, "elect": 0, "nodes": 2, "pods": 2, "kubelets": 1},
     (
@@ -83,7 +181,7 @@ SCHEDULERS = scenario(
 
 LEADERS = scenario(
     "two-leaders",
-    "Two schedulers elect a leader by a lease, and both may act as the leader: no pod is bound twice.",
+    "Two schedulers use leader election. Both may act as the leader, but no pod is bound twice.",
     clusters.schedulers,
     {"revisions": 8, "schedulers": 2, "elect": 1, "nodes": 2, "pods": 2, "kubelets": 0},
     (
@@ -103,7 +201,7 @@ LEADERS = scenario(
 
 ONE_SCHEDULER = scenario(
     "one-scheduler",
-    "One scheduler binds pods to fewer nodes than there are pods.",
+    "One scheduler has more pending pods than the nodes can hold.",
     clusters.schedulers,
     {"revisions": 9, "schedulers": 1, "elect": 0, "nodes": 2, "pods": 3, "kubelets": 1},
     (*RUNNING, pods.never_overbooked, witnesses.pod_bound, witnesses.pod_runs, witnesses.pods_have_addresses),
@@ -115,7 +213,7 @@ ONE_SCHEDULER = scenario(
 
 TAINTED = scenario(
     "tainted-node",
-    "One scheduler has two pods to place, and one of the two nodes is tainted.",
+    "One scheduler has two pending pods, and one of the two nodes is tainted.",
     clusters.tainted_node,
     {"revisions": 9},
     (*RUNNING, pods.never_overbooked, components.no_pod_goes_to_a_tainted_node, witnesses.pod_bound),
@@ -125,7 +223,7 @@ TAINTED = scenario(
 
 STATEFUL = scenario(
     "stateful-set",
-    "A StatefulSet's pod moves to another node while a kubelet crashes and an apiserver's cache lags.",
+    "A StatefulSet pod moves to another node while a kubelet crashes and a watch cache is stale.",
     clusters.stateful,
     {"revisions": 6, "crashes": 1},
     (*RUNNING, pods.nothing_is_left_behind, witnesses.pod_bound, witnesses.pod_runs, witnesses.pod_replaced),
@@ -138,7 +236,7 @@ STATEFUL = scenario(
 
 STATEFUL_SILENT = scenario(
     "stateful-set-silent",
-    "The node of a StatefulSet's pod falls silent: the pod is replaced only after its node is heard again.",
+    "A StatefulSet pod's node becomes unreachable. The pod is replaced only after the node reconnects.",
     clusters.stateful_silent,
     {"revisions": 8, "cuts": 1},
     (
@@ -154,7 +252,7 @@ STATEFUL_SILENT = scenario(
 
 STATEFUL_DEAD = scenario(
     "stateful-set-dead",
-    "The host of a StatefulSet's pod stays dead: the pod is marked for deletion, and never replaced.",
+    "A StatefulSet pod's node stays down. The pod is marked for deletion but never replaced.",
     clusters.stateful_silent,
     {"revisions": 8, "down": 1, "returns": 0},
     (
@@ -170,7 +268,7 @@ STATEFUL_DEAD = scenario(
 
 SILENT_NODE = scenario(
     "silent-node",
-    "A node falls silent: its pod is evicted and replaced, and ends when the node is heard again.",
+    "A node becomes unreachable. Its pod is evicted and replaced, and terminates once it reconnects.",
     clusters.silent_node,
     {"revisions": 7, "cuts": 1},
     (
@@ -192,7 +290,7 @@ SILENT_NODE = scenario(
 
 DEAD_WORKER = scenario(
     "dead-worker",
-    "A worker dies with its pods: they are replaced elsewhere, and the worker returns empty.",
+    "A worker fails and recovers without its pods, which are replaced on another node.",
     clusters.silent_node,
     {"revisions": 7, "deaths": 1, "returns": 1},
     (*SILENT_NODE.properties[1:], witnesses.host_died),
@@ -201,7 +299,7 @@ DEAD_WORKER = scenario(
 
 SURPLUS = scenario(
     "surplus",
-    "A ReplicaSet has one pod too many: it deletes the newest, and the running pod goes on.",
+    "A ReplicaSet scales down by deleting its newest pod and keeps the running one.",
     clusters.surplus,
     {"revisions": 8},
     (
@@ -218,7 +316,7 @@ SURPLUS = scenario(
 
 ALL_SILENT = scenario(
     "all-silent",
-    "The control plane is cut off and hears no node: no pod is evicted.",
+    "The control plane is partitioned from every node and evicts no pod.",
     clusters.all_silent,
     {"revisions": 9, "tainted": 0},
     (*RUNNING, pods.nothing_is_evicted, pods.nothing_is_untainted, witnesses.component_listed),
@@ -239,7 +337,7 @@ ALL_SILENT = scenario(
 
 ADDRESSES = scenario(
     "addresses",
-    "A pod ends while another starts on its node: their addresses differ.",
+    "A pod terminates while another starts on the same node with a different address.",
     clusters.addresses,
     {"revisions": 12, "requests": 2},
     (
@@ -263,7 +361,7 @@ ADDRESSES = scenario(
 
 PROXY = scenario(
     "proxy",
-    "A proxy that is cut off sends connections to a removed pod, until it is connected again.",
+    "A partitioned kube-proxy routes traffic to a deleted pod until it reconnects.",
     clusters.proxy,
     {"revisions": 8, "cuts": 1, "requests": 2},
     (
@@ -288,7 +386,7 @@ BALANCER_PROPERTIES = (
 
 BALANCER_UNCHECKED = scenario(
     "balancer-unchecked",
-    "A load balancer without health checks: no request is answered while its first apiserver is dead.",
+    "A load balancer without health checks serves no request while its first API server is down.",
     clusters.balancer,
     {"revisions": 1, "give-ups": 3, "requests": 3, "down": 1, "checks": 0, "hangs": 0},
     BALANCER_PROPERTIES,
@@ -297,7 +395,7 @@ BALANCER_UNCHECKED = scenario(
 
 BALANCER = scenario(
     "balancer",
-    "A load balancer with health checks: a retry succeeds even if its first apiserver is dead or hangs.",
+    "A load balancer with health checks lets a retry succeed when an API server is down or hangs.",
     clusters.balancer,
     {"revisions": 1, "give-ups": 3, "requests": 3, "down": 1, "checks": 1, "hangs": 1},
     BALANCER_PROPERTIES,
@@ -308,7 +406,7 @@ BALANCER = scenario(
 
 TOPOLOGY = scenario(
     "topology",
-    "A user asks for a pod while some hosts of a topology are dead: does it run?",
+    "A user creates a pod while some control-plane or etcd hosts are down.",
     clusters.topology,
     {"control-planes": 3, "members": 0, "dead": 1},
     (*RUNNING, witnesses.pod_runs),

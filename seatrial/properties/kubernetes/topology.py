@@ -1,8 +1,8 @@
-"""The table of topologies: their cost, the failures that they tolerate, and the probability to be manageable.
+"""Compare control-plane topologies by host count, failure tolerance and availability.
 
-A cluster is manageable if a requested pod eventually runs. The probability assumes that each host is up
-with the same probability, independently of the others. All sets of hosts are counted with the model's own
-function, which the table compares with a search for each kind of set.
+A cluster is manageable if a newly created pod eventually runs. Availability assumes that hosts fail
+independently with equal probability. The figures come from `Topology.is_manageable`, which the table
+cross-checks by model checking each set of failed hosts, up to symmetry.
 """
 
 from collections.abc import Iterator, Mapping
@@ -29,9 +29,9 @@ def sets_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
 
 
 def sorts_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
-    """Yield a set of dead hosts for each number of control-plane hosts and of hosts of the store.
+    """Yield one set of failed hosts for each count of failed control-plane and etcd hosts.
 
-    Hosts of one sort differ in nothing but their names, so that every other set is one of these renamed.
+    Hosts with the same role are symmetric, so every other set is a renaming of one of these.
     """
     if topology.kind is not Kind.EXTERNAL:
         yield from (frozenset(topology.hosts[:count]) for count in range(len(topology.hosts) + 1))
@@ -41,7 +41,7 @@ def sorts_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
 
 
 def survived(topology: Topology) -> int:
-    """Count the sets of dead hosts with which the cluster is manageable, the empty one included."""
+    """Count the sets of failed hosts, including the empty set, that leave the cluster manageable."""
     return sum(topology.is_manageable(dead) for dead in sets_of_dead(topology))
 
 
@@ -79,25 +79,25 @@ SURVEY = Survey(
     name="topology",
     plural="topologies",
     sentence=(
-        "With which hosts dead a cluster is manageable: a pod that a user asks for runs. Tolerated is "
-        "how many may be dead, whichever they are."
+        "Availability of each topology: the probability that a new pod can run. Tolerated is the "
+        "number of arbitrary host failures that it survives."
     ),
     rows=rows,
 )
 
 
 def table(scenario: Scenario) -> Table:
-    """Return the table of what each topology tolerates, proved, and searched in this scenario."""
+    """Return the failure tolerance table, whose rows are proved and also checked in `scenario`."""
     return Table(
         name="topology",
-        sentence="How many hosts may be dead, whichever they are, so that a new pod still runs.",
+        sentence="The number of arbitrary host failures after which a new pod still runs.",
         columns=("topology", "hosts", "tolerated", "sets survived"),
         rows=tuple(_row(scenario, topology) for topology in TOPOLOGIES if topology.kind is not Kind.SINGLE),
     )
 
 
 def _row(scenario: Scenario, topology: Topology) -> Row:
-    """Return a row; its searches settle every set of dead hosts, up to the names of hosts of one sort."""
+    """Return a row whose searches cover every set of failed hosts, up to symmetry."""
     return Row(
         cells=(
             str(topology),
@@ -114,9 +114,9 @@ def _row(scenario: Scenario, topology: Topology) -> Row:
 
 
 def parameters_of(topology: Topology, dead: frozenset[str]) -> Mapping[str, int | None]:
-    """Return the parameters of the scenario in which these hosts of a topology are dead."""
+    """Return the scenario parameters for a topology with the hosts in `dead` down."""
     return {
         "control-planes": topology.control_planes,
         "members": topology.members if topology.kind is Kind.EXTERNAL else 0,
-        "dead": sum(1 << place for place, host in enumerate(topology.hosts) if host in dead),
+        "dead": sum(1 << index for index, host in enumerate(topology.hosts) if host in dead),
     }

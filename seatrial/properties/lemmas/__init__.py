@@ -1,1 +1,1 @@
-"""Lemmas: statements for every number of members, proved with Z3."""
+"""Lemmas about quorums and failure tolerance, proved with Z3 for every cluster size."""

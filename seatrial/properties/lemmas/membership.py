@@ -1,7 +1,7 @@
-"""Why two configurations do not decide separately: proved for all configurations.
+"""Quorum intersection lemmas for membership changes, proved for all configurations.
 
-During a change, some servers count majorities of the old configuration, and others of the new one. So any
-two of these must overlap. That alone is not enough: see `single_change_keeps_intersection`.
+During a change, some servers use the old configuration and others the new one, so their majorities must
+intersect. This is necessary but not sufficient: see `single_change_keeps_intersection`.
 """
 
 from collections.abc import Mapping
@@ -14,74 +14,68 @@ from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.venn import Venn
 
 CHANGE = Venn(("old", "new", "A", "B"))
-MET = CHANGE.size("A", "B") >= 1
+INTERSECT = CHANGE.size("A", "B") >= 1
 COMMON = CHANGE.size("old", "new")
 ADDED = CHANGE.size_outside("new", "old")
 REMOVED = CHANGE.size_outside("old", "new")
-SOUND = And(CHANGE.possible, CHANGE.size("old") >= 1, CHANGE.size("new") >= 1)
+WELL_FORMED = And(CHANGE.possible, CHANGE.size("old") >= 1, CHANGE.size("new") >= 1)
 
 
-def _told(found: Mapping[str, Any]) -> str:
-    named = CHANGE.named(found)
-    return f"from {named['old']} to {named['new']}, {named['A']} and {named['B']} have none in common"
+def _explain(model: Mapping[str, Any]) -> str:
+    sets = CHANGE.named(model)
+    return f"from {sets['old']} to {sets['new']}, {sets['A']} and {sets['B']} are disjoint"
 
 
-def _holds_majority(voters: str, configuration: str) -> Any:
-    """State that among these voters is a majority of a configuration."""
+def _contains_majority(voters: str, configuration: str) -> Any:
+    """Return the formula that `voters` contains a majority of `configuration`."""
     return quorum.is_quorum(CHANGE.size(voters, configuration), CHANGE.size(configuration))
 
 
 def _is_majority(voters: str, configuration: str) -> Any:
-    """State that these voters are a majority of a configuration, and all of them in it."""
-    return And(CHANGE.within(voters, configuration), _holds_majority(voters, configuration))
+    """Return the formula that `voters` is a subset and a majority of `configuration`."""
+    return And(CHANGE.within(voters, configuration), _contains_majority(voters, configuration))
 
 
-@lemma(_told, cites="Ongaro's dissertation, §4.1")
+@lemma(_explain, cites="Ongaro's dissertation, §4.1")
 def single_change_keeps_intersection() -> Any:
-    """When one member is added or removed, any majority of the old configuration has a member in common with
-    any of the new one.
+    """If one member is added or removed, every old majority intersects every new majority.
 
-    Two such changes, begun in different terms from the same configuration, are two changes apart: so a
-    leader must first commit an entry of its own term (Ongaro, raft-dev, July 2015).
+    Two such changes made from the same configuration in different terms differ by two members. A leader must
+    therefore first commit an entry of its own term (Ongaro, raft-dev, July 2015).
     """
-    return Implies(And(SOUND, ADDED + REMOVED == 1, _is_majority("A", "old"), _is_majority("B", "new")), MET)
+    return Implies(
+        And(WELL_FORMED, ADDED + REMOVED == 1, _is_majority("A", "old"), _is_majority("B", "new")), INTERSECT
+    )
 
 
-@lemma(_told, cites="Ongaro's dissertation, §4.1", expected="refuted")
+@lemma(_explain, cites="Ongaro's dissertation, §4.1", expected="refuted")
 def two_added_keep_intersection() -> Any:
-    """When two members are added at once, any majority of the old configuration has a member in common with
-    any of the new one.
-    """
+    """If two members are added at once, every old majority intersects every new majority."""
     return Implies(
-        And(SOUND, ADDED == 2, REMOVED == 0, _is_majority("A", "old"), _is_majority("B", "new")), MET
+        And(WELL_FORMED, ADDED == 2, REMOVED == 0, _is_majority("A", "old"), _is_majority("B", "new")),
+        INTERSECT,
     )
 
 
-@lemma(_told, cites="Ongaro's dissertation, §4.1", expected="refuted")
+@lemma(_explain, cites="Ongaro's dissertation, §4.1", expected="refuted")
 def one_replaced_keeps_intersection() -> Any:
-    """When one member of several is replaced at once, any majority of the old configuration has a member in
-    common with any of the new one.
-    """
+    """If one of several members is replaced in one step, every old majority intersects every new one."""
     replaced = And(ADDED == 1, REMOVED == 1, COMMON >= 1)
-    return Implies(And(SOUND, replaced, _is_majority("A", "old"), _is_majority("B", "new")), MET)
+    return Implies(And(WELL_FORMED, replaced, _is_majority("A", "old"), _is_majority("B", "new")), INTERSECT)
 
 
-@lemma(_told, cites="§6")
+@lemma(_explain, cites="§6")
 def joint_majority_meets_both() -> Any:
-    """Whatever changes, voters that hold a majority of the old configuration and one of the new have a
-    member in common with any majority of the old, and with any of the new.
-    """
+    """A set with majorities of both configurations intersects every old and every new majority."""
     return Implies(
-        And(SOUND, _holds_majority("A", "old"), _holds_majority("A", "new")),
-        And(Implies(_is_majority("B", "old"), MET), Implies(_is_majority("B", "new"), MET)),
+        And(WELL_FORMED, _contains_majority("A", "old"), _contains_majority("A", "new")),
+        And(Implies(_is_majority("B", "old"), INTERSECT), Implies(_is_majority("B", "new"), INTERSECT)),
     )
 
 
-@lemma(_told, cites="§6; CCF, NSDI 2025", expected="refuted")
+@lemma(_explain, cites="§6; CCF, NSDI 2025", expected="refuted")
 def majority_of_union_meets_old() -> Any:
-    """A majority of the members of either configuration, counted together, has a member in common with any
-    majority of the old one.
-    """
-    among = And(CHANGE.size_outside("A", "old", "new") == 0)
+    """A majority of the union of both configurations intersects every old majority."""
+    in_union = And(CHANGE.size_outside("A", "old", "new") == 0)
     majority_of_union = quorum.is_quorum(CHANGE.size("A"), COMMON + ADDED + REMOVED)
-    return Implies(And(SOUND, among, majority_of_union, _is_majority("B", "old")), MET)
+    return Implies(And(WELL_FORMED, in_union, majority_of_union, _is_majority("B", "old")), INTERSECT)

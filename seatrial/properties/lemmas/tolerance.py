@@ -1,9 +1,8 @@
-"""The table of fault tolerance: how many members, what quorum, how many failures.
+"""The table of quorum size and failure tolerance by cluster size.
 
-Each row is confirmed twice over. Its lemma holds its numbers against the sets of members and against
-the model's functions, for every number of failures. Its searches hold them against the protocol itself,
-within bounds: with as many servers down as are tolerated an entry is committed; with one more down the
-space is exhausted, and none ever is.
+Each row is verified twice. A lemma proves its numbers from the model's quorum functions. Bounded model
+checking then shows that Raft commits an entry with the tolerated number of servers down, and never does with
+one more.
 """
 
 from collections.abc import Mapping
@@ -22,7 +21,7 @@ Parameters = Mapping[str, int | None]
 
 
 def table(raft: Scenario) -> Table:
-    """Return the table, its searches to be made in a scenario with the parameters of ``raft``."""
+    """Return the table. Its searches use `raft`, which must accept the ``raft`` scenario's parameters."""
     return Table(
         name="tolerance",
         sentence="How many failures a group tolerates: with one more, nothing is committed.",
@@ -33,24 +32,24 @@ def table(raft: Scenario) -> Table:
     )
 
 
-def row(raft: Scenario, members: int, enough: int, failures: int) -> Row:
-    """Return the row that says this of a group; cells, lemma and searches all come from these numbers."""
+def row(raft: Scenario, members: int, quorum_size: int, failures: int) -> Row:
+    """Return the row for one cluster size, with the lemma and searches that verify it."""
     searches = (
         (raft, _commits(members, failures), entry_committed.name, True),
         (raft, _never_commits(members, failures + 1), entry_committed.name, False),
     )
     return Row(
-        cells=tuple(str(number) for number in (members, enough, failures, failures + 1)),
-        lemma=tolerance_of(members, enough, failures),
+        cells=tuple(str(number) for number in (members, quorum_size, failures, failures + 1)),
+        lemma=tolerance_of(members, quorum_size, failures),
         searches=searches if members <= LARGEST_SEARCHED else (),
     )
 
 
 def _commits(members: int, down: int) -> Parameters:
-    """One term and one request are enough to commit an entry."""
+    """Return the smallest bounds within which an entry can be committed."""
     return {"servers": members, "down": down, "terms": 1, "entries": 1, "requests": 1}
 
 
 def _never_commits(members: int, down: int) -> Parameters:
-    """Two terms, and any number of messages in flight: a larger space, in which nothing is committed."""
+    """Return larger bounds, for showing that no entry is committed."""
     return {"servers": members, "down": down, "terms": 2, "entries": 1, "requests": 1, "in-flight": None}

@@ -1,7 +1,7 @@
-"""How many hosts may die, whichever they are: proved for topologies of every size.
+"""Lemmas about the failure tolerance of Kubernetes control-plane topologies of every size.
 
-The lemmas evaluate the model's own functions on numbers without a value. A set of dead hosts matters only
-by how many of either sort are in it: so to quantify over two numbers is to quantify over all sets.
+They evaluate the model's quorum functions on symbolic integers. Only the numbers of failed control-plane and
+etcd hosts matter, so quantifying over those two numbers covers every set of failures.
 """
 
 from collections.abc import Mapping
@@ -10,6 +10,7 @@ from typing import Any
 from z3 import And, ForAll, Implies, Not
 
 from seatrial.core.lemma import Lemma, lemma
+from seatrial.core.plural import plural
 from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Kind, Topology, tolerated_by
 from seatrial.model.raft import quorum
@@ -23,54 +24,46 @@ DOCS = "Kubernetes documentation, Options for highly available topology"
 
 
 def _manageable(apiservers: Any, members: Any, all_members: Any) -> Any:
-    """State that an apiserver lives, and a majority of the members."""
+    """Return the formula that an API server and an etcd quorum are up."""
     return And(apiservers >= 1, quorum.is_quorum(members, all_members))
 
 
 def stacked_bears(hosts: Any, failures: Any) -> Any:
-    """State that so many hosts with a member each are manageable after these failures, whichever they are."""
+    """Return the formula that a stacked topology survives any `failures` host failures."""
     return _manageable(hosts - failures, hosts - failures, hosts)
 
 
 def external_bears(control_planes: Any, members: Any, failures: Any) -> Any:
-    """State that the topology is manageable after any so many failures: `a` control planes, `b` members."""
+    """Return the formula that every split into `a` control-plane and `b` etcd failures is survived."""
     split = And(a >= 0, a <= control_planes, b >= 0, b <= members, a + b == failures)
     return ForAll([a, b], Implies(split, _manageable(control_planes - a, members - b, members)))
 
 
-def _counted(number: int, noun: str) -> str:
-    return f"{number} {noun}{'' if number == 1 else 's'}"
-
-
-def _are_dead(number: int, noun: str = "") -> str:
-    return f"{_counted(number, noun) if noun else number} {'is' if number == 1 else 'are'} dead"
-
-
-def _told_stacked(found: Found) -> str:
-    hosts, failures = found["n"], found["f"]
+def _explain_stacked(model: Found) -> str:
+    hosts, failures = model["n"], model["f"]
     return say("with {} of {} stacked hosts dead, the quorum is {}", failures, hosts, quorum.majority(hosts))
 
 
-def _told_external(found: Found) -> str:
+def _explain_external(model: Found) -> str:
     return (
-        f"with {_counted(found['m'], 'control plane')} and {_counted(found['n'], 'member')}, of which a "
-        f"quorum is {quorum.majority(found['n'])}, {_are_dead(found['f'], 'host')}"
+        f"with {plural(model['m'], 'control plane')} and {plural(model['n'], 'member')}, of which a "
+        f"quorum is {quorum.majority(model['n'])}, and {plural(model['f'], 'failed host')}"
     )
 
 
-@lemma(_told_stacked, cites=f"{DOCS}, stacked")
+@lemma(_explain_stacked, cites=f"{DOCS}, stacked")
 def stacked_tolerates() -> Any:
-    """N stacked hosts are manageable after f failures exactly when f is at most n / 2, rounded up, less 1."""
+    """N stacked nodes tolerate f failures if and only if f <= ceil(n / 2) - 1."""
     return Implies(And(n >= 1, f >= 0, f <= n), stacked_bears(n, f) == (f <= (n + 1) // 2 - 1))
 
 
-@lemma(_told_external, cites=f"{DOCS}, external")
+@lemma(_explain_external, cites=f"{DOCS}, external")
 def external_tolerates() -> Any:
-    """M control planes and n members on hosts of their own are manageable after any f failures exactly
-    when f is at most m - 1, and at most n / 2, rounded up, less 1.
+    """M control-plane nodes with n external etcd members tolerate any f failures if and only if f <= min(m -
+    1, ceil(n / 2) - 1).
     """
-    said = And(f <= m - 1, f <= (n + 1) // 2 - 1)
-    return Implies(And(m >= 1, n >= 1, f >= 0, f <= m + n), external_bears(m, n, f) == said)
+    claimed = And(f <= m - 1, f <= (n + 1) // 2 - 1)
+    return Implies(And(m >= 1, n >= 1, f >= 0, f <= m + n), external_bears(m, n, f) == claimed)
 
 
 @lemma(
@@ -78,19 +71,19 @@ def external_tolerates() -> Any:
     cites=f"{DOCS}; kubernetes/website#33033, #42691",
 )
 def two_and_three_bear_any_death() -> Any:
-    """Two control planes and three members tolerate the failure of any one host, but not of any two."""
+    """Two control-plane nodes with three etcd members tolerate any one host failure, but not any two."""
     return And(external_bears(2, 3, 1), Not(external_bears(2, 3, 2)))
 
 
-@lemma(_told_external, cites=f"{DOCS}; kubernetes/website#33033, #42691")
+@lemma(_explain_external, cites=f"{DOCS}; kubernetes/website#33033, #42691")
 def third_control_plane_adds_nothing() -> Any:
-    """With three members, more than two control planes tolerate no more failures than two do."""
+    """With three etcd members, control-plane nodes beyond the second add no failure tolerance."""
     return Implies(And(m >= 2, f >= 0, f <= 5), external_bears(m, 3, f) == external_bears(2, 3, f))
 
 
-@lemma(_told_external, cites=DOCS)
+@lemma(_explain_external, cites=DOCS)
 def external_costs_half_as_much_again() -> Any:
-    """To tolerate any f failures takes 2f + 1 stacked hosts, or f + 1 control planes and 2f + 1 members."""
+    """Tolerating f failures takes 2f + 1 stacked nodes, or f + 1 control-plane and 2f + 1 etcd hosts."""
     enough = And(m >= f + 1, n >= 2 * f + 1)
     least = And(
         stacked_bears(2 * f + 1, f),
@@ -117,23 +110,22 @@ def _any_failures(number: int) -> str:
 
 
 def tolerance_of(topology: Topology) -> Lemma:
-    """Return the lemma that a topology tolerates as many failures as the model says."""
-    said = tolerated_by(topology.kind, topology.control_planes, topology.members)
+    """Return the lemma that `failure_tolerance` is exact for a topology."""
+    claimed = tolerated_by(topology.kind, topology.control_planes, topology.members)
 
     def claim() -> Any:
         if topology.kind is Kind.EXTERNAL:
-            bears = external_bears(topology.control_planes, topology.members, f)
+            survives = external_bears(topology.control_planes, topology.members, f)
         else:
-            bears = stacked_bears(topology.control_planes, f)
-        return Implies(And(f >= 0, f <= len(topology.hosts)), bears == (f <= said))
+            survives = stacked_bears(topology.control_planes, f)
+        return Implies(And(f >= 0, f <= len(topology.hosts)), survives == (f <= claimed))
 
     return Lemma(
         name=f"{topology.name}-tolerates",
-        sentence=f"The topology {topology} tolerates {_any_failures(said)}, and not any {said + 1}.",
+        sentence=f"The topology {topology} tolerates {_any_failures(claimed)}, and not any {claimed + 1}.",
         cites=DOCS,
         claim=claim,
-        told=lambda found: (
-            f"{_are_dead(found['f'], 'host')} of {topology}, and {said} {'is' if said == 1 else 'are'} said "
-            "to be tolerated"
+        told=lambda model: (
+            f"{topology} with {plural(model['f'], 'failed host')}; the claimed tolerance is {claimed}"
         ),
     )

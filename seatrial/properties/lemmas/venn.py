@@ -1,10 +1,8 @@
-"""Sets of members, any sets at all, as the sizes of the regions of their Venn diagram.
+"""Encode arbitrary finite sets as integers: the sizes of the regions of their Venn diagram.
 
-What a lemma says about sets, it says whatever the members are called. Up to their names, k sets of
-the same members are 2 to the k numbers, none negative: how many members are in exactly these of the
-sets and in no other. Any such numbers come from sets, and any sets give such numbers. So a formula
-that holds for all of them holds for all sets, of however many members; and a counterexample in
-numbers *is* one in sets, which `Venn.named` spells out. Nothing is lost on the way, and no bound is set.
+Up to renaming of elements, k sets correspond exactly to 2**k non-negative region sizes. A formula that is
+valid for all region sizes therefore holds for sets of any size, and `Venn.format_sets` can turn a numeric
+counterexample back into sets.
 """
 
 from collections.abc import Callable, Mapping
@@ -20,11 +18,11 @@ from seatrial.properties.lemmas.symbolic import Whole, at_least_none, whole
 
 @frozen
 class Venn:
-    """Any sets of the same members, by their names."""
+    """Named symbolic subsets of a common universe."""
 
     names: tuple[str, ...]
     regions: Mapping[frozenset[str], Whole] = field(init=False, eq=False)
-    """How many members are in exactly these sets; those in most sets first."""
+    """The number of elements in exactly each combination of sets, largest combinations first."""
 
     @regions.default
     def _(self) -> dict[frozenset[str], Whole]:
@@ -36,31 +34,31 @@ class Venn:
 
     @property
     def possible(self) -> Any:
-        """What makes these numbers sets: no region is negative."""
+        """The formula that no region has a negative size."""
         return at_least_none(*self.regions.values())
 
     def size(self, *names: str) -> Whole:
-        """Return how many members are in each of these sets; without a name, how many there are."""
+        """Return the size of the intersection of the named sets, or of the universe if none is named."""
         return self._sum(lambda inside: inside.issuperset(names))
 
     def size_outside(self, name: str, *names: str) -> Whole:
-        """Return how many members of a set are in none of these others."""
+        """Return the number of elements of `name` that are in none of `names`."""
         return self._sum(lambda inside: name in inside and inside.isdisjoint(names))
 
     def within(self, name: str, other: str) -> Any:
-        """State that each member of a set is one of another set."""
+        """Return the formula that `name` is a subset of `other`."""
         return self.size_outside(name, other) == 0
 
-    def named(self, found: Mapping[str, Any]) -> dict[str, str]:
+    def named(self, model: Mapping[str, Any]) -> dict[str, str]:
         """Return each set of a counterexample as ``{n1, n2}``."""
         sets: dict[str, list[str]] = {name: [] for name in self.names}
         number = 0
         for inside, region in self.regions.items():
-            for _ in range(found[str(region)]):
+            for _ in range(model[str(region)]):
                 number += 1
                 for name in inside:
                     sets[name].append(f"n{number}")
         return {name: "{" + ", ".join(members) + "}" for name, members in sets.items()}
 
-    def _sum(self, chosen: Callable[[frozenset[str]], bool]) -> Whole:
-        return reduce(add, (region for inside, region in self.regions.items() if chosen(inside)))
+    def _sum(self, predicate: Callable[[frozenset[str]], bool]) -> Whole:
+        return reduce(add, (region for inside, region in self.regions.items() if predicate(inside)))

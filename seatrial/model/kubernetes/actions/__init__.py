@@ -1,1 +1,1 @@
-"""What can happen to a cluster: events, faults, and the actions that offer them."""
+"""The events, faults and actions of the Kubernetes model."""

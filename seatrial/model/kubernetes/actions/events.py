@@ -1,4 +1,4 @@
-"""The events of a cluster's processes, besides `seatrial.core.process.Receive`."""
+"""The events that cluster processes handle, in addition to `seatrial.core.process.Receive`."""
 
 from attrs import frozen
 
@@ -9,22 +9,22 @@ from seatrial.model.kubernetes.store.objects import NodeName, Role
 
 @frozen(cache_hash=True)
 class Crash:
-    """A process stops; `with_host` tells that its whole host died."""
+    """A process crashes. `with_host` is true if its whole host failed."""
 
     with_host: bool = False
 
 
 @frozen(cache_hash=True)
 class Restart:
-    """A process that has crashed starts again."""
+    """A crashed process restarts."""
 
 
-# At the store
+# etcd
 
 
 @frozen(cache_hash=True)
 class Transact:
-    """An apiserver brings a client's request, through a member (None: any that is up)."""
+    """An API server sends a client's request to an etcd member (None: any running member)."""
 
     message: Message
     member: str | None = None
@@ -32,7 +32,11 @@ class Transact:
 
 @frozen(cache_hash=True)
 class Show:
-    """An apiserver reads for a client: through the quorum, or what one member has, however old."""
+    """The API server `via` reads from etcd on behalf of `reader`.
+
+    The read is linearizable if `is_quorum`, and otherwise serializable (possibly stale). The response
+    includes the etcd revision if `tells_revision`.
+    """
 
     reader: ProcessId
     role: Role
@@ -46,7 +50,7 @@ class Show:
 
 @frozen(cache_hash=True)
 class Feed:
-    """A watch brings an apiserver new events."""
+    """etcd sends watch events to an API server."""
 
     apiserver: ProcessId
     member: str | None = None
@@ -54,28 +58,28 @@ class Feed:
 
 @frozen(cache_hash=True)
 class CrashMember:
-    """A member of the store stops."""
+    """An etcd member crashes."""
 
     member: str
 
 
 @frozen(cache_hash=True)
 class RestartMember:
-    """A member that has stopped starts again, from its disk."""
+    """A crashed member restarts from the data on its disk."""
 
     member: str
 
 
 @frozen(cache_hash=True)
 class CutMember:
-    """A member of the store is cut off from the other members, and not from the apiservers."""
+    """A member is partitioned from its peers. API servers can still reach it."""
 
     member: str
 
 
 @frozen(cache_hash=True)
 class HealMember:
-    """A member that was cut off is connected again."""
+    """A partitioned member reconnects to its peers."""
 
     member: str
 
@@ -89,14 +93,14 @@ class Replicate:
 
 @frozen(cache_hash=True)
 class Elect:
-    """A member is elected leader, as the one before is gone."""
+    """A member is elected after the previous leader crashed or was partitioned."""
 
     member: str
 
 
 @frozen(cache_hash=True)
 class Save:
-    """An operator saves a snapshot of what a member has."""
+    """An operator saves a snapshot of a member's data."""
 
     member: str
 
@@ -106,31 +110,31 @@ class Restore:
     """An operator restores every member from the snapshot."""
 
 
-# At an apiserver
+# API server
 
 
 @frozen(cache_hash=True)
 class Admit:
-    """A client's request arrives, and is allowed."""
+    """The API server authorizes a request."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class TurnAway:
-    """A client's request arrives, and is refused: its client may not do this."""
+    """The API server rejects an unauthorized request."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class Serve:
-    """A client's list arrives, and is let through to the store."""
+    """The API server passes a list request to etcd."""
 
 
 @frozen(cache_hash=True)
 class ServeCached:
-    """A client's list arrives, and is answered from the cache."""
+    """The API server serves a list request from its watch cache."""
 
     reader: ProcessId
     role: Role
@@ -140,39 +144,39 @@ class ServeCached:
 
 @frozen(cache_hash=True)
 class Watch:
-    """The apiserver asks the store for new events."""
+    """The API server requests watch events from etcd."""
 
 
 @frozen(cache_hash=True)
 class StandBy:
-    """The store is about to be restored."""
+    """Guard: enabled if etcd may be restored while the process is in its current state."""
 
 
 @frozen(cache_hash=True)
 class Stop:
-    """An operator stops an apiserver, after all events for it have arrived."""
+    """An operator stops an API server that has no watch events in flight."""
 
 
 @frozen(cache_hash=True)
 class Hang:
-    """An apiserver no longer answers, but its port stays open."""
+    """An API server stops responding, but its port stays open."""
 
 
 @frozen(cache_hash=True)
 class Probe:
-    """A load balancer checks an apiserver: whether it passed, and whether it really answers requests."""
+    """A load balancer's health check. `answers` records whether the API server is really responsive."""
 
     apiserver: ProcessId
     passed: bool
     answers: bool
 
 
-# At a client
+# Clients
 
 
 @frozen(cache_hash=True)
 class BeginList:
-    """A client lists; one list is in progress at a time. `session` counts its restarts."""
+    """A client starts a list request, at most one at a time. `session` is its restart count."""
 
     is_cached: bool = False
     session: int = 0
@@ -180,12 +184,12 @@ class BeginList:
 
 @frozen(cache_hash=True)
 class LoseContact:
-    """No apiserver can be reached."""
+    """A client detects that no API server is reachable."""
 
 
 @frozen(cache_hash=True)
 class Submit:
-    """A user sends a request of this number; they come in order, from 1."""
+    """A user sends a request. Requests are numbered consecutively from 1."""
 
     number: int
     request: Request
@@ -194,17 +198,17 @@ class Submit:
 
 @frozen(cache_hash=True)
 class GiveUp:
-    """A user gives up waiting for an answer."""
+    """A user's request times out."""
 
 
 @frozen(cache_hash=True)
 class Forward:
-    """A load balancer passes a request on."""
+    """The load balancer forwards a request to an API server."""
 
     message: Message
 
 
-# At a kubelet
+# kubelet
 
 
 @frozen(cache_hash=True)
@@ -233,14 +237,14 @@ class FailContainer:
 
 @frozen(cache_hash=True)
 class EndSandbox:
-    """A sandbox that was told to end has ended."""
+    """A pod sandbox finishes terminating."""
 
     pod: str
 
 
 @frozen(cache_hash=True)
 class StartStaticPod:
-    """A kubelet starts a pod that is written on its own disk."""
+    """A kubelet starts a static pod from a local manifest."""
 
     pod: str
 

@@ -1,7 +1,7 @@
-"""The faults of a cluster, counted by an ordinary process, as in `seatrial.core.faults`.
+"""Fault injection: a process that tracks failed hosts, network partitions and fault counts.
 
-It knows which hosts are dead and which clients are cut off. A client that is cut off reaches no apiserver;
-messages from it and to it wait.
+As in `seatrial.core.faults`, an action includes an event of this process to count a fault or to check a
+guard. A partitioned client reaches no API server; its messages stay in flight until the partition heals.
 """
 
 from attrs import frozen
@@ -13,7 +13,7 @@ FAULTS = ProcessId("faults")
 
 @frozen(cache_hash=True)
 class Faults:
-    """The number of faults so far, the dead hosts, and the clients that are cut off."""
+    """Fault counts (see `Budgets`), the failed hosts (`dead`) and the partitioned clients (`cut`)."""
 
     deaths: int = 0
     returns: int = 0
@@ -27,69 +27,69 @@ class Faults:
 
 @frozen(cache_hash=True)
 class Spend:
-    """Count one more of a field."""
+    """Increment the named fault counter."""
 
     field: str
 
 
 @frozen(cache_hash=True)
 class Die:
-    """A host dies, and all that ran on it with it."""
+    """A host fails, which crashes every process on it."""
 
     host: str
 
 
 @frozen(cache_hash=True)
 class Return:
-    """A dead host returns, with its disk."""
+    """A failed host recovers with its disk intact."""
 
     host: str
 
 
 @frozen(cache_hash=True)
 class Lives:
-    """A host must live for something to be done on it."""
+    """Guard: the host is up."""
 
     host: str
 
 
 @frozen(cache_hash=True)
 class IsDead:
-    """A host must be dead for something to be noticed elsewhere."""
+    """Guard: the host is down."""
 
     host: str
 
 
 @frozen(cache_hash=True)
 class CutOff:
-    """A client is cut off from every apiserver."""
+    """A client is partitioned from every API server."""
 
     client: ProcessId
 
 
 @frozen(cache_hash=True)
 class Heal:
-    """A client that was cut off is connected again."""
+    """A partitioned client reconnects."""
 
     client: ProcessId
 
 
 @frozen(cache_hash=True)
 class Carry:
-    """A message passes between a client and an apiserver: enabled unless the client is cut off."""
+    """Guard: the client is not partitioned, so its messages can be delivered."""
 
     client: ProcessId
 
 
 @frozen(cache_hash=True)
 class IsCutOff:
-    """A client reaches no apiserver: enabled while the client is cut off."""
+    """Guard: the client is partitioned."""
 
     client: ProcessId
 
 
-def react(faults: Faults, event: Event) -> Outcome | None:  # noqa: PLR0911  # a case a line
-    """React as every process does; nothing is ever sent."""
+def react(faults: Faults, event: Event) -> Outcome | None:  # noqa: PLR0911  # one return per case
+    """Apply a fault or check a guard. Return None if the event is disabled."""
     match event:
         case Spend(field):
             return Outcome(evolve(faults, **{field: getattr(faults, field) + 1}))
@@ -114,5 +114,5 @@ def react(faults: Faults, event: Event) -> Outcome | None:  # noqa: PLR0911  # a
 
 
 def budget(field: str, limit: int) -> Bound:
-    """Bound how often something may happen in a whole run."""
+    """Return a bound that limits a fault counter over a whole run."""
     return Bound(field, limit, Faults, lambda faults: int(getattr(faults, field)))

@@ -1,4 +1,4 @@
-"""Actions from outside a cluster: of users, operators and load balancers, and faults of hosts."""
+"""Actions of the cluster's environment: users, operators, health checks, partitions and host failures."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -22,17 +22,17 @@ from seatrial.model.kubernetes.spec import (
 from seatrial.model.kubernetes.store.objects import Role
 from seatrial.model.kubernetes.store.state import ETCD
 
-Part = tuple[ProcessId, Event]
+ProcessEvent = tuple[ProcessId, Event]
 
 
 def submissions(spec: Spec) -> Iterator[Action]:
     user = spec.user.id
-    doors = [BALANCER] if spec.balancer else [apiserver_on(host) for host in spec.entrances]
-    doors += [ETCD] if spec.user_reaches_store else []
+    endpoints = [BALANCER] if spec.balancer else [apiserver_on(host) for host in spec.entrances]
+    endpoints += [ETCD] if spec.user_reaches_store else []
     for number, request in enumerate(spec.plan, start=1):
-        for door in doors:
-            event = on.Submit(number, request, door)
-            yield Action("submit", ((user, event),), sentence=say("{} asks {}: {}", user, door, request))
+        for endpoint in endpoints:
+            event = on.Submit(number, request, endpoint)
+            yield Action("submit", ((user, event),), sentence=say("{} asks {}: {}", user, endpoint, request))
 
 
 def give_ups(spec: Spec) -> Iterator[Action]:
@@ -42,30 +42,32 @@ def give_ups(spec: Spec) -> Iterator[Action]:
 
 
 def readings(spec: Spec) -> Iterator[Action]:
-    """Yield the user's reads: through the quorum by any apiserver, or of what one member has."""
+    """Yield the user's linearizable and serializable reads through each API server."""
     if not spec.user_reads:
         return
     user = spec.user.id
     for host in spec.entrances:
         apiserver = apiserver_on(host)
-        own = member_of(spec, apiserver)
-        asked = [(True, member) for member in spec.severed or (own,)]
-        asked += [(False, member) for member in (spec.topology.member_hosts if own is None else (own,))]
-        for is_quorum, member in asked:
+        colocated = member_of(spec, apiserver)
+        targets = [(True, member) for member in spec.severed or (colocated,)]
+        targets += [
+            (False, member) for member in (spec.topology.member_hosts if colocated is None else (colocated,))
+        ]
+        for is_quorum, member in targets:
             if spec.read is not None and member not in spec.read:
                 continue
             show = on.Show(user, Role.USER, None, apiserver, member, is_quorum)
             parts = ((user, on.BeginList(is_cached=not is_quorum)), (apiserver, on.Serve()), (ETCD, show))
-            how = "{0} reads through the quorum, by {1}"
+            template = "{0} reads through the quorum, by {1}"
             if not is_quorum:
-                how = "{0} reads what the member on {2} has, by {1}"
+                template = "{0} reads what the member on {2} has, by {1}"
             elif spec.severed:
-                how = "{0} reads through the quorum, asking the member on {2}, by {1}"
-            yield Action("read", parts, sentence=say(how, user, apiserver, member))
+                template = "{0} reads through the quorum, asking the member on {2}, by {1}"
+            yield Action("read", parts, sentence=say(template, user, apiserver, member))
 
 
 def operations(spec: Spec) -> Iterator[Action]:
-    """Yield what an operator does: save, restore, stop and start apiservers and kubelets."""
+    """Yield the operator's actions: back up and restore etcd, stop and start API servers and kubelets."""
     if not spec.operator:
         return
     for host in spec.topology.member_hosts:
@@ -76,13 +78,13 @@ def operations(spec: Spec) -> Iterator[Action]:
     for apiserver in apiservers:
         yield _operate(((apiserver, on.Restart()),), say("the operator starts {}", apiserver))
     watchers = [kubelet_on(node) for node in spec.nodes if reads_cache(spec, kubelet_on(node), Role.KUBELET)]
-    standing_by: tuple[Part, ...] = tuple((one, on.StandBy()) for one in (*apiservers, *watchers))
-    yield _operate((*standing_by, (ETCD, on.Restore())), "the operator restores the store from the snapshot")
+    guards: tuple[ProcessEvent, ...] = tuple((process, on.StandBy()) for process in (*apiservers, *watchers))
+    yield _operate((*guards, (ETCD, on.Restore())), "the operator restores the store from the snapshot")
     for apiserver in apiservers:
         yield _operate(((apiserver, on.Stop()),), say("the operator stops {}", apiserver))
     for watcher in watchers:
-        spend = (FAULTS, faults.Spend("crashes"))
-        yield _operate(((watcher, on.Crash()), spend), say("the operator stops {}", watcher))
+        count_crash = (FAULTS, faults.Spend("crashes"))
+        yield _operate(((watcher, on.Crash()), count_crash), say("the operator stops {}", watcher))
         yield _operate(((watcher, on.Restart()),), say("the operator starts {}", watcher))
 
 
@@ -91,9 +93,9 @@ def probes(spec: Spec) -> Iterator[Action]:
         apiserver = apiserver_on(host)
         for passed, answers in product((True, False), repeat=2):
             event = on.Probe(apiserver, passed, answers)
-            how = "{} passes the check of the {}" if passed else "{} fails the check of the {}"
+            template = "{} passes the check of the {}" if passed else "{} fails the check of the {}"
             yield Action(
-                "probe", ((BALANCER, event), (apiserver, event)), sentence=say(how, apiserver, BALANCER)
+                "probe", ((BALANCER, event), (apiserver, event)), sentence=say(template, apiserver, BALANCER)
             )
 
 
@@ -113,11 +115,11 @@ def cuts(spec: Spec) -> Iterator[Action]:
 
 def heals(spec: Spec) -> Iterator[Action]:
     for client in cuttable(spec) if spec.budgets.cuts else ():
-        sentence = say("{} is connected again", client)
-        yield Action("heal", ((FAULTS, faults.Heal(client)),), sentence=sentence)
+        description = say("{} is connected again", client)
+        yield Action("heal", ((FAULTS, faults.Heal(client)),), sentence=description)
     for host in spec.severed if spec.budgets.cuts else ():
-        sentence = say("the member on {} is connected again", host)
-        yield Action("heal", ((ETCD, on.HealMember(host)),), sentence=sentence)
+        description = say("the member on {} is connected again", host)
+        yield Action("heal", ((ETCD, on.HealMember(host)),), sentence=description)
 
 
 def deaths(spec: Spec) -> Iterator[Action]:
@@ -136,5 +138,5 @@ def returns(spec: Spec) -> Iterator[Action]:
         yield Action("return", parts, sentence=say("the host {} returns", host))
 
 
-def _operate(parts: tuple[Part, ...], sentence: str) -> Action:
-    return Action("operate", parts, sentence=sentence)
+def _operate(parts: tuple[ProcessEvent, ...], description: str) -> Action:
+    return Action("operate", parts, sentence=description)

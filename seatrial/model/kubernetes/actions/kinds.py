@@ -1,4 +1,4 @@
-"""The actions of a cluster in their fixed order, harmless ones first; only those that it has a part for."""
+"""Assemble a cluster's action kinds in a fixed order: normal operation first, faults last."""
 
 from collections.abc import Iterable, Iterator
 from functools import partial
@@ -29,41 +29,41 @@ FAULT_KINDS = frozenset({"fail", "crash", "cut", "hang", "die"})
 
 
 def kinds_of(spec: Spec) -> Iterator[ActionKind]:
-    """Yield the kinds of action of a cluster."""
-    yield ActionKind("deliver", "an answer or a list arrives", about=partial(_deliver, spec))
-    yield ActionKind("admit", "an apiserver allows a request", about=partial(_admit, spec))
-    yield ActionKind("turn-away", "an apiserver refuses a request", about=partial(_turn_away, spec))
-    for name, sentence, actions in _static(spec):
-        offered = tuple(actions)
-        if offered:
-            yield ActionKind(name, sentence, offered, fault=name in FAULT_KINDS)
+    """Yield the action kinds that apply to the components in `spec`."""
+    yield ActionKind("deliver", "a response is delivered", about=partial(_deliver, spec))
+    yield ActionKind("admit", "an API server authorizes a request", about=partial(_admit, spec))
+    yield ActionKind("turn-away", "an API server rejects a request", about=partial(_turn_away, spec))
+    for name, description, actions in _static(spec):
+        candidates = tuple(actions)
+        if candidates:
+            yield ActionKind(name, description, candidates, fault=name in FAULT_KINDS)
 
 
 def _static(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:
-    yield "replicate", "the store's leader brings a member up to date", _of_members(spec, on.Replicate)
-    yield "elect", "the store's members elect a leader", _of_members(spec, on.Elect)
-    yield "watch", "an apiserver is sent new events", _watches(spec)
-    yield "list", "a client lists", _lists(spec)
-    yield "list-cached", "a client lists from a cache", _cached_lists(spec)
-    yield "start", "a container has started", nodes.starts(spec)
-    yield "end", "a sandbox has ended", nodes.ends(spec)
+    yield "replicate", "the etcd leader replicates to a member", _member_actions(spec, on.Replicate)
+    yield "elect", "the etcd members elect a leader", _member_actions(spec, on.Elect)
+    yield "watch", "etcd sends watch events to an API server", _watches(spec)
+    yield "list", "a client sends a list request", _lists(spec)
+    yield "list-cached", "a client lists from a watch cache", _cached_lists(spec)
+    yield "start", "a container starts", nodes.starts(spec)
+    yield "end", "a pod sandbox terminates", nodes.ends(spec)
     yield "static-pod", "a kubelet starts a static pod", nodes.static_pods(spec)
     yield "renew", "a kubelet renews its node's lease", nodes.renewals(spec)
-    yield "submit", "a user asks for something", outside.submissions(spec)
+    yield "submit", "a user sends a request", outside.submissions(spec)
     yield "read", "a user reads", outside.readings(spec)
-    yield "operate", "an operator does something to the store", outside.operations(spec)
-    yield "probe", "a load balancer checks an apiserver", outside.probes(spec)
+    yield "operate", "an operator takes a backup or restore step", outside.operations(spec)
+    yield "probe", "a load balancer health-checks an API server", outside.probes(spec)
     yield "restart-container", "a kubelet restarts a container", nodes.container_restarts(spec)
-    yield "give-up", "a user gives up waiting", outside.give_ups(spec)
-    yield "restart", "a kubelet starts again", nodes.kubelet_restarts(spec)
-    yield "heal", "a client or a member is connected again", outside.heals(spec)
-    yield "return", "a dead host returns", outside.returns(spec)
+    yield "give-up", "a user's request times out", outside.give_ups(spec)
+    yield "restart", "a kubelet restarts", nodes.kubelet_restarts(spec)
+    yield "heal", "a network partition heals", outside.heals(spec)
+    yield "return", "a failed host recovers", outside.returns(spec)
     yield "fail", "a container fails", nodes.failures(spec)
-    yield "lose-contact", "a worker finds no apiserver", nodes.lost_contacts(spec)
+    yield "lose-contact", "a worker loses contact with the API servers", nodes.lost_contacts(spec)
     yield "crash", "a kubelet crashes", nodes.kubelet_crashes(spec)
-    yield "cut", "a worker is cut off", outside.cuts(spec)
-    yield "hang", "an apiserver no longer answers", outside.hangs(spec)
-    yield "die", "a host dies", outside.deaths(spec)
+    yield "cut", "a worker or an etcd member is partitioned", outside.cuts(spec)
+    yield "hang", "an API server hangs", outside.hangs(spec)
+    yield "die", "a host fails", outside.deaths(spec)
 
 
 # Messages
@@ -74,57 +74,57 @@ def _deliver(spec: Spec, message: Message) -> Action | None:
         if message.destination != BALANCER:
             return None
         event: Event = on.Forward(message)
-        sentence = say("{} forwards: {}, from {}", BALANCER, message.payload, message.source)
+        description = say("{} forwards: {}, from {}", BALANCER, message.payload, message.source)
     else:
         event = Receive(message)
-        sentence = say("{} receives {} from {}", message.destination, message.payload, message.source)
+        description = say("{} receives {} from {}", message.destination, message.payload, message.source)
     parts = (*carry(spec, message.destination), (message.destination, event))
-    return Action("deliver", parts, message, sentence=sentence)
+    return Action("deliver", parts, message, sentence=description)
 
 
 def _admit(spec: Spec, message: Message) -> Action | None:
-    ask = message.payload
-    if not isinstance(ask, Ask) or message.destination == BALANCER:
+    payload = message.payload
+    if not isinstance(payload, Ask) or message.destination == BALANCER:
         return None
     if message.destination == ETCD:
         return Action(
             "admit",
             ((ETCD, on.Transact(message)),),
             message,
-            sentence=say("{} itself is asked by {}: {}", ETCD, ask.client, ask),
+            sentence=say("{} itself is asked by {}: {}", ETCD, payload.client, payload),
         )
     parts = (
-        *carry(spec, ask.client),
+        *carry(spec, payload.client),
         (message.destination, on.Admit(message)),
         (ETCD, on.Transact(message, member_of(spec, message.destination))),
     )
-    sentence = say("{} allows a request of {}: {}", message.destination, ask.client, ask)
-    return Action("admit", parts, message, sentence=sentence)
+    description = say("{} allows a request of {}: {}", message.destination, payload.client, payload)
+    return Action("admit", parts, message, sentence=description)
 
 
 def _turn_away(spec: Spec, message: Message) -> Action | None:
-    ask = message.payload
-    if not isinstance(ask, Ask) or message.destination in {BALANCER, ETCD}:
+    payload = message.payload
+    if not isinstance(payload, Ask) or message.destination in {BALANCER, ETCD}:
         return None
-    parts = (*carry(spec, ask.client), (message.destination, on.TurnAway(message)))
-    sentence = say("{} refuses a request of {}: {}", message.destination, ask.client, ask)
-    return Action("turn-away", parts, message, sentence=sentence)
+    parts = (*carry(spec, payload.client), (message.destination, on.TurnAway(message)))
+    description = say("{} refuses a request of {}: {}", message.destination, payload.client, payload)
+    return Action("turn-away", parts, message, sentence=description)
 
 
-# The store and the apiservers
+# etcd and the API servers
 
 
-def _of_members(spec: Spec, event: type[on.Replicate] | type[on.Elect]) -> Iterator[Action]:
+def _member_actions(spec: Spec, event: type[on.Replicate] | type[on.Elect]) -> Iterator[Action]:
     hosts = spec.topology.member_hosts
     if len(hosts) < 2:
         return
     is_election = event is on.Elect
     for host in hosts:
-        what = (
+        template = (
             "the member on {} is elected leader" if is_election else "the member on {} is brought up to date"
         )
         kind = "elect" if is_election else "replicate"
-        yield Action(kind, ((ETCD, event(host)),), sentence=say(what, host))
+        yield Action(kind, ((ETCD, event(host)),), sentence=say(template, host))
 
 
 def _watches(spec: Spec) -> Iterator[Action]:
@@ -144,18 +144,20 @@ def _lists(spec: Spec) -> Iterator[Action]:
             for session in sessions_of(spec, client):
                 apiserver = apiserver_on(host)
                 member = member_of(spec, apiserver)
-                tells = reads_cache(spec, client, role)
-                show = on.Show(client, role, node, apiserver, member, session=session, tells_revision=tells)
-                yield _list(spec, show)
+                needs_revision = reads_cache(spec, client, role)
+                read = on.Show(
+                    client, role, node, apiserver, member, session=session, tells_revision=needs_revision
+                )
+                yield _list(spec, read)
 
 
-def _list(spec: Spec, show: on.Show) -> Action:
-    client, apiserver = show.reader, show.via
+def _list(spec: Spec, read: on.Show) -> Action:
+    client, apiserver = read.reader, read.via
     parts = (
-        (client, on.BeginList(session=show.session)),
+        (client, on.BeginList(session=read.session)),
         *carry(spec, client),
         (apiserver, on.Serve()),
-        (ETCD, show),
+        (ETCD, read),
     )
     return Action("list", parts, sentence=say("{} lists through {}", client, apiserver))
 
@@ -177,7 +179,7 @@ def _cached_lists(spec: Spec) -> Iterator[Action]:
 
 
 def _clients(spec: Spec) -> Iterator[tuple[ProcessId, Role, NodeName | None, tuple[str, ...]]]:
-    """Yield who lists: its id, role and node, and the hosts of the apiservers that it talks to."""
+    """Yield the id, role, node and API server hosts of each client that sends list requests."""
     for host, role in spec.placed:
         yield component_on(host, role), role, None, (host,)
     for worker in spec.workers:

@@ -1,4 +1,4 @@
-"""Actions and faults on the nodes of a cluster."""
+"""Actions on worker nodes: the container lifecycle, heartbeats and kubelet crashes."""
 
 from collections.abc import Iterator
 
@@ -25,19 +25,23 @@ from seatrial.model.kubernetes.store.state import ETCD
 
 def pods_of(spec: Spec) -> tuple[str, ...]:
     """Return the names of all pods that can exist: stored, running, requested, or created by a controller."""
-    named = {value.name for value in spec.stored if isinstance(value, Pod)}
-    named |= {pod for worker in spec.workers for pod, _ in worker.runs}
-    named |= {one.value.name for one in spec.plan if isinstance(one, Create) and isinstance(one.value, Pod)}
+    names = {value.name for value in spec.stored if isinstance(value, Pod)}
+    names |= {pod for worker in spec.workers for pod, _ in worker.runs}
+    names |= {
+        request.value.name
+        for request in spec.plan
+        if isinstance(request, Create) and isinstance(request.value, Pod)
+    }
     if Role.REPLICA_SET in spec.components:
-        most = len(named) + spec.budgets.revisions - len(spec.stored)
-        named |= {f"p{number}" for number in range(1, most + 1)}
-    return tuple(sorted(named))
+        max_pods = len(names) + spec.budgets.revisions - len(spec.stored)
+        names |= {f"p{number}" for number in range(1, max_pods + 1)}
+    return tuple(sorted(names))
 
 
 def starts(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec):
-        sentence = say("{} of {} has started on {}", _container(worker, number), pod, worker.name)
-        yield _at(worker, "start", on.StartContainer(pod, number), sentence)
+        description = say("{} of {} has started on {}", _container(worker, number), pod, worker.name)
+        yield _kubelet_action(worker, "start", on.StartContainer(pod, number), description)
 
 
 def failures(spec: Spec) -> Iterator[Action]:
@@ -54,17 +58,17 @@ def failures(spec: Spec) -> Iterator[Action]:
 
 def container_restarts(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec) if spec.budgets.failures else ():
-        kubelet, what = kubelet_on(worker.name), _container(worker, number)
+        kubelet, container = kubelet_on(worker.name), _container(worker, number)
         event = on.RestartContainer(pod, number)
-        yield _at(
-            worker, "restart-container", event, say("{} restarts {} of {} by itself", kubelet, what, pod)
+        yield _kubelet_action(
+            worker, "restart-container", event, say("{} restarts {} of {} by itself", kubelet, container, pod)
         )
 
 
 def ends(spec: Spec) -> Iterator[Action]:
     for worker in _with_kubelet(spec):
         for pod in (*pods_of(spec), *worker.static):
-            yield _at(
+            yield _kubelet_action(
                 worker, "end", on.EndSandbox(pod), say("the sandbox of {} on {} has ended", pod, worker.name)
             )
 
@@ -72,12 +76,12 @@ def ends(spec: Spec) -> Iterator[Action]:
 def static_pods(spec: Spec) -> Iterator[Action]:
     for worker in _with_kubelet(spec):
         for pod in worker.static:
-            sentence = say("{} starts {} from its own disk", kubelet_on(worker.name), pod)
-            yield _at(worker, "static-pod", on.StartStaticPod(pod), sentence)
+            description = say("{} starts {} from its own disk", kubelet_on(worker.name), pod)
+            yield _kubelet_action(worker, "static-pod", on.StartStaticPod(pod), description)
 
 
 def renewals(spec: Spec) -> Iterator[Action]:
-    """Yield the heartbeats, each in one step."""
+    """Yield the node lease renewals. Each reaches etcd in one atomic step."""
     leases = {value.name for value in spec.stored if isinstance(value, Lease)}
     for worker in _with_kubelet(spec):
         for host in spec.entrances if worker.name in leases else ():
@@ -107,18 +111,18 @@ def kubelet_restarts(spec: Spec) -> Iterator[Action]:
 
 
 def lost_contacts(spec: Spec) -> Iterator[Action]:
-    """Yield how a worker finds no apiserver: it is cut off, or all control-plane hosts are dead."""
+    """Yield the loss of API server contact through a partition or a control-plane outage."""
     clients = [kubelet_on(worker.name) for worker in _with_kubelet(spec)]
     clients += [proxy_on(worker.name) for worker in spec.workers if worker.has_proxy]
     for client in clients:
         if may_be_cut(spec, client):
-            yield _lost(client, (faults.IsCutOff(client),))
-        mortal = set(spec.mortal) | spec.dead
-        if set(spec.entrances) <= mortal:
-            yield _lost(client, tuple(faults.IsDead(host) for host in spec.entrances))
+            yield _lose_contact(client, (faults.IsCutOff(client),))
+        may_be_down = set(spec.mortal) | spec.dead
+        if set(spec.entrances) <= may_be_down:
+            yield _lose_contact(client, tuple(faults.IsDead(host) for host in spec.entrances))
 
 
-def _lost(client: ProcessId, guards: tuple[Event, ...]) -> Action:
+def _lose_contact(client: ProcessId, guards: tuple[Event, ...]) -> Action:
     parts = ((client, on.LoseContact()), *((FAULTS, guard) for guard in guards))
     return Action("lose-contact", parts, sentence=say("{} notices that it reaches no apiserver", client))
 
@@ -138,5 +142,5 @@ def _container(worker: Worker, number: int) -> str:
     return "the container" if worker.containers == 1 else say("container {}", number + 1)
 
 
-def _at(worker: Worker, kind: str, event: Event, sentence: str) -> Action:
-    return Action(kind, ((kubelet_on(NodeName(worker.name)), event),), sentence=sentence)
+def _kubelet_action(worker: Worker, kind: str, event: Event, description: str) -> Action:
+    return Action(kind, ((kubelet_on(NodeName(worker.name)), event),), sentence=description)

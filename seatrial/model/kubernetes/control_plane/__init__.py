@@ -1,1 +1,1 @@
-"""The control plane: apiserver, scheduler, controllers, and the load balancer before them."""
+"""The control plane: API server, scheduler, controllers and the API load balancer."""

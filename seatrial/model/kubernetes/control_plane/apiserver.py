@@ -1,7 +1,6 @@
-"""The apiserver: it admits or refuses requests, and may keep a cache of the store.
+"""The API server, which authorizes requests and optionally keeps a watch cache of etcd.
 
-It keeps no state of a request. So its crash in the middle of one is the same as a message that never
-arrives.
+It holds no per-request state, so a crash during a request is equivalent to a lost message.
 """
 
 from attrs import frozen
@@ -30,7 +29,7 @@ from seatrial.model.kubernetes.store.state import Events
 
 @frozen(cache_hash=True)
 class Apiserver(Part):
-    """An apiserver: whether it runs and answers, its cache, and whether events are on their way to it."""
+    """An API server's state. `watches` is true while watch events are in flight to it."""
 
     is_up: bool = True
     is_hung: bool = False
@@ -49,18 +48,24 @@ def on_admit(rules: Kubernetes, apiserver: Apiserver, event: Admit) -> Outcome |
 def on_turn_away(rules: Kubernetes, apiserver: Apiserver, event: TurnAway) -> Outcome | None:
     if not apiserver.answers or _is_allowed(rules, event.message):
         return None
-    ask = event.message.payload
-    assert isinstance(ask, Ask)
-    if not ask.number:
+    payload = event.message.payload
+    assert isinstance(payload, Ask)
+    if not payload.number:
         return Outcome(apiserver)
-    return Outcome(apiserver, (Message(apiserver.id, ask.client, Answer(ask.number, Result.REFUSED)),))
+    return Outcome(
+        apiserver, (Message(apiserver.id, payload.client, Answer(payload.number, Result.REFUSED)),)
+    )
 
 
-def on_serve(rules: Kubernetes, apiserver: Apiserver, event: Serve) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_serve(
+    rules: Kubernetes, apiserver: Apiserver, event: Serve
+) -> Outcome | None:  # the table's signature
     return Outcome(apiserver) if apiserver.answers else None
 
 
-def on_serve_cached(rules: Kubernetes, apiserver: Apiserver, event: ServeCached) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_serve_cached(
+    rules: Kubernetes, apiserver: Apiserver, event: ServeCached
+) -> Outcome | None:  # the table's signature
     cache = apiserver.cache
     if not apiserver.answers or cache is None:
         return None
@@ -70,7 +75,9 @@ def on_serve_cached(rules: Kubernetes, apiserver: Apiserver, event: ServeCached)
     return Outcome(apiserver, (Message(apiserver.id, event.reader, listing),))
 
 
-def on_watch(rules: Kubernetes, apiserver: Apiserver, event: Watch) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_watch(
+    rules: Kubernetes, apiserver: Apiserver, event: Watch
+) -> Outcome | None:  # the table's signature
     if not apiserver.answers or apiserver.watches:
         return None
     return Outcome(evolve(apiserver, watches=True))
@@ -81,31 +88,37 @@ def on_receive(rules: Kubernetes, apiserver: Apiserver, event: Receive) -> Outco
     if not apiserver.watches or not isinstance(events, Events):
         return Outcome(apiserver)
     cache = apiserver.cache
-    taken = events.data if cache is None else _after_events(rules, cache, events.data)
-    return Outcome(evolve(apiserver, cache=taken, watches=False))
+    updated = events.data if cache is None else _apply_events(rules, cache, events.data)
+    return Outcome(evolve(apiserver, cache=updated, watches=False))
 
 
-def on_crash(rules: Kubernetes, apiserver: Apiserver, event: Crash) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_crash(
+    rules: Kubernetes, apiserver: Apiserver, event: Crash
+) -> Outcome | None:  # the table's signature
     if not apiserver.is_up:
         return Outcome(apiserver) if event.with_host else None
     return Outcome(Apiserver(apiserver.id, is_up=False))
 
 
-def on_restart(rules: Kubernetes, apiserver: Apiserver, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restart(
+    rules: Kubernetes, apiserver: Apiserver, event: Restart
+) -> Outcome | None:  # the table's signature
     return None if apiserver.is_up else Outcome(Apiserver(apiserver.id))
 
 
-def on_stand_by(rules: Kubernetes, apiserver: Apiserver, event: StandBy) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_stand_by(
+    rules: Kubernetes, apiserver: Apiserver, event: StandBy
+) -> Outcome | None:  # the table's signature
     return Outcome(apiserver) if rules.may_restore(apiserver_runs=apiserver.is_up) else None
 
 
-def on_stop(rules: Kubernetes, apiserver: Apiserver, event: Stop) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_stop(rules: Kubernetes, apiserver: Apiserver, event: Stop) -> Outcome | None:  # the table's signature
     if not apiserver.is_up or apiserver.watches:
         return None
     return Outcome(Apiserver(apiserver.id, is_up=False))
 
 
-def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | None:  # the table's signature
     return Outcome(evolve(apiserver, is_hung=True)) if apiserver.answers else None
 
 
@@ -115,21 +128,21 @@ def on_probe(rules: Kubernetes, apiserver: Apiserver, event: Probe) -> Outcome |
 
 
 def _is_allowed(rules: Kubernetes, message: Message) -> bool:
-    ask = message.payload
-    assert isinstance(ask, Ask)
-    return rules.may(rules.identity(ask.client), ask.request)
+    payload = message.payload
+    assert isinstance(payload, Ask)
+    return rules.may(rules.identity(payload.client), payload.request)
 
 
-def _after_events(rules: Kubernetes, cache: Data, current: Data) -> Data:
-    """Return the cache after new events; deletions are items without a value."""
-    news: frozenset[Item] = frozenset(
+def _apply_events(rules: Kubernetes, cache: Data, current: Data) -> Data:
+    """Apply watch events to the cache. A deletion is an item whose value is None."""
+    changed: frozenset[Item] = frozenset(
         item for item in current.items if rules.is_news(item.revision, cache.revision)
     )
-    if not news:
+    if not changed:
         return cache
-    keys = {item.key for item in news}
-    kept = frozenset(item for item in cache.items if item.key not in keys)
-    return Data(max(cache.revision, current.revision), kept | news)
+    keys = {item.key for item in changed}
+    unchanged = frozenset(item for item in cache.items if item.key not in keys)
+    return Data(max(cache.revision, current.revision), unchanged | changed)
 
 
 HANDLERS: Handlers = {

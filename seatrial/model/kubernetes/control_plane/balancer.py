@@ -1,4 +1,4 @@
-"""A load balancer before the apiservers: one address for all clients, with or without health checks."""
+"""The load balancer in front of the API servers, with optional health checks."""
 
 from attrs import frozen
 
@@ -11,10 +11,13 @@ from seatrial.model.kubernetes.store.objects import Part
 
 @frozen(cache_hash=True)
 class Balancer(Part):
-    """A balancer: its apiservers, and the `pool` of those that passed their health check.
+    """The load balancer's state.
 
-    `last` is the one to which it forwarded last. An observer notes those that passed a check without
-    answering, and those that it forwarded to after they had failed one.
+    Attributes:
+        pool: The API servers that have not failed their latest health check.
+        last: The most recently used API server.
+        fooled_by: History variable: servers that passed a health check while unresponsive.
+        astray: History variable: servers that were sent a request after failing a health check.
     """
 
     apiservers: tuple[ProcessId, ...]
@@ -30,19 +33,19 @@ def on_forward(rules: Kubernetes, balancer: Balancer, event: Forward) -> Outcome
         return None
     payload = event.message.payload
     assert isinstance(payload, Payload)
-    astray = balancer.astray if backend in balancer.pool else balancer.astray | {backend}
-    forwarded = evolve(balancer, last=backend, astray=astray)
+    misrouted = balancer.astray if backend in balancer.pool else balancer.astray | {backend}
+    forwarded = evolve(balancer, last=backend, astray=misrouted)
     return Outcome(forwarded, (Message(balancer.id, backend, payload),))
 
 
-def on_probe(rules: Kubernetes, balancer: Balancer, event: Probe) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_probe(rules: Kubernetes, balancer: Balancer, event: Probe) -> Outcome | None:  # the table's signature
     pool = tuple(
-        one
-        for one in balancer.apiservers
-        if (event.passed if one == event.apiserver else one in balancer.pool)
+        server
+        for server in balancer.apiservers
+        if (event.passed if server == event.apiserver else server in balancer.pool)
     )
-    fooled = {event.apiserver} if event.passed and not event.answers else set()
-    checked = evolve(balancer, pool=pool, fooled_by=balancer.fooled_by | fooled)
+    false_passes = {event.apiserver} if event.passed and not event.answers else set()
+    checked = evolve(balancer, pool=pool, fooled_by=balancer.fooled_by | false_passes)
     return None if checked == balancer else Outcome(checked)
 
 

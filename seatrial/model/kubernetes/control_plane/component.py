@@ -1,7 +1,7 @@
-"""A component of the control plane: it lists, decides, makes requests, and lists again.
+"""The control loop shared by schedulers and controllers: list objects, reconcile, send requests.
 
-Schedulers and controllers differ in what they decide (`DECISIONS`). Where they elect a leader, only the one
-that the last list named does anything.
+`DECISIONS` holds each role's reconcile function. With leader election, a component reconciles only if its
+latest list response shows it as the lease holder.
 """
 
 from attrs import Factory, frozen
@@ -20,9 +20,10 @@ from seatrial.model.kubernetes.store.objects import Leadership, Lease, Part, Rol
 
 @frozen(cache_hash=True)
 class Memory:
-    """The memory of a running component: whether a list is in progress, and whether it leads.
+    """A component's volatile state.
 
-    `lease` is the leaders' lease as it last saw it; `remembered` is for the decisions to come.
+    `lists` is true while a list request is pending, `lease` is the last observed leader lease, and
+    `remembered` is the state carried between reconciliations.
     """
 
     lists: bool = False
@@ -36,10 +37,14 @@ class Memory:
 
 @frozen(cache_hash=True)
 class Component(Part):
-    """A scheduler or a controller; `memory` is None while it is crashed, `session` counts its lives.
+    """A scheduler or controller.
 
-    `newest_first` is the order of a scheduler's queue. `unjustified` is what an observer notes of it
-    (`seatrial.model.kubernetes.control_plane.observer`).
+    Attributes:
+        elects: Whether leader election is enabled.
+        newest_first: The order of a scheduler's queue.
+        session: The restart count, used to discard responses from before a crash.
+        memory: The volatile state, or None while crashed.
+        unjustified: History variable: the requests flagged by `observer.unjustified`.
     """
 
     role: Role
@@ -55,7 +60,9 @@ class Component(Part):
         return self.memory is not None and self.memory.leads
 
 
-def on_begin_list(rules: Kubernetes, component: Component, event: BeginList) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_begin_list(
+    rules: Kubernetes, component: Component, event: BeginList
+) -> Outcome | None:  # the table's signature
     memory = component.memory
     if memory is None or memory.lists or event.session != component.session:
         return None
@@ -67,26 +74,30 @@ def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outco
     if memory is None or not isinstance(listing, Listing) or listing.session != component.session:
         return Outcome(component)
     view = View(listing.items, memory.remembered, component.newest_first)
-    seen, memory = memory.lease, evolve(memory, lists=False)
-    asked: tuple[Request, ...] = ()
+    previous_lease, memory = memory.lease, evolve(memory, lists=False)
+    outgoing: tuple[Request, ...] = ()
     if component.elects:
-        memory, asked = _campaign(rules, component, memory, listing.items)
+        memory, outgoing = _campaign(rules, component, memory, listing.items)
     if memory.leads:
         remembered, requests = DECISIONS[component.role](rules, view)
-        memory, asked = evolve(memory, remembered=remembered), asked + requests
-    noted = component.unjustified.union(unjustified(component.id, view, seen, asked))
+        memory, outgoing = evolve(memory, remembered=remembered), outgoing + requests
+    flagged = component.unjustified.union(unjustified(component.id, view, previous_lease, outgoing))
     via = event.message.source
-    sends = tuple(Message(component.id, via, Ask(request, component.id)) for request in asked)
-    return Outcome(evolve(component, memory=memory, unjustified=noted), sends)
+    sends = tuple(Message(component.id, via, Ask(request, component.id)) for request in outgoing)
+    return Outcome(evolve(component, memory=memory, unjustified=flagged), sends)
 
 
-def on_crash(rules: Kubernetes, component: Component, event: Crash) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_crash(
+    rules: Kubernetes, component: Component, event: Crash
+) -> Outcome | None:  # the table's signature
     if component.memory is None:
         return Outcome(component) if event.with_host else None
     return Outcome(evolve(component, memory=None))
 
 
-def on_restart(rules: Kubernetes, component: Component, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restart(
+    rules: Kubernetes, component: Component, event: Restart
+) -> Outcome | None:  # the table's signature
     if component.memory is not None:
         return None
     memory = Memory(leads=not component.elects)
@@ -96,18 +107,18 @@ def on_restart(rules: Kubernetes, component: Component, event: Restart) -> Outco
 def _campaign(
     rules: Kubernetes, component: Component, memory: Memory, items: frozenset[Item]
 ) -> tuple[Memory, tuple[Request, ...]]:
-    """Look at the leaders' lease: renew one's own, take one that nobody renewed, else wait."""
+    """Run a round of leader election: renew the lease, acquire it if it has expired, or wait."""
     name = LEASE_OF[component.role]
     item = next((item for item in items if item.key == ("lease", name)), None)
     lease = item.value if item is not None and isinstance(item.value, Leadership) else None
-    seen, memory = memory.lease, evolve(memory, lease=lease, leads=rules.leads(lease, component.id))
+    previous_lease, memory = memory.lease, evolve(memory, lease=lease, leads=rules.leads(lease, component.id))
     if memory.leads and lease is not None:
-        mine = evolve(lease, renewals=lease.renewals + 1)
-    elif rules.lease_is_free(lease, seen):
-        mine = Leadership(name, component.id, transitions=0 if lease is None else lease.transitions + 1)
+        new_lease = evolve(lease, renewals=lease.renewals + 1)
+    elif rules.lease_is_free(lease, previous_lease):
+        new_lease = Leadership(name, component.id, transitions=0 if lease is None else lease.transitions + 1)
     else:
         return memory, ()
-    return memory, (Update(mine, rules.revision_of(item)),)
+    return memory, (Update(new_lease, rules.revision_of(item)),)
 
 
 DECISIONS: dict[Role, Decide] = {

@@ -1,4 +1,4 @@
-"""The input and the result of a component's decision."""
+"""The input and output types of the reconcile functions of schedulers and controllers."""
 
 from collections.abc import Callable
 
@@ -13,7 +13,7 @@ from seatrial.model.kubernetes.store.objects import Lease, NodeName
 
 @frozen(cache_hash=True)
 class Assumed:
-    """A scheduler's own binding of a pod, which no list has shown yet."""
+    """An assumed pod: a binding that the scheduler has requested but not yet observed."""
 
     pod: str
     uid: int
@@ -25,7 +25,7 @@ class Assumed:
 
 @frozen(cache_hash=True)
 class Expected:
-    """A pod that a controller has asked for, and that no list has shown yet."""
+    """A controller expectation: a pod whose creation was requested but not yet observed."""
 
     pod: str
 
@@ -34,14 +34,14 @@ class Expected:
 
 
 Remembered = frozenset[Assumed | Expected | Lease]
-"""A scheduler's bindings, a ReplicaSet's pods to come, or the leases as a node lifecycle saw them last."""
+"""State kept between reconciliations: assumed pods, expectations or observed node leases."""
 
 
 @frozen(cache_hash=True)
 class View:
-    """What a component sees: its last list, and what it remembers from those before.
+    """A reconcile function's input: the listed objects and the state from earlier calls.
 
-    `newest_first` is the order of a scheduler's queue: two schedulers need not have the same.
+    `newest_first` is the order of the scheduling queue, which may differ between schedulers.
     """
 
     items: frozenset[Item]
@@ -50,6 +50,6 @@ class View:
 
 
 Decision = tuple[Remembered, tuple[Request, ...]]
-"""What it remembers from now on, and what it asks for."""
+"""A reconcile function's output: the state to keep and the requests to send."""
 
 Decide = Callable[[Kubernetes, View], Decision]

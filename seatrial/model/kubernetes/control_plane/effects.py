@@ -1,7 +1,6 @@
-"""The effect of each request on the store: one function a request, and a table of them.
+"""Translate API requests into etcd writes.
 
-Each returns the key and the value to write (None: delete it), `REFUSED`, or `DONE` if nothing is to be
-done.
+Each handler returns a `StoreWrite`, `REFUSED` if a precondition fails, or `DONE` for a no-op.
 """
 
 from collections.abc import Callable
@@ -29,7 +28,7 @@ from seatrial.model.kubernetes.store.objects import Key, Lease, Node, Pod, Value
 
 @frozen
 class Change:
-    """A write: the key, and the value that it shall have (None: none)."""
+    """A write to one key. A value of None deletes the key."""
 
     key: Key
     value: Value | None
@@ -41,7 +40,7 @@ Effect = Change | Result
 
 
 def effect_of(rules: Kubernetes, request: Request, data: Data) -> Effect:
-    """Return what a request does to the data."""
+    """Return the write that `request` causes, or its result if nothing is written."""
     return EFFECTS[type(request)](rules, request, data)
 
 
@@ -97,14 +96,14 @@ def on_ended(rules: Kubernetes, ended: Ended, data: Data) -> Effect:
     return Change(pod.key, None) if pod.deleting else REFUSED
 
 
-def on_heartbeat(rules: Kubernetes, heartbeat: Heartbeat, data: Data) -> Effect:  # noqa: ARG001  # the table's signature
+def on_heartbeat(rules: Kubernetes, heartbeat: Heartbeat, data: Data) -> Effect:  # the table's signature
     item = data.find(("lease", heartbeat.node))
     if item is None or not isinstance(item.value, Lease):
         return REFUSED
     return Change(item.key, evolve(item.value, renewals=item.value.renewals + 1))
 
 
-def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:  # noqa: ARG001  # the table's signature
+def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:  # the table's signature
     item = data.find(("node", taint.node))
     if item is None or not isinstance(item.value, Node):
         return REFUSED

@@ -1,7 +1,7 @@
-"""Permissions: for each role, the requests that it may make, and on which kind of object.
+"""RBAC permissions: the verbs and resource kinds granted to each role.
 
-Each controller has a role of its own, as in Kubernetes. What depends on a node or on a name is decided by
-the rule `may`.
+As in Kubernetes, each controller has its own role. `Kubernetes.may` checks the permissions that depend on a
+node or an object name.
 """
 
 from collections.abc import Mapping
@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.control_plane.requests import Bind, Create, Delet
 from seatrial.model.kubernetes.store.objects import Role
 
 Grant = tuple[type[Request], str]
-"""A verb, and the kind of object that it is granted on."""
+"""A verb and the resource kind that it applies to."""
 
 GRANTS: Mapping[Role, frozenset[Grant]] = {
     Role.USER: frozenset(
@@ -33,11 +33,11 @@ LEASE_OF: Mapping[Role, str] = {
     Role.NODE_LIFECYCLE: "controller-manager",
     Role.ENDPOINTS: "controller-manager",
 }
-"""The lease by which the components of a role elect their leader."""
+"""The name of the Lease that each role uses for leader election."""
 
 
 def kind_of(request: Request) -> str:
-    """Return the kind of the object that a request is about."""
+    """Return the kind of resource that a request targets."""
     match request:
         case Create(value) | Update(value):
             return value.key[0]

@@ -1,6 +1,6 @@
-"""What each role sees when it lists: only the objects, and of these the fields, that it reads.
+"""Build list responses that contain only the objects and fields that a client's role reads.
 
-The rest would only multiply the states. A revision is shown to clients that update by revision.
+Omitting the rest keeps the state space small.
 """
 
 from collections.abc import Callable
@@ -13,7 +13,7 @@ from seatrial.model.kubernetes.store.data import Data, Item
 from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Node, NodeName, Pod, Role, Thing
 
 BY_REVISION = (Lease, Endpoints)
-"""What is updated by revision; pods are named by their uid, and nodes by their name."""
+"""Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""
 
 
 def listing_for(
@@ -25,54 +25,54 @@ def listing_for(
     is_cached: bool = False,
     revision: int = 0,
 ) -> Listing:
-    """Return what a client of that role, on that node, gets to see of the data."""
-    shown = frozenset(
-        Item(item.key, seen, item.revision if isinstance(seen, BY_REVISION) else 0)
+    """Return the list response for a client with the given role and node."""
+    items = frozenset(
+        Item(item.key, visible, item.revision if isinstance(visible, BY_REVISION) else 0)
         for item in data.items
-        if (seen := _seen(role, node, item.value)) is not None
+        if (visible := _project(role, node, item.value)) is not None
     )
-    return Listing(shown, session, is_cached, revision)
+    return Listing(items, session, is_cached, revision)
 
 
-def _seen(role: Role, node: NodeName | None, value: Any) -> Any:
+def _project(role: Role, node: NodeName | None, value: Any) -> Any:
     if isinstance(value, Lease):
-        is_mine = value.name == LEASE_OF.get(role)
+        is_own_lease = value.name == LEASE_OF.get(role)
         return (
             value
-            if is_mine or (role is Role.NODE_LIFECYCLE and value.name not in LEASE_OF.values())
+            if is_own_lease or (role is Role.NODE_LIFECYCLE and value.name not in LEASE_OF.values())
             else None
         )
-    look = LOOKS.get((role, type(value)))
-    return None if look is None else look(value, node)
+    projection = LOOKS.get((role, type(value)))
+    return None if projection is None else projection(value, node)
 
 
-def _of_my_node(pod: Pod, node: NodeName | None) -> Pod | None:
+def _local_pod(pod: Pod, node: NodeName | None) -> Pod | None:
     return evolve(pod, evicted=False) if pod.node == node else None
 
 
-def _to_place(pod: Pod, _: NodeName | None) -> Pod:
+def _placement_fields(pod: Pod, _: NodeName | None) -> Pod:
     return evolve(pod, address=None, evicted=False)
 
 
-def _to_count(pod: Pod, _: NodeName | None) -> Pod:
+def _replica_fields(pod: Pod, _: NodeName | None) -> Pod:
     return Pod(pod.name, pod.uid, deleting=pod.deleting)
 
 
-def _whole(value: Any, _: NodeName | None) -> Any:
+def _all_fields(value: Any, _: NodeName | None) -> Any:
     return value
 
 
 LOOKS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
-    (Role.KUBELET, Pod): _of_my_node,
-    (Role.SCHEDULER, Pod): _to_place,
-    (Role.SCHEDULER, Node): _whole,
-    (Role.REPLICA_SET, Pod): _to_count,
-    (Role.STATEFUL_SET, Pod): _to_count,
-    (Role.NODE_LIFECYCLE, Node): _whole,
-    (Role.NODE_LIFECYCLE, Pod): _to_place,
-    (Role.ENDPOINTS, Pod): _whole,
-    (Role.ENDPOINTS, Node): _whole,
-    (Role.ENDPOINTS, Endpoints): _whole,
-    (Role.PROXY, Endpoints): _whole,
-    (Role.USER, Thing): _whole,
+    (Role.KUBELET, Pod): _local_pod,
+    (Role.SCHEDULER, Pod): _placement_fields,
+    (Role.SCHEDULER, Node): _all_fields,
+    (Role.REPLICA_SET, Pod): _replica_fields,
+    (Role.STATEFUL_SET, Pod): _replica_fields,
+    (Role.NODE_LIFECYCLE, Node): _all_fields,
+    (Role.NODE_LIFECYCLE, Pod): _placement_fields,
+    (Role.ENDPOINTS, Pod): _all_fields,
+    (Role.ENDPOINTS, Node): _all_fields,
+    (Role.ENDPOINTS, Endpoints): _all_fields,
+    (Role.PROXY, Endpoints): _all_fields,
+    (Role.USER, Thing): _all_fields,
 }

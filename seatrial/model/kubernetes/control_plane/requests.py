@@ -1,7 +1,7 @@
-"""The requests of clients, and the responses of an apiserver.
+"""API requests and responses.
 
-A request has a condition: a revision, a uid, "not bound yet". It is checked in the step that writes, as by
-the apiserver's loop of reading, comparing and setting.
+A request's precondition (a revision, a UID, or that the pod is unbound) is checked atomically with the write.
+This models the API server's compare-and-swap loop.
 """
 
 from enum import Enum
@@ -26,7 +26,7 @@ class Create:
 
 @frozen(cache_hash=True)
 class Update:
-    """Replace an object, if it is still at this revision (0: if there is none)."""
+    """Replace an object if it is still at `revision`. Revision 0 requires that it does not exist."""
 
     value: Value
     revision: int
@@ -37,7 +37,7 @@ class Update:
 
 @frozen(cache_hash=True)
 class Delete:
-    """Delete an object; a pod that runs is only marked, unless by `force`. `uid` 0 means any."""
+    """Delete an object. A bound pod is only marked as terminating, unless `force`. UID 0 matches any."""
 
     key: Key
     uid: int = 0
@@ -45,8 +45,8 @@ class Delete:
     evict: bool = False
 
     def __str__(self) -> str:
-        deed = "evict {} {}" if self.evict else "delete {} {}"
-        return say(f"{deed} by force" if self.force else deed, *self.key)
+        template = "evict {} {}" if self.evict else "delete {} {}"
+        return say(f"{template} by force" if self.force else template, *self.key)
 
 
 @frozen(cache_hash=True)
@@ -63,7 +63,7 @@ class Bind:
 
 @frozen(cache_hash=True)
 class Report:
-    """A kubelet reports that a pod of its node runs, and under which address."""
+    """A kubelet's status update: the pod is running at this address."""
 
     pod: str
     uid: int
@@ -76,7 +76,7 @@ class Report:
 
 @frozen(cache_hash=True)
 class Ended:
-    """A kubelet reports that a pod marked for deletion has ended on its node: it can be removed."""
+    """A kubelet's confirmation that a terminating pod has stopped and can be removed."""
 
     pod: str
     uid: int
@@ -112,12 +112,12 @@ Request = Create | Update | Delete | Bind | Report | Ended | Heartbeat | Taint
 
 @frozen(cache_hash=True)
 class Payload:
-    """What a message of the cluster says."""
+    """Base class of the cluster's message payloads."""
 
 
 @frozen(cache_hash=True)
 class Ask(Payload):
-    """A request; the client waits for an answer if it has a number. `client` is who asked first."""
+    """A request message from the original sender `client`. It gets a response unless `number` is 0."""
 
     request: Request
     client: ProcessId
@@ -128,13 +128,13 @@ class Ask(Payload):
 
 
 class Result(Enum):
-    """How a request ended, as far as its client knows."""
+    """The outcome of a request from the client's point of view."""
 
     ACKNOWLEDGED = "acknowledged"
     REFUSED = "refused"
     UNKNOWN = "unknown"
 
-    # The value's own hash, without the detour that Enum takes through Python code.
+    # Faster than Enum.__hash__, which is implemented in Python.
     __hash__ = object.__hash__
 
     def __str__(self) -> str:
@@ -143,7 +143,7 @@ class Result(Enum):
 
 @frozen(cache_hash=True)
 class Answer(Payload):
-    """The answer to a numbered request: acknowledged or refused."""
+    """The response to a numbered request."""
 
     number: int
     result: Result
@@ -154,9 +154,10 @@ class Answer(Payload):
 
 @frozen(cache_hash=True)
 class Listing(Payload):
-    """The result of a list; `session` is that of the client when it asked.
+    """A list response.
 
-    `is_cached` says that it comes from an apiserver's cache; `revision` is 0 where nobody looks at it.
+    `session` is the client's restart count at the time of the request. `is_cached` marks a response from a
+    watch cache. `revision` is 0 for clients that do not use it.
     """
 
     items: frozenset[Item]
@@ -165,5 +166,5 @@ class Listing(Payload):
     revision: int = 0
 
     def __str__(self) -> str:
-        shown = joined(", ", sorted(str(item.value) for item in self.items if item.value is not None))
-        return say("list (cached) [{}]" if self.is_cached else "list [{}]", shown)
+        values = joined(", ", sorted(str(item.value) for item in self.items if item.value is not None))
+        return say("list (cached) [{}]" if self.is_cached else "list [{}]", values)

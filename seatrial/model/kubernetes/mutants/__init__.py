@@ -1,5 +1,4 @@
-"""Kubernetes with one rule wrong: mistakes that people really made, in the code or at the keyboard.
+"""Mutants of the Kubernetes model: deliberate implementation bugs and operator errors.
 
-One file for each part: `store`, `apiserver`, `node`, `control`. A mutant is a subclass that overrides one
-rule. Its docstring says what is wrong, and what follows.
+Each is a subclass that overrides one rule. It cites a bug report or the documentation that it contradicts.
 """

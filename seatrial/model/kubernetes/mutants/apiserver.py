@@ -1,4 +1,4 @@
-"""The apiserver with one rule wrong: who may do what, and under which condition."""
+"""API server mutants: bugs in authentication, authorization, preconditions and watches."""
 
 from seatrial.core.process import ProcessId
 from seatrial.core.rule import mutant
@@ -13,7 +13,7 @@ from seatrial.model.kubernetes.store.objects import Identity, Pod, Role
     cites="Kubernetes documentation, PKI certificates and requirements: system:masters; Authenticating",
 )
 class OneCertificateForAll(Kubernetes):
-    """All clients share the administrator's certificate: a kubelet deletes the pods of another node."""
+    """All clients share the admin certificate, so a kubelet can delete another node's pods."""
 
     def identity(self, process: ProcessId) -> Identity:
         return Identity(process, Role.USER)
@@ -21,9 +21,9 @@ class OneCertificateForAll(Kubernetes):
 
 @mutant("no-authoriser", cites="Kubernetes documentation, Authorization, AlwaysAllow")
 class NoAuthoriser(Kubernetes):
-    """Every authenticated client may do everything: a kubelet changes the pods of another node."""
+    """Every request is authorized, so a kubelet can modify another node's pods."""
 
-    def may(self, who: Identity, request: Request) -> bool:  # noqa: ARG002  # the mistake
+    def may(self, who: Identity, request: Request) -> bool:  # the mistake
         return True
 
 
@@ -31,7 +31,7 @@ class NoAuthoriser(Kubernetes):
 class BindWithoutPrecondition(Kubernetes):
     """A pod is bound again although it has a node."""
 
-    def may_bind(self, pod: Pod) -> bool:  # noqa: ARG002  # the mistake
+    def may_bind(self, pod: Pod) -> bool:  # the mistake
         return True
 
 
@@ -39,23 +39,23 @@ class BindWithoutPrecondition(Kubernetes):
 class RemoveWithoutKubelet(Kubernetes):
     """A deleted pod is removed at once, without waiting for its kubelet."""
 
-    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:  # noqa: ARG002  # the mistake
+    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:  # the mistake
         return True
 
 
 @mutant("take-name-for-pod", cites="kubernetes/kubernetes#25169, PR#25224, #29522")
 class TakeNameForPod(Kubernetes):
-    """A request about a pod applies to a later pod of the same name: the uid is ignored."""
+    """The UID is ignored, so a request applies to a later pod with the same name."""
 
-    def is_same_pod(self, uid: int, pod: Pod) -> bool:  # noqa: ARG002  # the mistake
+    def is_same_pod(self, uid: int, pod: Pod) -> bool:  # the mistake
         return True
 
 
 @mutant("last-write-wins", cites="Kubernetes API conventions, Concurrency control and consistency")
 class LastWriteWins(Kubernetes):
-    """An update overwrites what others have written meanwhile."""
+    """An update ignores the resource version and overwrites concurrent writes."""
 
-    def revision_matches(self, expected: int, actual: int) -> bool:  # noqa: ARG002  # the mistake
+    def revision_matches(self, expected: int, actual: int) -> bool:  # the mistake
         return True
 
 
@@ -63,7 +63,7 @@ class LastWriteWins(Kubernetes):
 class CreateOver(Kubernetes):
     """Creating an object replaces an existing one of the same name."""
 
-    def name_is_free(self, item: Item | None) -> bool:  # noqa: ARG002  # the mistake
+    def name_is_free(self, item: Item | None) -> bool:  # the mistake
         return True
 
 

@@ -1,4 +1,4 @@
-"""Schedulers, controllers and the load balancer with one rule wrong."""
+"""Mutants of the scheduler, the controllers, leader election and the load balancer."""
 
 from collections.abc import Collection, Iterable, Sequence
 
@@ -12,21 +12,21 @@ from seatrial.model.kubernetes.store.objects import Lease, Node, NodeName, Pod
 class ForgetAssumed(Kubernetes):
     """A scheduler forgets the pods that it has just bound."""
 
-    def room_taken(self, bound: int, assumed: int) -> int:  # noqa: ARG002  # the mistake
+    def room_taken(self, bound: int, assumed: int) -> int:  # the mistake
         return bound
 
 
 @mutant("ignore-room", cites="Kubernetes documentation, Kubernetes scheduler, filtering")
 class IgnoreRoom(Kubernetes):
-    """A scheduler binds pods to nodes without room."""
+    """A scheduler binds pods to nodes that have no free capacity."""
 
-    def fits(self, node: Node, bound: int) -> bool:  # noqa: ARG002  # the mistake
+    def fits(self, node: Node, bound: int) -> bool:  # the mistake
         return not node.tainted
 
 
 @mutant("ignore-taint", cites="Kubernetes documentation, Taints and Tolerations")
 class IgnoreTaint(Kubernetes):
-    """A scheduler looks for room only: it binds pods to nodes that are tainted, too."""
+    """A scheduler checks only capacity, and binds pods to tainted nodes."""
 
     def fits(self, node: Node, bound: int) -> bool:
         return bound < node.capacity
@@ -34,7 +34,7 @@ class IgnoreTaint(Kubernetes):
 
 @mutant("evict-by-force", cites="kubernetes/kubernetes#54368, PR#35235")
 class EvictByForce(Kubernetes):
-    """The pods of a silent node are deleted by force, although they may still run."""
+    """Pods on an unreachable node are force-deleted, although they may still be running."""
 
     def evicts_by_force(self) -> bool:
         return True
@@ -42,9 +42,9 @@ class EvictByForce(Kubernetes):
 
 @mutant("evict-when-all-are-silent", cites="kubernetes/kubernetes#105617")
 class EvictWhenAllAreSilent(Kubernetes):
-    """The controller evicts all pods when it hears no node, although it is cut off itself."""
+    """A controller that is partitioned from every node evicts all pods."""
 
-    def may_evict(self, silent: int, nodes: int) -> bool:  # noqa: ARG002  # the mistake
+    def may_evict(self, silent: int, nodes: int) -> bool:  # the mistake
         return True
 
 
@@ -52,13 +52,13 @@ class EvictWhenAllAreSilent(Kubernetes):
 class ForgetExpected(Kubernetes):
     """A ReplicaSet ignores the pods that it has created and not seen yet, and creates more."""
 
-    def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:  # noqa: ARG002  # the mistake
+    def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:  # the mistake
         return self.replicas - sum(not pod.deleting for pod in pods)
 
 
 @mutant("delete-the-oldest", cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
 class DeleteTheOldest(Kubernetes):
-    """A ReplicaSet with one pod too many deletes the oldest: a running pod instead of a waiting one."""
+    """A ReplicaSet scales down by deleting its oldest, running pod instead of a pending one."""
 
     def surplus_pod(self, pods: Iterable[Pod]) -> Pod | None:
         return min((pod for pod in pods if not pod.deleting), key=lambda pod: pod.uid, default=None)
@@ -66,7 +66,7 @@ class DeleteTheOldest(Kubernetes):
 
 @mutant("suspect-at-first-sight", cites="Kubernetes documentation, Nodes, Heartbeats")
 class SuspectAtFirstSight(Kubernetes):
-    """A new controller treats a node as silent when it sees its lease for the first time."""
+    """A new controller treats a node as unreachable the first time it observes the node's lease."""
 
     def is_silent(self, lease: Lease, seen: Lease | None) -> bool:
         return seen is None or lease.renewals == seen.renewals
@@ -74,7 +74,7 @@ class SuspectAtFirstSight(Kubernetes):
 
 @mutant("untaint-at-first-sight", cites="Kubernetes documentation, Taints and Tolerations; Nodes, Heartbeats")
 class UntaintAtFirstSight(Kubernetes):
-    """A new controller removes the taint of a node that it has not heard yet."""
+    """A new controller removes a node's taint before it has observed a heartbeat."""
 
     def may_untaint(self, lease: Lease | None, seen: Lease | None) -> bool:
         return lease is not None and (seen is None or lease.renewals != seen.renewals)
@@ -82,9 +82,9 @@ class UntaintAtFirstSight(Kubernetes):
 
 @mutant("take-lease-at-once", cites="client-go, tools/leaderelection; kubernetes/kubernetes#23731")
 class TakeLeaseAtOnce(Kubernetes):
-    """A component takes the leaders' lease without waiting for it to expire."""
+    """A component acquires the leader lease without waiting for it to expire."""
 
-    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:  # noqa: ARG002  # the mistake
+    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:  # the mistake
         return True
 
 
@@ -98,7 +98,7 @@ class LeadWithoutLease(Kubernetes):
 
 @mutant("serve-from-the-ending", cites="Kubernetes documentation, Pod lifecycle, Termination of pods")
 class ServeFromTheEnding(Kubernetes):
-    """A service leads to a pod that is marked for deletion."""
+    """A Service routes traffic to a terminating pod."""
 
     def backs_service(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
         return pod.address is not None and pod.node not in tainted
@@ -106,15 +106,15 @@ class ServeFromTheEnding(Kubernetes):
 
 @mutant("check-the-port", cites="kubernetes/kubernetes#99602")
 class CheckThePort(Kubernetes):
-    """An apiserver passes its health check if its port is open, even if it hangs."""
+    """The health check tests only that the port is open, so a hung API server passes."""
 
-    def passes_check(self, *, is_up: bool, answers: bool) -> bool:  # noqa: ARG002  # the mistake
+    def passes_check(self, *, is_up: bool, answers: bool) -> bool:  # the mistake
         return is_up
 
 
 @mutant("stick-to-last", cites="kubernetes/kubernetes#44557, #48638")
 class StickToLast(Kubernetes):
-    """The balancer keeps a client on its apiserver, although that has failed its health check."""
+    """The load balancer keeps using an API server that has failed its health check."""
 
     def backend_for(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
         return last or (pool[0] if pool else None)

@@ -1,4 +1,4 @@
-"""Kubelet and kube-proxy with one rule wrong."""
+"""Mutants of the kubelet and kube-proxy."""
 
 from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.node.runtime import Sandboxes, State, addresses_of
@@ -8,7 +8,7 @@ from seatrial.model.kubernetes.store.objects import Address, NodeName, Pod
 
 @mutant("trust-cache-after-restart", cites="kubernetes/kubernetes#59848")
 class TrustCacheAfterRestart(Kubernetes):
-    """A restarted kubelet uses the first list that it gets, even from an old cache."""
+    """A restarted kubelet accepts its first list response even from a stale cache."""
 
     def trusts_listing(self, revision: int, seen: int, *, is_cached: bool) -> bool:
         return not is_cached or seen <= revision
@@ -16,15 +16,15 @@ class TrustCacheAfterRestart(Kubernetes):
 
 @mutant("one-range-for-all", cites="kubernetes/kubernetes#21458, #127792")
 class OneRangeForAll(Kubernetes):
-    """All nodes share one range of addresses: two pods on two nodes get the same address."""
+    """All nodes share one pod CIDR, so pods on different nodes get the same address."""
 
-    def range_of(self, node: NodeName) -> tuple[Address, ...]:  # noqa: ARG002  # the mistake
+    def range_of(self, node: NodeName) -> tuple[Address, ...]:  # the mistake
         return addresses_of(NodeName("any"), self.addresses)
 
 
 @mutant("reuse-address-early", cites="Container Network Interface specification; Cluster networking")
 class ReuseAddressEarly(Kubernetes):
-    """An address is reused while the sandbox that has it is still ending."""
+    """An address is reused while its sandbox is still terminating."""
 
     def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:
         taken = {sandbox.address for sandbox in sandboxes if not sandbox.is_ending}
@@ -33,7 +33,7 @@ class ReuseAddressEarly(Kubernetes):
 
 @mutant("report-end-early", cites="kubernetes/kubernetes#55587; Pod lifecycle, Termination of pods")
 class ReportEndEarly(Kubernetes):
-    """A kubelet reports a pod's end when it stops it, not when it has ended."""
+    """A kubelet reports a pod as terminated while it is still shutting down."""
 
     def has_ended(self, pod: Pod, sandboxes: Sandboxes) -> bool:
         return all(
@@ -43,17 +43,17 @@ class ReportEndEarly(Kubernetes):
 
 @mutant("no-admission", cites="kubernetes/kubernetes, kubelet admission: OutOfcpu, OutOfpods")
 class NoAdmission(Kubernetes):
-    """A kubelet runs every pod that is bound to its node, even without room."""
+    """A kubelet runs every pod bound to its node, regardless of capacity."""
 
-    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:  # noqa: ARG002  # the mistake
+    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:  # the mistake
         return True
 
 
 @mutant("stop-when-cut-off", cites="Kubernetes documentation, Troubleshooting clusters")
 class StopWhenCutOff(Kubernetes):
-    """A kubelet that reaches no apiserver stops its pods."""
+    """A kubelet stops its pods when no API server is reachable."""
 
-    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:  # noqa: ARG002  # the mistake
+    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:  # the mistake
         return frozenset()
 
 
@@ -69,21 +69,21 @@ class KeepWhatIsMarked(Kubernetes):
 class LeaveWhatFailed(Kubernetes):
     """A kubelet does not restart a failed container without the control plane."""
 
-    def restarts(self, state: State) -> bool:  # noqa: ARG002  # the mistake
+    def restarts(self, state: State) -> bool:  # the mistake
         return False
 
 
 @mutant("proxy-flushes", cites="kubernetes/kubernetes#105617; Virtual IPs and service proxies")
 class ProxyFlushes(Kubernetes):
-    """A proxy that cannot reach an apiserver drops all its rules."""
+    """kube-proxy flushes its rules when no API server is reachable."""
 
-    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:  # noqa: ARG002  # the mistake
+    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:  # the mistake
         return frozenset()
 
 
 @mutant("keep-old-backends", cites="kubernetes/kubernetes#28674, #67875")
 class KeepOldBackends(Kubernetes):
-    """A proxy adds the backends that it is told, and drops none."""
+    """kube-proxy adds new endpoints but never removes old ones."""
 
     def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:
         return told | backends

@@ -1,4 +1,4 @@
-"""The store with one rule wrong: quorums, disks, restores."""
+"""etcd mutants: bugs in quorums, durability, access control and restoring from a snapshot."""
 
 from collections.abc import Sequence
 
@@ -11,17 +11,17 @@ from seatrial.model.kubernetes.store.data import Data
 class WriteOnOneDisk(Kubernetes):
     """A write is acknowledged as soon as the leader has it."""
 
-    def write_quorum(self, members: int) -> int:  # noqa: ARG002  # the mistake
+    def write_quorum(self, members: int) -> int:  # the mistake
         return 1
 
 
 @mutant("anyone-may-lead", cites="§5.4.1 of the Raft paper")
 class AnyoneMayLead(Kubernetes):
-    """A member may lead with any log, if a majority is up."""
+    """A member with an outdated log can be elected, as long as a majority is up."""
 
     def may_lead(
         self,
-        position: tuple[int, int],  # noqa: ARG002  # the mistake
+        position: tuple[int, int],  # the mistake
         voters: Sequence[tuple[int, int]],
         members: int,
     ) -> bool:
@@ -32,7 +32,7 @@ class AnyoneMayLead(Kubernetes):
 class ReadBeforeOwnCommit(Kubernetes):
     """A new leader answers reads before it has committed the writes of its predecessor."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # noqa: ARG002  # the mistake
+    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # the mistake
         return heard >= self.write_quorum(members)
 
 
@@ -46,9 +46,9 @@ class ForgetsInCrash(Kubernetes):
 
 @mutant("restore-under-apiservers", cites="kubernetes/kubernetes#107457, #95958, #118501; etcd-io/etcd#16028")
 class RestoreUnderApiservers(Kubernetes):
-    """The operator restores the store while apiservers run: they miss the events after the restore."""
+    """etcd is restored while API servers are running, so they miss later watch events."""
 
-    def may_restore(self, *, apiserver_runs: bool) -> bool:  # noqa: ARG002  # the mistake
+    def may_restore(self, *, apiserver_runs: bool) -> bool:  # the mistake
         return True
 
 
@@ -56,15 +56,15 @@ class RestoreUnderApiservers(Kubernetes):
 class RestoreKeepsLaterWrites(Kubernetes):
     """A restore keeps the writes made after the snapshot."""
 
-    def restored(self, snapshot: Data, current: Data) -> Data:  # noqa: ARG002  # the mistake
+    def restored(self, snapshot: Data, current: Data) -> Data:  # the mistake
         return current
 
 
 @mutant("store-open-to-all", cites="Kubernetes documentation, Operating etcd clusters, Securing etcd")
 class StoreOpenToAll(Kubernetes):
-    """The store takes requests from every client, without authorization."""
+    """etcd accepts requests from any client, without authorization."""
 
-    def store_trusts(self, *, is_apiserver: bool) -> bool:  # noqa: ARG002  # the mistake
+    def store_trusts(self, *, is_apiserver: bool) -> bool:  # the mistake
         return True
 
 
@@ -72,21 +72,21 @@ class StoreOpenToAll(Kubernetes):
 class ReadWithoutQuorum(Kubernetes):
     """A leader answers reads without a quorum, although another leader may have been elected."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # noqa: ARG002  # the mistake
+    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # the mistake
         return not has_tail
 
 
 @mutant("restore-under-kubelets", cites="Kubernetes documentation, Operating etcd clusters, Restoring")
 class RestoreUnderKubelets(Kubernetes):
-    """The operator restarts only the apiservers: kubelets that watch miss the events after the restore."""
+    """etcd is restored without restarting the kubelets, so they miss later watch events."""
 
-    def may_restore_beside(self, *, watcher_runs: bool) -> bool:  # noqa: ARG002  # the mistake
+    def may_restore_beside(self, *, watcher_runs: bool) -> bool:  # the mistake
         return True
 
 
 @mutant("first-endpoint-only", cites="kubernetes/kubernetes#72102")
 class FirstEndpointOnly(Kubernetes):
-    """An apiserver uses only the first member of its list, even if that is dead."""
+    """An API server uses only its first etcd endpoint, even if that member is down."""
 
     def reaches_store(self, members_up: Sequence[bool]) -> bool:
         return members_up[0]

@@ -1,1 +1,1 @@
-"""A node: its kubelet, its container runtime and its kube-proxy."""
+"""Node components: the kubelet, the container runtime and kube-proxy."""

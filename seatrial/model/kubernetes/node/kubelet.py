@@ -1,6 +1,6 @@
-"""The kubelet: it runs the pods of its node, restarts containers, reports, and renews the node's lease.
+"""The kubelet, which runs a node's pods, reports their status and renews the node's lease.
 
-Its memory is lost in a crash; the container runtime goes on. It acts on its last list only.
+It acts only on its latest list response. A kubelet crash loses its memory but leaves containers running.
 """
 
 from collections.abc import Iterable
@@ -30,7 +30,7 @@ from seatrial.model.kubernetes.store.objects import NodeName, Part, Pod
 
 @frozen(cache_hash=True)
 class Memory:
-    """The memory of a running kubelet: whether a list is in progress, and the newest revision seen."""
+    """A kubelet's volatile state: whether a list request is pending, and the highest revision seen."""
 
     lists: bool = False
     seen: int = 0
@@ -41,9 +41,10 @@ class Memory:
 
 @frozen(cache_hash=True)
 class Kubelet(Part):
-    """A node: its kubelet (`memory` is None while it is crashed) and what its runtime runs.
+    """The state of a kubelet and its container runtime.
 
-    `session` counts the kubelet's lives. `static` are the pods written on its own disk.
+    `memory` is None while the kubelet is crashed, `session` is its restart count, `static` names its static
+    pods, and `containers` is the number of containers per pod.
     """
 
     node: NodeName
@@ -62,7 +63,9 @@ class Kubelet(Part):
         return evolve(self, sandboxes=self.sandboxes - {old} | frozenset(new))
 
 
-def on_begin_list(rules: Kubernetes, kubelet: Kubelet, event: BeginList) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_begin_list(
+    rules: Kubernetes, kubelet: Kubelet, event: BeginList
+) -> Outcome | None:  # the table's signature
     memory = kubelet.memory
     if memory is None or memory.lists or event.session != kubelet.session:
         return None
@@ -78,33 +81,44 @@ def on_receive(rules: Kubernetes, kubelet: Kubelet, event: Receive) -> Outcome |
         return Outcome(kubelet)
     kubelet = evolve(kubelet, memory=evolve(memory, lists=False, seen=max(memory.seen, listing.revision)))
     pods = values_in(listing.items, Pod)
-    kubelet = _start_missing(rules, _end_unwanted(rules, kubelet, pods), pods)
+    kubelet = _start_missing(rules, _terminate_unwanted(rules, kubelet, pods), pods)
     via = event.message.source
-    return Outcome(kubelet, tuple(_ask(kubelet, via, one) for one in _reports(rules, kubelet, pods)))
+    return Outcome(
+        kubelet,
+        tuple(_request_message(kubelet, via, request) for request in _status_updates(rules, kubelet, pods)),
+    )
 
 
-def on_lose_contact(rules: Kubernetes, kubelet: Kubelet, event: LoseContact) -> Outcome | None:  # noqa: ARG001  # the table's signature
-    kept = rules.kept_when_cut_off(kubelet.sandboxes)
-    if kubelet.memory is None or kept == kubelet.sandboxes:
+def on_lose_contact(
+    rules: Kubernetes, kubelet: Kubelet, event: LoseContact
+) -> Outcome | None:  # the table's signature
+    remaining = rules.kept_when_cut_off(kubelet.sandboxes)
+    if kubelet.memory is None or remaining == kubelet.sandboxes:
         return None
-    return Outcome(evolve(kubelet, sandboxes=kept))
+    return Outcome(evolve(kubelet, sandboxes=remaining))
 
 
-def on_start_container(rules: Kubernetes, kubelet: Kubelet, event: StartContainer) -> Outcome | None:  # noqa: ARG001  # the table's signature
-    return _container(kubelet, event.pod, event.number, State.STARTING, State.RUNNING)
+def on_start_container(
+    rules: Kubernetes, kubelet: Kubelet, event: StartContainer
+) -> Outcome | None:  # the table's signature
+    return _transition_container(kubelet, event.pod, event.number, State.STARTING, State.RUNNING)
 
 
-def on_fail_container(rules: Kubernetes, kubelet: Kubelet, event: FailContainer) -> Outcome | None:  # noqa: ARG001  # the table's signature
-    return _container(kubelet, event.pod, event.number, State.RUNNING, State.FAILED)
+def on_fail_container(
+    rules: Kubernetes, kubelet: Kubelet, event: FailContainer
+) -> Outcome | None:  # the table's signature
+    return _transition_container(kubelet, event.pod, event.number, State.RUNNING, State.FAILED)
 
 
 def on_restart_container(rules: Kubernetes, kubelet: Kubelet, event: RestartContainer) -> Outcome | None:
     if kubelet.memory is None or not rules.restarts(State.FAILED):
         return None
-    return _container(kubelet, event.pod, event.number, State.FAILED, State.STARTING)
+    return _transition_container(kubelet, event.pod, event.number, State.FAILED, State.STARTING)
 
 
-def on_end_sandbox(rules: Kubernetes, kubelet: Kubelet, event: EndSandbox) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_end_sandbox(
+    rules: Kubernetes, kubelet: Kubelet, event: EndSandbox
+) -> Outcome | None:  # the table's signature
     for sandbox in in_order(kubelet.sandboxes):
         if sandbox.pod == event.pod and sandbox.is_ending:
             return Outcome(kubelet.with_sandbox(sandbox))
@@ -118,49 +132,53 @@ def on_start_static_pod(rules: Kubernetes, kubelet: Kubelet, event: StartStaticP
     return None if started == kubelet else Outcome(started)
 
 
-def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | None:  # the table's signature
     return None if kubelet.memory is None else Outcome(kubelet)
 
 
-def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:  # the table's signature
     if event.with_host:
         return Outcome(evolve(kubelet, memory=None, sandboxes=frozenset()))
     return None if kubelet.memory is None else Outcome(evolve(kubelet, memory=None))
 
 
-def on_restart(rules: Kubernetes, kubelet: Kubelet, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restart(
+    rules: Kubernetes, kubelet: Kubelet, event: Restart
+) -> Outcome | None:  # the table's signature
     if kubelet.memory is not None:
         return None
     return Outcome(evolve(kubelet, memory=Memory(), session=kubelet.session + 1))
 
 
-def on_stand_by(rules: Kubernetes, kubelet: Kubelet, event: StandBy) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_stand_by(
+    rules: Kubernetes, kubelet: Kubelet, event: StandBy
+) -> Outcome | None:  # the table's signature
     runs = kubelet.memory is not None
     return Outcome(kubelet) if rules.may_restore_beside(watcher_runs=runs) else None
 
 
-def _end_unwanted(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Kubelet:
-    """End each sandbox whose pod is not in the list, or is marked for deletion."""
-    wanted = {(pod.name, pod.uid) for pod in pods if rules.should_run(pod, kubelet.node)}
-    ended = frozenset(
+def _terminate_unwanted(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Kubelet:
+    """Start terminating each sandbox whose pod is no longer listed or is marked for deletion."""
+    desired = {(pod.name, pod.uid) for pod in pods if rules.should_run(pod, kubelet.node)}
+    sandboxes = frozenset(
         sandbox
-        if (sandbox.pod, sandbox.uid) in wanted or sandbox.pod in kubelet.static
+        if (sandbox.pod, sandbox.uid) in desired or sandbox.pod in kubelet.static
         else evolve(sandbox, is_ending=True)
         for sandbox in kubelet.sandboxes
     )
-    return evolve(kubelet, sandboxes=ended)
+    return evolve(kubelet, sandboxes=sandboxes)
 
 
 def _start_missing(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Kubelet:
     for pod in pods:
-        here = any((sandbox.pod, sandbox.uid) == (pod.name, pod.uid) for sandbox in kubelet.sandboxes)
-        if rules.should_run(pod, kubelet.node) and not here:
+        has_sandbox = any((sandbox.pod, sandbox.uid) == (pod.name, pod.uid) for sandbox in kubelet.sandboxes)
+        if rules.should_run(pod, kubelet.node) and not has_sandbox:
             kubelet = _start(rules, kubelet, pod)
     return kubelet
 
 
 def _start(rules: Kubernetes, kubelet: Kubelet, pod: Pod) -> Kubelet:
-    """Create a pod's sandbox, with an address of the node's range, if there is room."""
+    """Create a pod's sandbox if the node has free capacity and a free address."""
     free = rules.free_addresses(kubelet.node, kubelet.sandboxes)
     if not free or not rules.admits(kubelet.sandboxes, kubelet.capacity):
         return kubelet
@@ -168,27 +186,27 @@ def _start(rules: Kubernetes, kubelet: Kubelet, pod: Pod) -> Kubelet:
     return evolve(kubelet, sandboxes=kubelet.sandboxes | {sandbox})
 
 
-def _reports(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Iterable[Request]:
+def _status_updates(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Iterable[Request]:
     for pod in pods:
         if pod.node != kubelet.node:
             continue
         if pod.deleting and rules.has_ended(pod, kubelet.sandboxes):
             yield Ended(pod.name, pod.uid, kubelet.node)
         for sandbox in in_order(kubelet.sandboxes):
-            is_this = (sandbox.pod, sandbox.uid) == (pod.name, pod.uid)
-            if is_this and sandbox.is_running and pod.address != sandbox.address:
+            matches = (sandbox.pod, sandbox.uid) == (pod.name, pod.uid)
+            if matches and sandbox.is_running and pod.address != sandbox.address:
                 yield Report(pod.name, pod.uid, kubelet.node, sandbox.address)
 
 
-def _container(kubelet: Kubelet, pod: str, number: int, old: State, new: State) -> Outcome | None:
+def _transition_container(kubelet: Kubelet, pod: str, number: int, old: State, new: State) -> Outcome | None:
     for sandbox in in_order(kubelet.sandboxes):
-        is_this = sandbox.pod == pod and not sandbox.is_ending and number < len(sandbox.containers)
-        if is_this and sandbox.containers[number] is old:
+        matches = sandbox.pod == pod and not sandbox.is_ending and number < len(sandbox.containers)
+        if matches and sandbox.containers[number] is old:
             return Outcome(kubelet.with_sandbox(sandbox, sandbox.with_container(number, new)))
     return None
 
 
-def _ask(kubelet: Kubelet, via: ProcessId, request: Request) -> Message:
+def _request_message(kubelet: Kubelet, via: ProcessId, request: Request) -> Message:
     return Message(kubelet.id, via, Ask(request, kubelet.id))
 
 

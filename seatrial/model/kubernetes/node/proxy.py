@@ -1,4 +1,4 @@
-"""kube-proxy: where its node sends connections to the service."""
+"""kube-proxy, which keeps a node's forwarding rules in sync with the Service's endpoints."""
 
 from attrs import frozen
 
@@ -12,7 +12,10 @@ from seatrial.model.kubernetes.store.objects import Address, Endpoints, Part
 
 @frozen(cache_hash=True)
 class Proxy(Part):
-    """A proxy and its rules; `updates` counts how often a list has changed them."""
+    """kube-proxy's state.
+
+    `lists` is true while a list request is pending. `updates` counts rule changes, and `session` restarts.
+    """
 
     backends: frozenset[Address] = frozenset()
     lists: bool = False
@@ -21,7 +24,9 @@ class Proxy(Part):
     session: int = 0
 
 
-def on_begin_list(rules: Kubernetes, proxy: Proxy, event: BeginList) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_begin_list(
+    rules: Kubernetes, proxy: Proxy, event: BeginList
+) -> Outcome | None:  # the table's signature
     if proxy.lists or not proxy.is_up or event.session != proxy.session:
         return None
     return Outcome(evolve(proxy, lists=True))
@@ -32,22 +37,26 @@ def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | Non
     assert isinstance(listing, Listing)
     if not proxy.is_up or listing.session != proxy.session:
         return Outcome(proxy)
-    told = values_in(listing.items, Endpoints)
-    backends = rules.backends_told(told[0].addresses, proxy.backends) if told else proxy.backends
+    endpoints = values_in(listing.items, Endpoints)
+    backends = rules.backends_told(endpoints[0].addresses, proxy.backends) if endpoints else proxy.backends
     updates = proxy.updates + (backends != proxy.backends)
     return Outcome(evolve(proxy, lists=False, backends=backends, updates=updates))
 
 
-def on_lose_contact(rules: Kubernetes, proxy: Proxy, event: LoseContact) -> Outcome | None:  # noqa: ARG001  # the table's signature
-    kept = rules.backends_when_cut_off(proxy.backends)
-    return None if kept == proxy.backends or not proxy.is_up else Outcome(evolve(proxy, backends=kept))
+def on_lose_contact(
+    rules: Kubernetes, proxy: Proxy, event: LoseContact
+) -> Outcome | None:  # the table's signature
+    remaining = rules.backends_when_cut_off(proxy.backends)
+    return (
+        None if remaining == proxy.backends or not proxy.is_up else Outcome(evolve(proxy, backends=remaining))
+    )
 
 
-def on_crash(rules: Kubernetes, proxy: Proxy, event: Crash) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_crash(rules: Kubernetes, proxy: Proxy, event: Crash) -> Outcome | None:  # the table's signature
     return Outcome(evolve(proxy, backends=frozenset(), lists=False, is_up=False))
 
 
-def on_restart(rules: Kubernetes, proxy: Proxy, event: Restart) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restart(rules: Kubernetes, proxy: Proxy, event: Restart) -> Outcome | None:  # the table's signature
     return None if proxy.is_up else Outcome(evolve(proxy, is_up=True, session=proxy.session + 1))
 
 

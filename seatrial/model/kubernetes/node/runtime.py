@@ -1,6 +1,6 @@
-"""The container runtime of a node: its sandboxes, and the containers in each.
+"""The container runtime: pod sandboxes and their containers.
 
-A sandbox has the pod's address, which its containers share. It runs on while the kubelet is down.
+A sandbox holds the address that the pod's containers share. It keeps running while the kubelet is down.
 """
 
 from enum import Enum
@@ -19,7 +19,7 @@ class State(Enum):
     RUNNING = "running"
     FAILED = "failed"
 
-    # The value's own hash, without the detour that Enum takes through Python code.
+    # Faster than Enum.__hash__, which is implemented in Python.
     __hash__ = object.__hash__
 
     def __str__(self) -> str:
@@ -28,7 +28,7 @@ class State(Enum):
 
 @frozen(cache_hash=True)
 class Sandbox:
-    """A pod's sandbox on a node; it `is_ending` from the request to end until the end."""
+    """A pod sandbox. `is_ending` is true while it is terminating."""
 
     pod: str
     uid: int
@@ -54,14 +54,14 @@ Sandboxes = frozenset[Sandbox]
 
 
 def in_order(sandboxes: Sandboxes) -> list[Sandbox]:
-    """Return the sandboxes in an order that is the same on every machine."""
+    """Return the sandboxes in a deterministic order."""
     return sorted(sandboxes, key=lambda sandbox: (sandbox.pod, sandbox.uid, sandbox.address))
 
 
 def sandbox_of(sandboxes: Sandboxes, pod: str) -> Sandbox | None:
-    """Return the sandbox of the pod of that name, the one that is not ending if there are two."""
-    found = [sandbox for sandbox in sandboxes if sandbox.pod == pod]
-    return min(found, key=lambda sandbox: (sandbox.is_ending, sandbox.uid), default=None)
+    """Return the named pod's sandbox, preferring one that is not terminating."""
+    matches = [sandbox for sandbox in sandboxes if sandbox.pod == pod]
+    return min(matches, key=lambda sandbox: (sandbox.is_ending, sandbox.uid), default=None)
 
 
 def addresses_of(node: NodeName, count: int) -> tuple[Address, ...]:

@@ -1,1 +1,1 @@
-"""The store, etcd: what is in it, on whose disks, and what becomes of a write."""
+"""etcd, the cluster's backing store: API objects, member state and replication."""

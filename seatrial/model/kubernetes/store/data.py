@@ -1,6 +1,6 @@
-"""The data of etcd: a revision that grows with each write, and the last value of each key.
+"""etcd's key-value data: the latest value of each key, and a revision that every write increments.
 
-A deleted key stays as an item without a value, so that watches show the deletion. Nothing is compacted.
+A deleted key leaves a tombstone, so that watches report the deletion. Compaction is not modelled.
 """
 
 from collections.abc import Iterable
@@ -16,12 +16,12 @@ from seatrial.model.kubernetes.store.objects import Key, Pod, Value, deleted
 V = TypeVar("V")
 
 WRITES_AT_ONCE = 1 << 12
-"""For so many writes the data after them is remembered: most members of a store take in the same."""
+"""The number of writes to memoize. Most members apply the same writes to the same data."""
 
 
 @frozen(cache_hash=True)
 class Item:
-    """A key, its value (None: deleted), and the revision of the write that made it so."""
+    """A key, its value (None for a tombstone) and the revision of its last modification."""
 
     key: Key
     value: Value | None
@@ -33,13 +33,13 @@ class Item:
 
 @frozen(cache_hash=True)
 class Data:
-    """Everything that is stored, at one revision."""
+    """The contents of etcd at one revision."""
 
     revision: int = 0
     items: frozenset[Item] = frozenset()
 
     def find(self, key: Key) -> Item | None:
-        """Return what is stored under a key; None if nothing is, or no longer."""
+        """Return the item for a key, or None if it is absent or deleted."""
         for item in self.items:
             if item.key == key:
                 return None if item.value is None else item
@@ -51,8 +51,8 @@ class Data:
         return item.value if item is not None and isinstance(item.value, Pod) else None
 
     def put(self, key: Key, value: Value | None) -> "Data":
-        """Return the data after a write; a pod's uid is the revision at which it was made."""
-        return _written(self, key, value)
+        """Return the data after a write. A new pod gets its creation revision as its UID."""
+        return _apply_write(self, key, value)
 
     def values(self, kind: type[V]) -> tuple[V, ...]:
         """Return the stored values of a class, in the order of their keys."""
@@ -64,7 +64,7 @@ class Data:
 
 
 @lru_cache(WRITES_AT_ONCE)
-def _written(data: Data, key: Key, value: Value | None) -> Data:
+def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
     revision = data.revision + 1
     if isinstance(value, Pod) and not value.uid:
         value = evolve(value, uid=revision)
@@ -78,7 +78,7 @@ def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
 
 
 def data_of(values: Iterable[Value]) -> Data:
-    """Return the data in which these values have been stored, one after the other."""
+    """Return the data that results from writing `values` in order."""
     data = Data()
     for value in values:
         data = data.put(value.key, value)

@@ -1,10 +1,10 @@
-"""etcd as the store: the disks of its members, its leader, and the life of a write.
+"""An abstract etcd cluster: replication, elections, reads, member faults and snapshots.
 
-One process stands for the whole group. Assumed are Election Safety (one leader commits at a time) and Log
-Matching (all members take the same writes in the same order), and that members which are up and not cut off
-reach each other. Leader Completeness is *not* assumed: that an acknowledged write survives follows from the
-rules on quorums. One write is in progress at a time. A leader that is cut off can accept one write, which
-it cannot commit.
+One process models all members. It assumes Election Safety (one leader commits at a time), Log Matching
+(members apply the same writes in the same order), and that running, unpartitioned members reach each other.
+It does not assume Leader Completeness: durability must follow from the quorum rules.
+
+At most one write is in progress. A partitioned leader can accept one write but cannot commit it.
 """
 
 from seatrial.core.process import Message, Outcome, evolve
@@ -30,22 +30,22 @@ from seatrial.model.kubernetes.store.state import ETCD, Events, Store, Tail, Wai
 
 
 def on_transact(rules: Kubernetes, store: Store, event: Transact) -> Outcome | None:
-    ask = event.message.payload
+    payload = event.message.payload
     leader = store.leading
-    assert isinstance(ask, Ask)
+    assert isinstance(payload, Ask)
     if leader is None or leader.tail is not None or not _reaches_leader(rules, store, event.member):
         return None
     if not rules.store_trusts(is_apiserver=event.message.destination != ETCD):
         return Outcome(store)
-    waiting = Waiting(ask.client, event.message.destination, ask.number) if ask.number else None
-    effect = effect_of(rules, ask.request, leader.data)
+    waiting = Waiting(payload.client, event.message.destination, payload.number) if payload.number else None
+    effect = effect_of(rules, payload.request, leader.data)
     if isinstance(effect, Change):
-        taken = evolve(leader, tail=Tail(effect.key, effect.value, waiting))
-        return _advance(rules, store.with_member(taken))
-    # To say that nothing is to be done is to read.
+        appended = evolve(leader, tail=Tail(effect.key, effect.value, waiting))
+        return _try_commit(rules, store.with_member(appended))
+    # A rejection or a no-op reveals the current data, so it counts as a linearizable read.
     if not rules.may_read(has_tail=False, heard=store.heard_by_leader, members=len(store.members)):
         return None
-    return Outcome(store, _answer(waiting, effect))
+    return Outcome(store, _respond(waiting, effect))
 
 
 def on_replicate(rules: Kubernetes, store: Store, event: Replicate) -> Outcome | None:
@@ -54,27 +54,27 @@ def on_replicate(rules: Kubernetes, store: Store, event: Replicate) -> Outcome |
         return None
     if not {leader, member} <= set(store.connected):
         return None
-    if member.data == leader.all_it_has:  # it knows already that this is committed
-        brought = evolve(member, term=leader.term, tail=None)
+    if member.data == leader.all_it_has:  # the member has already committed this write
+        updated = evolve(member, term=leader.term, tail=None)
     else:
-        brought = evolve(leader, id=member.id)
-    return None if brought == member else _advance(rules, store.with_member(brought))
+        updated = evolve(leader, id=member.id)
+    return None if updated == member else _try_commit(rules, store.with_member(updated))
 
 
 def on_elect(rules: Kubernetes, store: Store, event: Elect) -> Outcome | None:
     member = store.member(event.member)
-    old = store.leading
-    if (old is not None and not old.is_cut) or member is None or member not in store.connected:
+    old_leader = store.leading
+    if (old_leader is not None and not old_leader.is_cut) or member is None or member not in store.connected:
         return None
     voters = [voter.position for voter in store.connected]
     if not rules.may_lead(member.position, voters, len(store.members)):
         return None
-    # What it inherits it commits with its own first entry; whoever waited for it waits in vain.
+    # The new leader commits an inherited write with its first entry, but the client gets no response.
     term = store.term + 1
     tail = None if member.tail is None else evolve(member.tail, waiting=None)
-    unaware = store.unaware if old is None else store.unaware | {old.id}
-    store = evolve(store, leader=member.id, term=term, unaware=unaware)
-    return _advance(rules, store.with_member(evolve(member, term=term, tail=tail)))
+    stale_leaders = store.unaware if old_leader is None else store.unaware | {old_leader.id}
+    store = evolve(store, leader=member.id, term=term, unaware=stale_leaders)
+    return _try_commit(rules, store.with_member(evolve(member, term=term, tail=tail)))
 
 
 def on_crash_member(rules: Kubernetes, store: Store, event: CrashMember) -> Outcome | None:
@@ -93,19 +93,23 @@ def on_restart_member(rules: Kubernetes, store: Store, event: RestartMember) -> 
     if member is None or member.is_up:
         return None
     store = store.with_member(evolve(member, is_up=True))
-    # A member that is alone has nobody to ask.
-    alone = on_elect(rules, store, Elect(member.id)) if len(store.members) == 1 else None
-    return alone or Outcome(store)
+    # A single member elects itself immediately.
+    elected = on_elect(rules, store, Elect(member.id)) if len(store.members) == 1 else None
+    return elected or Outcome(store)
 
 
-def on_cut_member(rules: Kubernetes, store: Store, event: CutMember) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_cut_member(
+    rules: Kubernetes, store: Store, event: CutMember
+) -> Outcome | None:  # the table's signature
     member = store.member(event.member)
     if member is None or not member.is_up or member.is_cut:
         return None
     return Outcome(store.with_member(evolve(member, is_cut=True)))
 
 
-def on_heal_member(rules: Kubernetes, store: Store, event: HealMember) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_heal_member(
+    rules: Kubernetes, store: Store, event: HealMember
+) -> Outcome | None:  # the table's signature
     member = store.member(event.member)
     if member is None or not member.is_cut:
         return None
@@ -127,14 +131,14 @@ def on_feed(rules: Kubernetes, store: Store, event: Feed) -> Outcome | None:
     return None if read is None else Outcome(store, (Message(ETCD, event.apiserver, Events(read)),))
 
 
-def on_save(rules: Kubernetes, store: Store, event: Save) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_save(rules: Kubernetes, store: Store, event: Save) -> Outcome | None:  # the table's signature
     member = store.member(event.member)
     if member is None or not member.is_up or store.snapshot is not None:
         return None
     return Outcome(evolve(store, snapshot=member.data))
 
 
-def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | None:  # noqa: ARG001  # the table's signature
+def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | None:  # the table's signature
     if store.snapshot is None:
         return None
     members = tuple(
@@ -144,57 +148,57 @@ def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | Non
     return Outcome(evolve(store, members=members, term=0, snapshot=None))
 
 
-def _is_reachable(rules: Kubernetes, store: Store, through: str | None) -> bool:
-    member = None if through is None else store.member(through)
+def _is_reachable(rules: Kubernetes, store: Store, endpoint: str | None) -> bool:
+    member = None if endpoint is None else store.member(endpoint)
     if member is None:
         return rules.reaches_store([member.is_up for member in store.members])
     return member.is_up
 
 
-def _reaches_leader(rules: Kubernetes, store: Store, through: str | None) -> bool:
+def _reaches_leader(rules: Kubernetes, store: Store, endpoint: str | None) -> bool:
     """Return whether a request to a member (None: to any) reaches the leader."""
-    leader, member = store.leading, None if through is None else store.member(through)
-    if leader is None or not _is_reachable(rules, store, through):
+    leader, member = store.leading, None if endpoint is None else store.member(endpoint)
+    if leader is None or not _is_reachable(rules, store, endpoint):
         return False
     return member is None or member.id == leader.id or not (member.is_cut or leader.is_cut)
 
 
-def _read(rules: Kubernetes, store: Store, through: str | None, *, is_quorum: bool) -> Data | None:
+def _read(rules: Kubernetes, store: Store, endpoint: str | None, *, is_quorum: bool) -> Data | None:
     """Return the result of a read through a member; None if it cannot be read."""
-    if not _is_reachable(rules, store, through):
+    if not _is_reachable(rules, store, endpoint):
         return None
     if not is_quorum:
-        member = store.leading if through is None else store.member(through)
+        member = store.leading if endpoint is None else store.member(endpoint)
         return None if member is None else member.data
-    if through in store.unaware:
-        leader, heard = store.member(through), 1
+    if endpoint in store.unaware:
+        leader, reachable = store.member(endpoint), 1
     else:
-        leader, heard = (
-            (store.leading if _reaches_leader(rules, store, through) else None),
+        leader, reachable = (
+            (store.leading if _reaches_leader(rules, store, endpoint) else None),
             store.heard_by_leader,
         )
     if leader is None:
         return None
-    if not rules.may_read(has_tail=leader.tail is not None, heard=heard, members=len(store.members)):
+    if not rules.may_read(has_tail=leader.tail is not None, heard=reachable, members=len(store.members)):
         return None
     return leader.data
 
 
-def _advance(rules: Kubernetes, store: Store) -> Outcome:
-    """Let the leader commit its write if a quorum has it on disk, and answer the client that waits."""
+def _try_commit(rules: Kubernetes, store: Store) -> Outcome:
+    """Commit the leader's pending write if a quorum has it on disk, and respond to the client."""
     leader = store.leading
     if leader is None or leader.tail is None:
         return Outcome(store)
-    holding = sum(
+    replicas = sum(
         (member.term, member.all_it_has) == (leader.term, leader.all_it_has) for member in store.members
     )
-    if holding < rules.write_quorum(len(store.members)):
+    if replicas < rules.write_quorum(len(store.members)):
         return Outcome(store)
     committed = evolve(leader, data=leader.all_it_has, tail=None)
-    return Outcome(store.with_member(committed), _answer(leader.tail.waiting, Result.ACKNOWLEDGED))
+    return Outcome(store.with_member(committed), _respond(leader.tail.waiting, Result.ACKNOWLEDGED))
 
 
-def _answer(waiting: Waiting | None, result: Result) -> tuple[Message, ...]:
+def _respond(waiting: Waiting | None, result: Result) -> tuple[Message, ...]:
     if waiting is None:
         return ()
     return (Message(waiting.via, waiting.client, Answer(waiting.number, result)),)

@@ -1,4 +1,4 @@
-"""The objects in the store: pods, nodes, leases, endpoints and things, each with a kind and a name."""
+"""The API objects stored in etcd, and the identities of API clients."""
 
 from enum import Enum
 
@@ -15,26 +15,26 @@ class NodeName(str):
 
 
 class Address(str):
-    """The address of a pod: ``w1/1`` is the first of the range of the node w1."""
+    """A pod's IP address. ``w1/1`` is the first address in the range of node w1."""
 
     __slots__ = ()
 
 
 Key = tuple[str, str]
-"""The kind of an object and its name: no two objects share both."""
+"""An object's kind and name, which identify it uniquely."""
 
 
 def deleted(key: Key) -> Text:
-    """Say that the object of a key is deleted."""
+    """Describe the deletion of a key."""
     return say("{} {} deleted", *key)
 
 
 @frozen(cache_hash=True)
 class Pod:
-    """A pod in the store; its `uid` distinguishes it from a later pod of the same name.
+    """A Pod object. `uid` distinguishes it from a later pod with the same name.
 
-    `address` is reported by its kubelet: None until it runs. A pod that is `deleting` is removed only after
-    its kubelet has ended it; `evicted` if the node lifecycle asked for that.
+    `address` is None until the kubelet reports the pod as running. `deleting` marks a terminating pod, which
+    is removed once its kubelet has stopped it. `evicted` marks a deletion by the node lifecycle controller.
     """
 
     name: str
@@ -49,15 +49,15 @@ class Pod:
         return ("pod", self.name)
 
     def __str__(self) -> str:
-        where = " on {}" if self.node else ""
-        where += " at {}" if self.address else ""
-        said = say(f"pod {{}}{where}", self.name, self.node, self.address)
-        return say("{} (deleting)", said) if self.deleting else said
+        location = " on {}" if self.node else ""
+        location += " at {}" if self.address else ""
+        text = say(f"pod {{}}{location}", self.name, self.node, self.address)
+        return say("{} (deleting)", text) if self.deleting else text
 
 
 @frozen(cache_hash=True)
 class Node:
-    """A node: how many pods it has room for, and whether it is tainted as unreachable."""
+    """A Node object, with its capacity in pods and whether it is tainted as unreachable."""
 
     name: NodeName
     capacity: int = 1
@@ -73,7 +73,7 @@ class Node:
 
 @frozen(cache_hash=True)
 class Lease:
-    """A node's heartbeat, or a `Leadership`: who holds it, and how often it was renewed."""
+    """A Lease object, used for node heartbeats and leader election."""
 
     name: str
     holder: ProcessId
@@ -90,7 +90,7 @@ class Lease:
 
 @frozen(cache_hash=True)
 class Leadership(Lease):
-    """The lease of the leader among the components of a role; `transitions`: how often it changed hands."""
+    """A leader-election Lease. `transitions` counts the changes of holder."""
 
     transitions: int = 0
 
@@ -112,7 +112,7 @@ class Endpoints:
 
 @frozen(cache_hash=True)
 class Thing:
-    """Anything else that is stored: a ConfigMap, say. Only that it is there matters."""
+    """A generic object, such as a ConfigMap. Only its existence is modelled."""
 
     name: str
 
@@ -128,7 +128,7 @@ Value = Pod | Node | Lease | Endpoints | Thing
 
 
 class Role(Enum):
-    """The role of a client, as the apiserver authenticates it."""
+    """The role of an authenticated API client."""
 
     USER = "user"
     KUBELET = "kubelet"
@@ -140,7 +140,7 @@ class Role(Enum):
     ENDPOINTS = "endpoints controller"
     ANONYMOUS = "anonymous"
 
-    # The value's own hash, without the detour that Enum takes through Python code.
+    # Faster than Enum.__hash__, which is implemented in Python.
     __hash__ = object.__hash__
 
     def __str__(self) -> str:
@@ -161,6 +161,6 @@ class Identity:
 
 @frozen(cache_hash=True)
 class Part:
-    """A process of the cluster: its local state begins with its id."""
+    """Base class for the local state of a cluster process."""
 
     id: ProcessId

@@ -1,7 +1,7 @@
-"""A cluster whose store is a real Raft group: `seatrial.model.raft`, with an apiserver and a user.
+"""An API server backed by the full Raft model instead of the abstract etcd model.
 
-It tests what `seatrial.model.kubernetes.store.etcd` assumes. The apiserver sends an object to the leader,
-and acknowledges it once the leader has committed it.
+This checks the assumptions of `seatrial.model.kubernetes.store.etcd`. The API server proposes an object to
+the leader and acknowledges it once the leader has committed it.
 """
 
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ APISERVER = ProcessId("apiserver")
 
 @frozen(cache_hash=True)
 class RaftApiserver:
-    """The apiserver: the objects that it is storing, and those that it has acknowledged."""
+    """The API server's pending (`under_way`) and acknowledged writes."""
 
     under_way: frozenset[Value] = frozenset()
     acknowledged: frozenset[Value] = frozenset()
@@ -30,27 +30,27 @@ class RaftApiserver:
 
 @frozen(cache_hash=True)
 class Take:
-    """A user asks the apiserver to store an object, and the apiserver asks the store."""
+    """The API server accepts a user's write and proposes it to a Raft server."""
 
     value: Value
 
 
 @frozen(cache_hash=True)
 class Acknowledge:
-    """The apiserver hears that an object is committed, and tells the user."""
+    """The API server acknowledges a committed write to the user."""
 
     value: Value
 
 
 @frozen(cache_hash=True)
 class HasCommitted:
-    """A member tells the apiserver that it leads, and has committed an object."""
+    """Guard: the Raft server is a leader and has committed the value."""
 
     value: Value
 
 
 def cluster_on_raft(bounds: RaftBounds, protocol: type[Raft] = Raft) -> System:
-    """Return a Raft group with an apiserver before it, through which all requests come."""
+    """Return a Raft group whose only client is an API server."""
     group = raft_group(bounds, protocol)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
@@ -82,14 +82,14 @@ def _apiserver(apiserver: RaftApiserver, event: Event) -> Outcome | None:
         case Take(value):
             return Outcome(evolve(apiserver, under_way=apiserver.under_way | {value}))
         case Acknowledge(value) if value in apiserver.under_way:
-            under_way = apiserver.under_way - {value}
-            return Outcome(RaftApiserver(under_way, apiserver.acknowledged | {value}))
+            pending = apiserver.under_way - {value}
+            return Outcome(RaftApiserver(pending, apiserver.acknowledged | {value}))
         case _:
             return None
 
 
 def _kinds(group: System, bounds: RaftBounds) -> Iterator[ActionKind]:
-    """Yield the group's kinds of action, with requests that come through the apiserver."""
+    """Yield the group's action kinds, with client requests routed through the API server."""
     servers = [process for process in group.processes if process != ENVIRONMENT]
     for kind in group.kinds:
         if kind.name != "request":
@@ -98,17 +98,17 @@ def _kinds(group: System, bounds: RaftBounds) -> Iterator[ActionKind]:
         numbers = range(1, bounds.requests + 1)
         yield ActionKind(
             "acknowledge",
-            "the apiserver tells a user that an object is stored",
+            "the API server acknowledges a write",
             tuple(_acknowledge(ServerId(server), number) for number in numbers for server in servers),
         )
         yield ActionKind(
             "request",
-            "a user asks the apiserver to store an object",
-            tuple(_take(ServerId(server), number) for number in numbers for server in servers),
+            "a user sends a write to the API server",
+            tuple(_propose(ServerId(server), number) for number in numbers for server in servers),
         )
 
 
-def _take(server: ServerId, number: int) -> Action:
+def _propose(server: ServerId, number: int) -> Action:
     value = Value(f"v{number}")
     parts = ((ENVIRONMENT, Ask(number)), (APISERVER, Take(value)), (server, ClientRequest(value)))
     return Action("request", parts, sentence=say("the apiserver asks {} to store {}", server, value))

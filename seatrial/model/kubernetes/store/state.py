@@ -1,4 +1,4 @@
-"""The state of the store: its members' disks, the leader, who is down or cut off, and a snapshot."""
+"""The state of the abstract etcd cluster and its members."""
 
 from attrs import Factory, frozen
 
@@ -13,7 +13,7 @@ ETCD = ProcessId("etcd")
 
 @frozen(cache_hash=True)
 class Waiting:
-    """Who waits for the end of a write, through which apiserver, and the request's number."""
+    """The client awaiting a write's response, with its API server and request number."""
 
     client: ProcessId
     via: ProcessId
@@ -34,10 +34,10 @@ class Tail:
 
 @frozen(cache_hash=True)
 class Member:
-    """A member's disk: the committed data, and perhaps a write beyond it.
+    """An etcd member, with its committed `data` and at most one uncommitted write (`tail`).
 
-    `term` is that of the last leader from which it accepted a write, or which it was itself. While it
-    `is_cut` it reaches no other member.
+    `term` is the latest term in which it led or replicated from a leader. `is_cut` is true while it is
+    partitioned from its peers.
     """
 
     id: str
@@ -49,25 +49,25 @@ class Member:
 
     @property
     def position(self) -> tuple[int, int]:
-        """How far its log is, as §5.4.1 of the Raft paper compares logs."""
+        """The term and length of its log, for the comparison in §5.4.1 of the Raft paper."""
         return self.term, self.data.revision + (self.tail is not None)
 
     @property
     def all_it_has(self) -> Data:
-        """Its data if everything on its disk were committed."""
+        """Its data with the uncommitted write applied."""
         return self.data if self.tail is None else self.data.put(self.tail.key, self.tail.value)
 
     def __str__(self) -> str:
-        who = self.id if self.is_up else say("{} (dead)", self.id)
-        said = say("{} of term {} at {}", who, self.term, self.data)
-        return say("{}; beyond that {}", said, self.tail) if self.tail else said
+        label = self.id if self.is_up else say("{} (dead)", self.id)
+        text = say("{} of term {} at {}", label, self.term, self.data)
+        return say("{}; beyond that {}", text, self.tail) if self.tail else text
 
 
 @frozen(cache_hash=True)
 class Store(Part):
-    """The group of members; the `leader` leads as long as it lives, or until the others elect another.
+    """The etcd cluster. `leader` stays in place until it crashes or another member is elected.
 
-    A leader that is cut off is `unaware` of its successor, and still acts as the leader.
+    `unaware` holds stale leaders: partitioned members that were replaced but still act as the leader.
     """
 
     members: tuple[Member, ...]
@@ -84,12 +84,12 @@ class Store(Part):
 
     @property
     def leading(self) -> Member | None:
-        """The member that leads."""
+        """The current leader, if any."""
         return self.member(self.leader)
 
     @property
     def connected(self) -> tuple[Member, ...]:
-        """The members that live and reach each other."""
+        """The members that are running and not partitioned."""
         return tuple(member for member in self.members if member.is_up and not member.is_cut)
 
     @property
@@ -106,7 +106,7 @@ class Store(Part):
 
 @frozen(cache_hash=True)
 class Events(Payload):
-    """The events that a watch brings to an apiserver."""
+    """Watch events sent from etcd to an API server."""
 
     data: Data
 
@@ -115,7 +115,7 @@ class Events(Payload):
 
 
 def store_of(members: tuple[str, ...], data: Data, dead: frozenset[str] = frozenset()) -> Store:
-    """Return a group that has stored the data; some of its members may be dead. The first alive leads."""
-    made = tuple(Member(name, name not in dead, data=data) for name in members)
-    leader = next((member.id for member in made if member.is_up), None)
-    return Store(ETCD, made, leader)
+    """Return a cluster whose members all hold `data`, led by the first member not in `dead`."""
+    states = tuple(Member(name, name not in dead, data=data) for name in members)
+    leader = next((member.id for member in states if member.is_up), None)
+    return Store(ETCD, states, leader)

@@ -1,7 +1,11 @@
-"""Why Raft is safe, for every number of servers, every term and every length of log: a proof by induction."""
+"""An inductive proof of Raft's safety for any number of servers, terms and log entries.
+
+`relations` defines the abstract state, `steps` the transitions, `invariant` the inductive invariant and
+`safety` its consequences. `refinement` connects them to the executable model. The names of relations,
+variables and conjuncts are passed to Z3 and affect its running time.
+"""
 
 from seatrial.core.lemma import Induction
-from seatrial.properties.raft.proof.hints import HINTS
 from seatrial.properties.raft.proof.invariant import INVARIANT
 from seatrial.properties.raft.proof.model import MODEL
 from seatrial.properties.raft.proof.relations import CONSTANTS, RELATIONS, SORTS, first, quorums_meet
@@ -10,11 +14,10 @@ from seatrial.properties.raft.proof.steps import STEPS
 
 RAFT_IS_SAFE = Induction(
     name="raft",
-    sentence="Raft is safe, for every number of servers, every term and every length of log.",
-    allows="Messages may be lost, late, reordered or repeated; servers may crash and start again.",
-    lacks="changes of the membership (see raft-single-change), snapshots, and that anything is ever "
-    "committed (liveness).",
-    tie="tests compare its reactions in small groups with these steps (docs/proof.md)",
+    sentence="Raft is safe for any number of servers, terms and log entries.",
+    allows="Messages may be lost, delayed, reordered or duplicated; servers may crash and restart.",
+    lacks="membership changes (see raft-single-change), snapshots and liveness.",
+    tie="tests check that it refines these steps in small clusters (docs/proof.md)",
     sorts=SORTS,
     ordered=("term", "index"),
     constants=CONSTANTS,
@@ -26,6 +29,5 @@ RAFT_IS_SAFE = Induction(
     invariant=INVARIANT,
     conclusions=CONCLUSIONS,
     preserved=PRESERVED,
-    hints=HINTS,
     reading=MODEL,
 )

@@ -1,7 +1,7 @@
-"""The invariant of Raft: what holds in every state, and from which the safety of Figure 3 follows.
+"""The inductive invariant that implies the safety properties in Figure 3 of the Raft paper.
 
-Each part is a function of the state, and its docstring is what it says. They are in the order of the
-argument: votes, logs, commits.
+Each function is one conjunct over the abstract state `s`, and its docstring appears in reports. See
+`relations` for the vocabulary; in particular, ``s.book(t, ...)`` is the log of the leader of term t.
 """
 
 from typing import Any
@@ -10,7 +10,7 @@ from seatrial.core.lemma import Formula, implies, part, same
 
 
 def has_log(s: Any, t: Any) -> Formula:
-    """Return whether t has a leader, or is the first term: its log begins as all do."""
+    """Return the formula that term t has a leader's log, which holds for term 0 and after an election."""
     return s.book(t, s.start, s.zero, s.nothing)
 
 
@@ -19,7 +19,7 @@ def has_log(s: Any, t: Any) -> Formula:
 
 @part(cites="§5.1")
 def terms_are_left_for_good(s: Any) -> Formula:
-    """A server that has reached a term has left all before it; all servers have reached the first."""
+    """A server that has reached a term has left all earlier terms. Every server has reached term 0."""
     return s.forall(
         lambda n, t, u: (
             s.reached(n, s.zero)
@@ -31,7 +31,7 @@ def terms_are_left_for_good(s: Any) -> Formula:
 
 @part(cites="§5.2")
 def votes_are_of_terms_reached(s: Any) -> Formula:
-    """A server has reached each term in which it voted or asked for votes."""
+    """A server has reached every term in which it cast or requested a vote."""
     return s.forall(
         lambda m, n, t, i, u: (
             implies(s.voted(m, t, n), s.reached(m, t) & s.reached(n, t))
@@ -58,7 +58,7 @@ def leaders_have_a_quorum(s: Any) -> Formula:
 
 @part(cites="§5.4.1")
 def candidates_told_one_thing(s: Any) -> Formula:
-    """A candidate told all voters of a term the same about its log."""
+    """All vote requests of a candidate in one term carry the same last log index and term."""
     return s.forall(
         lambda n, t, i, j, u, w: implies(s.asked(n, t, i, u) & s.asked(n, t, j, w), (i == j) & (u == w))
     )
@@ -69,7 +69,7 @@ def candidates_told_one_thing(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def logs_begin_alike(s: Any) -> Formula:
-    """All logs begin with the same entry, at index 0; so did those of all leaders."""
+    """Every log, including each past leader's, starts with the sentinel entry at index 0."""
     return s.forall(
         lambda n, t, q: s.log(n, s.start, s.zero, s.nothing) & implies(s.led(n, t, q), has_log(s, t))
     )
@@ -77,7 +77,7 @@ def logs_begin_alike(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def logs_have_no_gaps(s: Any) -> Formula:
-    """A log that reaches an index reaches all before it, and has no entry after its end."""
+    """A log's indices are contiguous, and it has no entry beyond its end."""
     return s.forall(
         lambda n, i, j, u, x: (
             implies(s.log(n, i, u, x), s.has(n, i)) & implies(s.has(n, i) & (j <= i), s.has(n, j))
@@ -98,7 +98,7 @@ def one_entry_at_an_index(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def logs_are_their_leaders(s: Any) -> Formula:
-    """A log that has an entry of term u is, up to there, the same as that of the leader of u."""
+    """A log with an entry of term u matches the log of u's leader up to that entry."""
     return s.forall(
         lambda n, i, j, u, w, x, y: implies(
             s.log(n, i, u, x),
@@ -109,7 +109,7 @@ def logs_are_their_leaders(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def leaders_logs_are_their_leaders(s: Any) -> Formula:
-    """So is the log of every leader, and none of its entries is of a later term than its own."""
+    """A leader's log matches, up to each entry, that of the entry's creator, and has no later terms."""
     return s.forall(
         lambda t, i, j, u, w, x, y: implies(
             s.book(t, i, u, x),
@@ -126,7 +126,7 @@ def no_entry_of_the_future(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def leaders_keep_their_log(s: Any) -> Formula:
-    """While a leader is in its term, its log is the one on record for this term."""
+    """During its term, a leader's log equals the log recorded for that term."""
     return s.forall(
         lambda n, t, q, i, u, x: implies(
             s.led(n, t, q) & ~s.left(n, t), same(s.log(n, i, u, x), s.book(t, i, u, x))
@@ -136,7 +136,7 @@ def leaders_keep_their_log(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def entries_come_from_leaders(s: Any) -> Formula:
-    """Only a term in which somebody was elected has a log on record; and the first term."""
+    """A log is recorded only for term 0 and for terms with an elected leader."""
     return s.forall(
         lambda t, i, u, x: implies(s.book(t, i, u, x), (t == s.zero) | s.exists(lambda n, q: s.led(n, t, q)))
     )
@@ -147,7 +147,7 @@ def entries_come_from_leaders(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def acknowledged_logs_match(s: Any) -> Formula:
-    """Up to the last entry that a server acknowledged in its term, it has the log of the leader."""
+    """A server's log matches the leader's up to the last index it acknowledged in its current term."""
     return s.forall(
         lambda m, n, t, i, j, u, x, q: implies(
             s.acked(m, t, i),
@@ -162,7 +162,7 @@ def acknowledged_logs_match(s: Any) -> Formula:
 
 @part(cites="§5.4.1")
 def acknowledged_is_kept(s: Any) -> Formula:
-    """Whoever acknowledged an entry in the entry's own term keeps it until a leader is elected without it."""
+    """A server that acknowledged an entry in the entry's term keeps it until a leader lacks it."""
     return s.forall(
         lambda m, t, i, x: implies(
             s.acked(m, t, i) & s.book(t, i, t, x) & ~s.lost(t, i, t, x), s.log(m, i, t, x)
@@ -172,7 +172,7 @@ def acknowledged_is_kept(s: Any) -> Formula:
 
 @part(cites="§5.4.1")
 def voters_compare_logs(s: Any) -> Formula:
-    """Until a leader lacks an entry, those who acknowledged it vote only for logs that end no earlier."""
+    """Until a leader lacks an entry, servers that acknowledged it vote only for logs at least as recent."""
     return s.forall(
         lambda m, n, w, t, i, j, u, x: implies(
             s.voted(m, w, n)
@@ -188,7 +188,7 @@ def voters_compare_logs(s: Any) -> Formula:
 
 @part(cites="§5.4.3")
 def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
-    """An entry that no later leader lacked when it was elected is in the logs of all of them."""
+    """An entry that every later leader had when elected stays in all of their logs."""
     return s.forall(
         lambda w, t, i, j, u, v, x, y: implies(
             s.book(w, j, v, y) & (t < w) & ~s.lost(t, i, u, x), s.book(w, i, u, x)
@@ -198,7 +198,7 @@ def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
 
 @part(cites="§5.4.3")
 def the_lost_was_not_committed(s: Any) -> Formula:
-    """If a later leader lacked an entry, in each quorum somebody left its term without acknowledging it."""
+    """If a later leader lacks an entry, a member of each quorum left its term without acknowledging it."""
     return s.forall(
         lambda t, i, x, q: implies(
             s.lost(t, i, t, x),
@@ -209,7 +209,7 @@ def the_lost_was_not_committed(s: Any) -> Formula:
 
 @part(cites="§5.4.2")
 def committed_by_counting(s: Any) -> Formula:
-    """An entry that a leader committed by counting is of its own term, and a quorum acknowledged it."""
+    """An entry committed by counting replicas is from the leader's term and acknowledged by a quorum."""
     return s.forall(
         lambda t, i: implies(
             s.counted(t, i),
@@ -221,7 +221,7 @@ def committed_by_counting(s: Any) -> Formula:
 
 @part(cites="§5.4.3")
 def the_applied_is_never_replaced(s: Any) -> Formula:
-    """As far as a server has applied its log, it is the same as that of the leader that committed it."""
+    """The applied prefix of a server's log matches the log of the leader that committed it."""
     return s.forall(
         lambda n, t, c, i, j, u, x: implies(
             s.applied(n, t, c, i),

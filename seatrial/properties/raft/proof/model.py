@@ -1,8 +1,8 @@
-"""The model of Raft, read as steps of the proof: what servers and messages say, and what a server does.
+"""The refinement mapping from the executable Raft model to the abstract system of the proof.
 
-A server says what is so in every state in which it is as it is; a message says what was so when it was sent,
-and stays so. If each reaction consists of steps of the proof, and what a server then says and sends is true,
-every run of the model is one that the proof speaks of.
+Each server state and in-flight message constrains the abstract state. A message's constraints hold from the
+time it is sent. If every event handler corresponds to a sequence of abstract steps that establishes the
+constraints of its new state and messages, then the proof covers every run of the model.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -33,7 +33,7 @@ NOTHING = "nothing"
 
 
 def things(system: System) -> Things:
-    """Return the servers of a group, and the terms, indices and values that they meet."""
+    """Return the servers, terms, indices and values that can occur within the system's bounds."""
     limits = {bound.name: bound.limit or 0 for bound in system.bounds}
     return {
         "server": [local.id for local in system.initial_locals if isinstance(local, Server)],
@@ -43,42 +43,42 @@ def things(system: System) -> Things:
     }
 
 
-def group(s: Any, there: Things) -> Claims:
-    """Return which quorums there are, and how the proof calls the first term, index and value."""
-    servers = there["server"]
+def group(s: Any, domains: Things) -> Claims:
+    """Return axioms that define the quorums and tie the proof's constants to model values."""
+    servers = domains["server"]
     majorities = combinations(servers, majority(len(servers)))
     return {
         "the first term is 0": s.zero == s.of("t", 0),
         "the first index is 0": s.start == s.of("i", 0),
         "the first entry has no value": s.nothing == s.of("x", NOTHING),
-        **{f"{'+'.join(some)} is a quorum": _is_quorum(s, some) for some in majorities},
+        **{f"{'+'.join(subset)} is a quorum": _is_quorum(s, subset) for subset in majorities},
     }
 
 
 def _is_quorum(s: Any, servers: Sequence[str]) -> Any:
-    """Return that these servers are a quorum, and nobody else is in it."""
+    """Return the formula that the quorum named after `servers` contains no other server."""
     quorum = s.of("q", "+".join(servers))
     return s.forall(
-        lambda n: implies(s.member(n, quorum), reduce(or_, (n == s.of("n", one) for one in servers)))
+        lambda n: implies(s.member(n, quorum), reduce(or_, (n == s.of("n", server) for server in servers)))
     )
 
 
 def entry(log: Log, index: int) -> tuple[int, object]:
-    """Return the term and the value of the entry at an index; before the first, there is one of term 0."""
+    """Return the term and value at a log index. Index 0 holds the sentinel entry."""
     return (log[index - 1].term, log[index - 1].value) if index else (0, NOTHING)
 
 
-def claims(s: Any, what: Any) -> Claims:
-    """Return what a server or a message in flight says."""
-    if isinstance(what, Server):
-        return _claims_of_server(s, what)
-    return _claims_of_message(s, what) if isinstance(what, Message) else {}
+def claims(s: Any, subject: Any) -> Claims:
+    """Return the constraints that a server or an in-flight message puts on the abstract state."""
+    if isinstance(subject, Server):
+        return _server_constraints(s, subject)
+    return _message_constraints(s, subject) if isinstance(subject, Message) else {}
 
 
-def _claims_of_server(s: Any, server: Server) -> Claims:
+def _server_constraints(s: Any, server: Server) -> Claims:
     durable, volatile = server.durable, server.volatile
     n, t, end = s.of("n", server.id), s.of("t", durable.current_term), s.of("i", last_index(durable.log))
-    said = {
+    formulas = {
         "its current term": is_in(s, n, t),
         "its vote": s.forall(lambda o: ~s.voted(n, t, o))
         if durable.voted_for is None
@@ -86,17 +86,17 @@ def _claims_of_server(s: Any, server: Server) -> Claims:
         "the length of its log": s.has(n, end) & s.forall(lambda i: implies(s.has(n, i), i <= end)),
     }
     for index in range(1, last_index(durable.log) + 1):
-        said[say("its entry at {}", index)] = s.log(n, s.of("i", index), *_entry(s, durable.log, index))
+        formulas[say("its entry at {}", index)] = s.log(n, s.of("i", index), *_entry(s, durable.log, index))
     if volatile is not None:
-        said |= _claims_in_office(s, server)
+        formulas |= _role_constraints(s, server)
         if volatile.commit_index:
-            said["its commit index"] = _has_applied(s, n, s.of("i", volatile.commit_index))
+            formulas["its commit index"] = _has_applied(s, n, s.of("i", volatile.commit_index))
     for term in server.history.elected:
-        said[say("its election in term {}", term)] = _has_led(s, n, s.of("t", term))
-    for one in server.history.committed:
-        i, u, x = s.of("i", one.index), s.of("t", one.entry.term), s.of("x", one.entry.value)
-        said[say("that it committed {}", one.entry)] = _has_applied(s, n, i) & s.log(n, i, u, x)
-    return said
+        formulas[say("its election in term {}", term)] = _has_led(s, n, s.of("t", term))
+    for commit in server.history.committed:
+        i, u, x = s.of("i", commit.index), s.of("t", commit.entry.term), s.of("x", commit.entry.value)
+        formulas[say("that it committed {}", commit.entry)] = _has_applied(s, n, i) & s.log(n, i, u, x)
+    return formulas
 
 
 def _entry(s: Any, log: Log, index: int) -> tuple[Any, Any]:
@@ -104,14 +104,14 @@ def _entry(s: Any, log: Log, index: int) -> tuple[Any, Any]:
     return s.of("t", term), s.of("x", value)
 
 
-def _claims_in_office(s: Any, server: Server) -> Claims:
-    """Return what a candidate says of its votes, and a leader of its followers."""
+def _role_constraints(s: Any, server: Server) -> Claims:
+    """Return the constraints from a candidate's votes or a leader's match indices."""
     durable, volatile = server.durable, server.running()
     n, t = s.of("n", server.id), s.of("t", durable.current_term)
     if volatile.role is Role.CANDIDATE:
         end = last_index(durable.log)
         return {
-            "what it told of its log": s.asked(n, t, s.of("i", end), _entry(s, durable.log, end)[0]),
+            "its vote request": s.asked(n, t, s.of("i", end), _entry(s, durable.log, end)[0]),
             "that it has not led": ~_has_led(s, n, t),
             **{
                 say("the vote of {}", voter): s.voted(s.of("n", voter), t, n)
@@ -121,13 +121,13 @@ def _claims_in_office(s: Any, server: Server) -> Claims:
     if volatile.role is Role.LEADER:
         return {
             "that it leads": _has_led(s, n, t),
-            "that it has its own log": s.acked(n, t, s.of("i", last_index(durable.log))),
+            "its own match index": s.acked(n, t, s.of("i", last_index(durable.log))),
             **{
-                say("that {} has its log up to {}", one.peer, one.match_index): s.acked(
-                    s.of("n", one.peer), t, s.of("i", one.match_index)
+                say("that {} has its log up to {}", progress.peer, progress.match_index): s.acked(
+                    s.of("n", progress.peer), t, s.of("i", progress.match_index)
                 )
-                for one in volatile.progress
-                if one.match_index
+                for progress in volatile.progress
+                if progress.match_index
             },
         }
     return {}
@@ -141,43 +141,47 @@ def _has_applied(s: Any, n: Any, i: Any) -> Any:
     return s.exists(lambda u, c: s.applied(n, u, c, i))
 
 
-def _claims_of_message(s: Any, message: Message) -> Claims:
-    said, n = message.payload, s.of("n", message.source)
-    to = s.of("n", message.destination)
-    match said:
+def _message_constraints(s: Any, message: Message) -> Claims:
+    payload, n = message.payload, s.of("n", message.source)
+    destination = s.of("n", message.destination)
+    match payload:
         case RequestVote(term, index, last_term):
             return {
-                "what it tells of a log": s.asked(n, s.of("t", term), s.of("i", index), s.of("t", last_term))
+                "the candidate's last log index and term": s.asked(
+                    n, s.of("t", term), s.of("i", index), s.of("t", last_term)
+                )
             }
         case RequestVoteResponse(term, True):
-            return {"the vote": s.voted(n, s.of("t", term), to)}
+            return {"the vote": s.voted(n, s.of("t", term), destination)}
         case AppendEntriesResponse(term, True, index) if index:
-            return {"up to where logs match": s.acked(n, s.of("t", term), s.of("i", index))}
+            return {"the match index": s.acked(n, s.of("t", term), s.of("i", index))}
         case AppendEntries(term):
-            return _claims_of_append(s, s.of("t", term), said)
+            return _append_constraints(s, s.of("t", term), payload)
     return {}
 
 
-def _claims_of_append(s: Any, t: Any, said: AppendEntries) -> Claims:
-    first, committed = said.prev_log_index, s.of("i", said.leader_commit)
-    claims = {
-        "the entry before": s.exists(lambda y: s.book(t, s.of("i", first), s.of("t", said.prev_log_term), y))
-    }
-    if said.leader_commit:
-        claims["the commit index"] = s.exists(lambda u, c: s.counted(u, c) & (u <= t) & (committed <= c))
-    for index, one in enumerate(said.entries, start=first + 1):
-        claims[say("the entry at {}", index)] = s.book(
-            t, s.of("i", index), s.of("t", one.term), s.of("x", one.value)
+def _append_constraints(s: Any, t: Any, payload: AppendEntries) -> Claims:
+    first, committed = payload.prev_log_index, s.of("i", payload.leader_commit)
+    formulas = {
+        "the previous entry": s.exists(
+            lambda y: s.book(t, s.of("i", first), s.of("t", payload.prev_log_term), y)
         )
-    return claims
+    }
+    if payload.leader_commit:
+        formulas["the commit index"] = s.exists(lambda u, c: s.counted(u, c) & (u <= t) & (committed <= c))
+    for index, sent in enumerate(payload.entries, start=first + 1):
+        formulas[say("the entry at {}", index)] = s.book(
+            t, s.of("i", index), s.of("t", sent.term), s.of("x", sent.value)
+        )
+    return formulas
 
 
 def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[Taken]:
-    """Yield the steps of the proof that a reaction of a server consists of."""
+    """Yield the abstract steps that correspond to a server's handling of one event."""
     after: Server = outcome.local
     log, end = before.durable.log, last_index(before.durable.log)
     n, t = before.id, after.durable.current_term
-    said = event.message.payload if isinstance(event, Receive) else None
+    payload = event.message.payload if isinstance(event, Receive) else None
     u, x = entry(log, end)
     if t > before.durable.current_term:
         if after.durable.voted_for == n:
@@ -185,37 +189,37 @@ def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[Taken]:
             yield "vote", {"m": n, "n": n, "t": t, "i": end, "u": u, "j": end, "w": u, "x": x}
         else:
             yield "adopt", {"n": n, "t": t}
-    if isinstance(said, RequestVote) and any(_grants(message.payload) for message in outcome.sends):
-        told = {"n": event.message.source, "i": said.last_log_index, "u": said.last_log_term}
-        yield "vote", {"m": n, "t": t, **told, "j": end, "w": u, "x": x}
-    if isinstance(said, AppendEntries):
+    if isinstance(payload, RequestVote) and any(_grants(message.payload) for message in outcome.sends):
+        candidate = {"n": event.message.source, "i": payload.last_log_index, "u": payload.last_log_term}
+        yield "vote", {"m": n, "t": t, **candidate, "j": end, "w": u, "x": x}
+    if isinstance(payload, AppendEntries):
         for message in outcome.sends:
             match message.payload:
                 case AppendEntriesResponse(_, True, index):
-                    yield from _taken_over(n, log, after.durable.log, said)
-                    yield "confirm", {"m": n, "t": said.term, "i": index}
+                    yield from _append_steps(n, log, after.durable.log, payload)
+                    yield "confirm", {"m": n, "t": payload.term, "i": index}
     if after.leads() and not before.leads():
         yield "lead", {"n": n, "t": t, "i": end, "u": u, "x": x}
     if after.leads():
         for index in range(end + 1, last_index(after.durable.log) + 1):
             yield "request", {"n": n, "t": t, "i": index, "x": entry(after.durable.log, index)[1]}
-    yield from _committed(before, after)
+    yield from _commit_steps(before, after)
 
 
 def _grants(payload: Any) -> bool:
     return isinstance(payload, RequestVoteResponse) and payload.vote_granted
 
 
-def _taken_over(m: str, old: Log, new: Log, said: AppendEntries) -> Iterator[Taken]:
-    """Yield the step of a follower whose log becomes as its leader sent it, if it was not."""
-    end = said.prev_log_index + len(said.entries)
+def _append_steps(m: str, old: Log, new: Log, payload: AppendEntries) -> Iterator[Taken]:
+    """Yield an `append` step if AppendEntries changed the follower's log."""
+    end = payload.prev_log_index + len(payload.entries)
     if new != old:
-        differ = (at for at in range(1, end + 1) if old[at - 1 : at] != new[at - 1 : at])
-        k = next(differ, max(end, 1))
-        yield "append", {"m": m, "t": said.term, "j": k - 1, "k": k, "i": end}
+        conflicts = (index for index in range(1, end + 1) if old[index - 1 : index] != new[index - 1 : index])
+        k = next(conflicts, max(end, 1))
+        yield "append", {"m": m, "t": payload.term, "j": k - 1, "k": k, "i": end}
 
 
-def _committed(before: Server, after: Server) -> Iterator[Taken]:
+def _commit_steps(before: Server, after: Server) -> Iterator[Taken]:
     """Yield the steps of a server whose commit index grows."""
     if before.volatile is None or after.volatile is None:
         return

@@ -1,4 +1,4 @@
-"""A small state of the proof, as lines that a reader of Raft understands."""
+"""Format a finite model of the Raft proof as servers, logs and votes."""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
@@ -10,9 +10,10 @@ from seatrial.core.text import listed
 
 
 def looks_real(s: Any) -> Formula:
-    """Return that logs have no gaps, whoever left a term is in a later one, and a quorum has several members.
+    """Return extra constraints that make a counterexample look like a real Raft state.
 
-    The proof can do without it, and with it Z3 might not find an end. A state without it is hard to picture.
+    Logs have no gaps, every server has a current term, and quorums have at least two members. The proof does
+    not need these constraints, and Z3 might not terminate with them.
     """
     return (
         s.forall(lambda n, i: implies(s.has(n, i), s.exists(lambda u, x: s.log(n, i, u, x))))
@@ -28,36 +29,37 @@ def looks_real(s: Any) -> Formula:
 
 
 def told(facts: Facts) -> Sequence[str]:
-    """Return a line for each server, with its log as a row of boxes, and one for each log that is gone."""
+    """Return a line for each server, and for each past leader's log that no server still has."""
     servers = sorted({server for server, _ in facts["reached"]})
-    shown = {_log(facts["log"], server) for server in servers}
-    width = max(map(len, shown))
+    server_logs = {_log(facts["log"], server) for server in servers}
+    width = max(map(len, server_logs))
     terms = sorted({term for term, *_ in facts["book"]} - {0})
     return [
         *(
-            f"{server} {_log(facts['log'], server):{width}}  {', '.join(_about(facts, server))}"
+            f"{server} {_log(facts['log'], server):{width}}  {', '.join(_server_details(facts, server))}"
             for server in servers
         ),
         *(
             f"the log of the leader of term {term} was {log}"
             for term in terms
-            if (log := _log(facts["book"], term)) not in shown
+            if (log := _log(facts["book"], term)) not in server_logs
         ),
     ]
 
 
-def _about(facts: Facts, n: str) -> Iterator[str]:
+def _server_details(facts: Facts, n: str) -> Iterator[str]:
     yield f"term {max(term for server, term in facts['reached'] if server == n)}"
     elected = sorted({term for server, term, _ in facts["led"] if server == n})
     if elected:
         yield f"elected in {_terms(elected)}"
     votes = sorted((candidate, term) for server, term, candidate in facts["voted"] if server == n)
-    for candidate, some in groupby(votes, key=itemgetter(0)):
-        yield f"voted for {'itself' if candidate == n else candidate} in {_terms([term for _, term in some])}"
+    for candidate, group in groupby(votes, key=itemgetter(0)):
+        name = "itself" if candidate == n else candidate
+        yield f"voted for {name} in {_terms([term for _, term in group])}"
     for term, last in sorted({(term, last) for server, term, last, _ in facts["asked"] if server == n}):
         yield f"asked for votes in term {term} when its log ended at {last}"
     for term in sorted({term for server, term, index in facts["acked"] if server == n and index}):
-        last = max(index for server, of, index in facts["acked"] if (server, of) == (n, term))
+        last = max(index for server, ack_term, index in facts["acked"] if (server, ack_term) == (n, term))
         yield f"acknowledged entry {last} in term {term}"
     applied = max((index for server, *_, index in facts["applied"] if server == n), default=0)
     if applied:
@@ -68,7 +70,7 @@ def _terms(terms: Sequence[int]) -> str:
     return f"term{'s' if len(terms) > 1 else ''} {listed(terms)}"
 
 
-def _log(entries: frozenset[tuple[Any, ...]], whose: object) -> str:
-    """Return a log by the terms of its entries, without the one that is in all logs: ``[1][1][2]``."""
-    found = sorted((index, term) for owner, index, term, _ in entries if owner == whose and index)
-    return "".join(f"[{term}]" for _, term in found) or "[]"
+def _log(entries: frozenset[tuple[Any, ...]], log_owner: object) -> str:
+    """Format a log as the terms of its entries, such as ``[1][1][2]``, omitting the sentinel."""
+    positions = sorted((index, term) for owner, index, term, _ in entries if owner == log_owner and index)
+    return "".join(f"[{term}]" for _, term in positions) or "[]"

@@ -1,12 +1,10 @@
-"""Raft as relations: what a state consists of, what is the same in all states, and the first state.
+"""The abstract Raft state in first-order logic: sorts, relations, axioms and the initial state.
 
-Nothing is counted, so nothing is bounded: there may be any number of servers, quorums, terms, indices and
-values. Each log begins with an entry of term 0 at index 0, the same for all: what the paper calls the entry
-before the first needs no special case.
+The sorts are uninterpreted, so the numbers of servers, quorums, terms, indices and values are unbounded.
+Every log starts with a sentinel entry of term 0 at index 0, which avoids a special case for empty logs.
 
-Crashes, lost messages and late ones need no step. What the proof says of a server is on its disk, or was true
-when it was said, and stays true; and a message is what its sender has said by now: it may arrive at any time,
-twice, or never.
+Crashes and network faults need no steps. Each relation represents either durable state or a past event. A
+sent message is a fact that stays true, so its receiver may act on it at any time, repeatedly or never.
 """
 
 from typing import Any
@@ -20,7 +18,7 @@ SORTS = {
     **dict.fromkeys("ijkc", "index"),
     **dict.fromkeys("xyz", "value"),
 }
-"""The sorts, by the letters that names of their things begin with."""
+"""The sort of a variable, by the first letter of its name."""
 
 RELATIONS = {
     "reached": "nt",  # n has been in the term t, or in a later one
@@ -30,46 +28,46 @@ RELATIONS = {
     "led": "ntq",  # n was elected in t with the votes of q
     "log": "niux",  # n has at index i the entry of term u with the value x
     "has": "ni",  # the log of n reaches index i
-    "book": "tiux",  # the same of the leader of t, as its log last was in t
+    "book": "tiux",  # like "log", for the leader of t at the latest point in its term
     "acked": "mti",  # m acknowledged to the leader of t that their logs match up to i
     "lost": "tiux",  # a leader of a term after t was elected without this entry
-    "counted": "ti",  # the leader of t found its entry at i on a quorum
-    "applied": "ntci",  # n applied its log up to i, as the leader of t had counted the entry at c
+    "counted": "ti",  # the leader of t committed index i by counting replicas
+    "applied": "ntci",  # n applied its log up to i because the leader of t committed index c
 }
-"""What a state consists of. What nobody can see at once, as who was elected, an observer writes down."""
+"""The mutable relations and their argument sorts. Some, such as "book", are history variables."""
 
 CONSTANTS = {"zero": "t", "start": "i", "nothing": "x"}
-"""The first term, the first index, and the value of the entry that is there in all logs."""
+"""The term, index and value of the sentinel entry."""
 
 
 @part(cites="§5.2; the lemma majorities-intersect")
 def quorums_meet(s: Any) -> Formula:
-    """Any two quorums have a member in common."""
+    """Any two quorums intersect."""
     return s.forall(lambda q, r: s.exists(lambda n: s.member(n, q) & s.member(n, r)))
 
 
 def first(s: Any) -> Updates:
-    """All servers are in term 0, and their logs have the entry before the first, and no other."""
+    """Return the initial state: every server is in term 0 with only the sentinel entry in its log."""
 
     def entry(t: Any, i: Any, u: Any, x: Any) -> Formula:
         return (t == s.zero) & (i == s.start) & (u == s.zero) & (x == s.nothing)
 
     return {
-        "reached": lambda n, t: t == s.zero,  # noqa: ARG005  # of every server
-        "log": lambda n, i, u, x: entry(s.zero, i, u, x),  # noqa: ARG005  # as above
-        "has": lambda n, i: i == s.start,  # noqa: ARG005  # as above
+        "reached": lambda n, t: t == s.zero,  # of every server
+        "log": lambda n, i, u, x: entry(s.zero, i, u, x),  # as above
+        "has": lambda n, i: i == s.start,  # as above
         "book": entry,
-        "acked": lambda m, t, i: (t == s.zero) & (i == s.start),  # noqa: ARG005  # as above
+        "acked": lambda m, t, i: (t == s.zero) & (i == s.start),  # as above
         "counted": lambda t, i: (t == s.zero) & (i == s.start),
-        "applied": lambda n, t, c, i: (t == s.zero) & (c == s.start) & (i == s.start),  # noqa: ARG005  # as above
+        "applied": lambda n, t, c, i: (t == s.zero) & (c == s.start) & (i == s.start),  # as above
     }
 
 
 def is_in(s: Any, n: Any, t: Any) -> Formula:
-    """Return whether t is the current term of n."""
+    """Return the formula that t is the current term of n."""
     return s.reached(n, t) & ~s.left(n, t)
 
 
 def last(s: Any, n: Any, i: Any, u: Any, x: Any) -> Formula:
-    """Return whether the log of n ends at i, with this entry."""
+    """Return the formula that the last entry of n has index i, term u and value x."""
     return s.log(n, i, u, x) & s.forall(lambda j: ~s.has(n, j) | (j <= i))

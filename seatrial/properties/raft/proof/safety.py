@@ -1,4 +1,7 @@
-"""What follows from the invariant of Raft: the safety properties of Figure 3."""
+"""The safety properties in Figure 3 of the Raft paper, which follow from the inductive invariant.
+
+See `relations` for the vocabulary; ``s.book(t, ...)`` is the log of the leader of term t.
+"""
 
 from typing import Any
 
@@ -13,7 +16,7 @@ def election_safety(s: Any) -> Formula:
 
 @part(cites="§5.3")
 def log_matching(s: Any) -> Formula:
-    """Logs that have an entry of the same index and term are the same up to it."""
+    """Logs that have an entry with the same index and term are identical up to that entry."""
     return s.forall(
         lambda n, o, i, j, u, w, x, y, z: implies(
             s.log(n, i, u, x) & s.log(o, i, u, y) & (j <= i),
@@ -24,7 +27,7 @@ def log_matching(s: Any) -> Formula:
 
 @part(cites="§5.4")
 def leader_completeness(s: Any) -> Formula:
-    """What was committed in a term is in the logs of the leaders of all later terms."""
+    """An entry committed in a term is in the logs of the leaders of all later terms."""
     return s.forall(
         lambda n, t, w, c, i, u, x, q: implies(
             s.counted(t, c) & (i <= c) & (t < w) & s.led(n, w, q),

@@ -1,6 +1,6 @@
-"""The steps of Raft, each with its conditions in words and as formulas, and with what it changes.
+"""The abstract steps of Raft. Each returns labelled preconditions, updates and optional helper lemmas.
 
-The letters of the parameters are those of `seatrial.properties.raft.proof.relations`: n and m are servers.
+See `relations` for the vocabulary. n and m are servers, t to w terms, i to k indices, and x to z values.
 """
 
 from typing import Any
@@ -9,7 +9,7 @@ from seatrial.core.lemma import Change, Formula, Updates, implies, same, step
 from seatrial.properties.raft.proof.relations import is_in, last
 
 
-def _moved(s: Any, n: Any, t: Any) -> Updates:
+def _advance_term(s: Any, n: Any, t: Any) -> Updates:
     return {
         "reached": lambda m, u: s.reached(m, u) | ((m == n) & (u <= t)),
         "left": lambda m, u: s.left(m, u) | ((m == n) & (u < t)),
@@ -20,22 +20,22 @@ def _leads(s: Any, n: Any, t: Any) -> Formula:
     return is_in(s, n, t) & s.exists(lambda q: s.led(n, t, q))
 
 
-@step("{n} moves on to term {t}")
+@step("{n} advances to term {t}")
 def adopt(s: Any, n: Any, t: Any) -> Change:
-    """A server hears of a later term, and moves on to it."""
-    return Change({"{n} has not reached term {t}": ~s.reached(n, t)}, _moved(s, n, t))
+    """A server advances to a later term."""
+    return Change({"{n} has not reached term {t}": ~s.reached(n, t)}, _advance_term(s, n, t))
 
 
 @step("{n} stands for election in term {t}")
 def stand(s: Any, n: Any, t: Any, i: Any, u: Any, x: Any) -> Change:
-    """A server moves on to a later term as a candidate, and tells all others how its log ends."""
+    """A server becomes a candidate in a later term and requests votes with its last log index and term."""
     return Change(
         {
             "{n} has not reached term {t}": ~s.reached(n, t),
             "the log of {n} ends at {i}": last(s, n, i, u, x),
         },
         {
-            **_moved(s, n, t),
+            **_advance_term(s, n, t),
             "asked": lambda m, w, j, v: s.asked(m, w, j, v) | ((m == n) & (w == t) & (j == i) & (v == u)),
         },
     )
@@ -47,7 +47,7 @@ def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any)
     return Change(
         {
             "{m} is in term {t}": is_in(s, m, t),
-            "{n} asked for votes, and told how its log ends": s.asked(n, t, i, u),
+            "{n} requested votes with its last log index and term": s.asked(n, t, i, u),
             "{m} voted for nobody else in term {t}": s.forall(lambda o: implies(s.voted(m, t, o), o == n)),
             "the log of {m} ends at {j}": last(s, m, j, w, x),
             "the log of {n} is at least as up to date as that of {m}": (w < u) | ((w == u) & (j <= i)),
@@ -58,12 +58,12 @@ def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any)
 
 @step("{n} is elected in term {t}")
 def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
-    """A candidate has the votes of a quorum, and leads."""
+    """A candidate becomes leader with the votes of a quorum."""
     return Change(
         {
             "{n} is in term {t}": is_in(s, n, t),
-            "{n} was not elected in it before": s.forall(lambda r: ~s.led(n, t, r)),
-            "the log of {n} ends as it told": s.asked(n, t, i, u) & last(s, n, i, u, x),
+            "{n} has not already won this term": s.forall(lambda r: ~s.led(n, t, r)),
+            "the log of {n} matches its vote request": s.asked(n, t, i, u) & last(s, n, i, u, x),
             "a quorum voted for {n}": s.forall(lambda m: implies(s.member(m, q), s.voted(m, t, n))),
         },
         {
@@ -72,7 +72,7 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
             "book": lambda w, j, v, y: s.book(w, j, v, y) | ((w == t) & s.log(n, j, v, y)),
             "lost": lambda w, j, v, y: s.lost(w, j, v, y) | ((w < t) & ~s.log(n, j, v, y)),
         },
-        {"nobody has led the term": s.forall(lambda j, v, y: ~s.book(t, j, v, y))},
+        {"the term has had no leader": s.forall(lambda j, v, y: ~s.book(t, j, v, y))},
     )
 
 
@@ -93,31 +93,31 @@ def request(s: Any, n: Any, t: Any, i: Any, x: Any) -> Change:
     )
 
 
-@step("{m} takes over the leader's log after {j}, up to {i}")
+@step("{m} copies the leader's log after {j}, up to {i}")
 def append(
     s: Any, m: Any, t: Any, j: Any, u: Any, x: Any, w: Any, y: Any, k: Any, i: Any, v: Any, z: Any
 ) -> Change:
-    """A follower deletes what conflicts with the leader's log after j, and takes that over up to i."""
+    """A follower truncates conflicting entries after j and copies the leader's log up to i."""
 
-    def taken(i1: Any, u1: Any, x1: Any) -> Any:
+    def new_log(i1: Any, u1: Any, x1: Any) -> Any:
         return ((i1 <= j) & s.log(m, i1, u1, x1)) | ((j < i1) & (i1 <= i) & s.book(t, i1, u1, x1))
 
     return Change(
         {
             "{m} is in term {t}": is_in(s, m, t),
             "{m} and the leader have an entry at {j}": s.log(m, j, u, x) & s.book(t, j, w, y),
-            "these are of the same term": u == w,
+            "both entries have the same term": u == w,
             "the leader has an entry at {i}": s.book(t, i, v, z),
             "the leader sent an entry at {k}": (j < k) & (k <= i),
             "at {k}, {m} has no entry or one of another term": ~s.has(m, k)
             | s.exists(lambda u1, x1: s.log(m, k, u1, x1) & s.forall(lambda y1: ~s.book(t, k, u1, y1))),
         },
         {
-            "log": lambda n, i1, u1, x1: ((n != m) & s.log(n, i1, u1, x1)) | ((n == m) & taken(i1, u1, x1)),
+            "log": lambda n, i1, u1, x1: ((n != m) & s.log(n, i1, u1, x1)) | ((n == m) & new_log(i1, u1, x1)),
             "has": lambda n, i1: ((n != m) & s.has(n, i1)) | ((n == m) & (i1 <= i)),
         },
         {
-            "the follower has the leader's log up to there": s.forall(
+            "the retained prefix matches the leader's log": s.forall(
                 lambda i1, u1, x1: implies(i1 <= j, same(s.log(m, i1, u1, x1), s.book(t, i1, u1, x1)))
             ),
             "the follower has applied nothing that it deletes": s.forall(
@@ -129,12 +129,12 @@ def append(
 
 @step("{m} acknowledges the leader's log up to {i}")
 def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> Change:
-    """A follower that has the leader's entry at i acknowledges all up to it."""
+    """A follower that has the leader's entry at i acknowledges the log up to i."""
     return Change(
         {
             "{m} is in term {t}": is_in(s, m, t),
             "{m} and the leader have an entry at {i}": s.log(m, i, u, x) & s.book(t, i, w, y),
-            "these are of the same term": u == w,
+            "both entries have the same term": u == w,
         },
         {"acked": lambda n, v, j: s.acked(n, v, j) | ((n == m) & (v == t) & (j <= i))},
     )
@@ -142,7 +142,7 @@ def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> C
 
 @step("{n} commits the entry at {i} in term {t}")
 def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
-    """A leader finds an entry on a quorum, and commits all up to it."""
+    """A leader commits up to an entry that a quorum has acknowledged."""
     return Change(
         {
             "{n} leads term {t}": _leads(s, n, t),
@@ -158,7 +158,7 @@ def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
 
 @step("{n} applies its log up to {i}")
 def apply(s: Any, n: Any, t: Any, i: Any, u: Any, c: Any) -> Change:
-    """A server applies what it has of its leader's log, up to what this or an earlier leader committed."""
+    """A server applies entries that match its leader's log and that this or an earlier leader committed."""
     return Change(
         {
             "{n} is in term {t}": is_in(s, n, t),

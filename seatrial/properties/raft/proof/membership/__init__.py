@@ -1,9 +1,8 @@
-"""Why Raft stays safe when its members change one at a time: a proof by induction, for any number of them."""
+"""An inductive proof of Raft's safety under single-server membership changes, for any cluster size."""
 
 from attrs import evolve
 
 from seatrial.properties.raft.proof import RAFT_IS_SAFE
-from seatrial.properties.raft.proof.membership.hints import HINTS
 from seatrial.properties.raft.proof.membership.invariant import INVARIANT
 from seatrial.properties.raft.proof.membership.model import MODEL
 from seatrial.properties.raft.proof.membership.relations import (
@@ -20,8 +19,8 @@ from seatrial.properties.raft.proof.membership.steps import STEPS
 SINGLE_CHANGE_IS_SAFE = evolve(
     RAFT_IS_SAFE,
     name="raft-single-change",
-    sentence="Raft stays safe when members are added and removed one at a time, however many there are.",
-    lacks="joint consensus, snapshots, and that anything is ever committed (liveness).",
+    sentence="Raft stays safe when members are added and removed one at a time, at any cluster size.",
+    lacks="joint consensus, snapshots and liveness.",
     sorts=SORTS,
     constants=CONSTANTS,
     fixed=FIXED,
@@ -30,7 +29,6 @@ SINGLE_CHANGE_IS_SAFE = evolve(
     first=first,
     steps=STEPS,
     invariant=INVARIANT,
-    hints=HINTS,
     reading=MODEL,
     scenario="raft-single-change-of-four",
 )

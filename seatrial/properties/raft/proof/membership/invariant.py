@@ -1,23 +1,18 @@
-"""The invariant of Raft with membership changes: that of Raft, and what holds of configurations.
+"""The inductive invariant of Raft with single-server membership changes.
 
-That a quorum decides is no longer enough: quorums of two configurations need not meet, if several changes lie
-between them. So the argument is about which configurations can still decide. A configuration rests on a
-commit in its own term: whoever lacks that entry is not elected any more. Whoever has it uses this
-configuration, the one that it replaced, or a later one. So of two that decide, one replaced the other, if
-they are not the same.
+Quorums of configurations that are several changes apart need not intersect, so the invariant limits which
+configurations can still elect or commit. Before creating a configuration, a leader commits an entry of its
+own term, called the configuration's *base entry*. A server without that entry can no longer be elected. A
+server with it uses that configuration, its predecessor or a later one. Two competing configurations are
+therefore equal or adjacent, and their quorums intersect.
+
+See the two `relations` modules for the vocabulary.
 """
 
 from typing import Any
 
 from seatrial.core.lemma import Formula, implies, part
 from seatrial.properties.raft.proof import invariant as raft
-from seatrial.properties.raft.proof.membership.order import (
-    passed_by_every_later_one,
-    some_entry_passed_first,
-    some_leader_missed_it_first,
-    the_first_to_miss_it_was_near,
-    the_first_to_pass_was_near,
-)
 from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet, no_later
 from seatrial.properties.raft.proof.safety import election_safety
 
@@ -26,7 +21,7 @@ from seatrial.properties.raft.proof.safety import election_safety
 
 @part(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
 def changes_rest_on_a_commit(s: Any) -> Formula:
-    """Before a leader made a configuration, it had committed an entry of its own term."""
+    """A leader commits an entry of its term (the base entry) before it creates a configuration."""
     return s.forall(
         lambda t, i, k, u, j: implies(
             s.based(t, i, k),
@@ -39,19 +34,19 @@ def changes_rest_on_a_commit(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def each_rests_on_something(s: Any) -> Formula:
-    """Each configuration that has quorums rests on some commit."""
+    """Every configuration that has quorums has a base entry."""
     return s.forall(lambda t, i, q: implies(s.quorum(t, i, q), s.exists(lambda k: s.based(t, i, k))))
 
 
 @part(cites="§5.2")
 def quorums_of_one_meet(s: Any) -> Formula:
-    """Any two quorums of one configuration have a member in common."""
+    """Any two quorums of one configuration intersect."""
     return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), meet(s, q, r)))
 
 
 @part(cites="dissertation §4.1; the lemma single-change-keeps-intersection")
 def quorums_of_neighbours_meet(s: Any) -> Formula:
-    """So have any of a configuration and any of the one that it replaced."""
+    """Every quorum of a configuration intersects every quorum of its predecessor."""
     return s.forall(
         lambda t, i, u, j, q, r: implies(
             s.replaced(t, i, u, j) & s.quorum(t, i, q) & s.quorum(u, j, r), meet(s, q, r)
@@ -61,7 +56,7 @@ def quorums_of_neighbours_meet(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def leaders_replace_what_is_there(s: Any) -> Formula:
-    """A configuration replaces an earlier one, and leaders used both, or later ones of the same terms."""
+    """A configuration follows its predecessor. The creator of each uses it or a later one of its term."""
     return s.forall(
         lambda t, i, u, j, v, k: implies(
             s.replaced(t, i, u, j),
@@ -74,12 +69,12 @@ def leaders_replace_what_is_there(s: Any) -> Formula:
     )
 
 
-# Which configuration an entry is under
+# The configuration of an entry
 
 
 @part(cites="dissertation §4.1")
 def configurations_come_before(s: Any) -> Formula:
-    """The configuration that an entry is under is in no later entry, and its leader uses none before it."""
+    """An entry's configuration is no later than the entry, and its creator uses no earlier one."""
     return s.forall(
         lambda t, i, u, x, v, j, w, k: implies(
             s.book(t, i, u, x) & s.under(x, v, j),
@@ -90,7 +85,7 @@ def configurations_come_before(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def configurations_follow_each_other(s: Any) -> Formula:
-    """If two entries of a log are under different configurations, that of the later one came in between."""
+    """If two entries of a log have different configurations, the later one was created between them."""
     return s.forall(
         lambda t, i, k, u, w, x, y, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.book(t, k, w, y) & s.under(y, v1, j1) & (i <= k),
@@ -101,7 +96,7 @@ def configurations_follow_each_other(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def one_is_skipped_at_most(s: Any) -> Formula:
-    """After the commit that a configuration rests on, entries are under it, the one before, or later ones."""
+    """Entries from a configuration's base entry onwards are under it, its predecessor or a later one."""
     return s.forall(
         lambda t, i, u, x, v, j, w, k, c, z: implies(
             s.based(w, k, c) & s.book(t, c, w, z) & s.book(t, i, u, x) & s.under(x, v, j) & (c <= i),
@@ -110,7 +105,7 @@ def one_is_skipped_at_most(s: Any) -> Formula:
     )
 
 
-# Which configuration a leader uses
+# The configuration of a leader
 
 
 @part(cites="dissertation §4.1")
@@ -131,7 +126,7 @@ def leaders_use_one(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def leaders_use_the_latest(s: Any) -> Formula:
-    """It is the one that the last entry of its log is under: no other entry is under a later one."""
+    """A leader uses the latest configuration in its log."""
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.uses(t, v1, j1),
@@ -142,7 +137,7 @@ def leaders_use_the_latest(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def leaders_skip_one_at_most(s: Any) -> Formula:
-    """If a leader has the commit that a configuration rests on, it uses that, the one before, or a later."""
+    """A leader with a configuration's base entry uses it, its predecessor or a later configuration."""
     return s.forall(
         lambda t, v, j, w, k, c, z: implies(
             s.based(w, k, c) & s.book(t, c, w, z) & s.uses(t, v, j),
@@ -153,7 +148,7 @@ def leaders_skip_one_at_most(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def elected_by_one(s: Any) -> Formula:
-    """A leader was elected by one configuration, of an earlier term; it uses that, or one of its own."""
+    """A leader is elected under one configuration of an earlier term, and uses it or one it created."""
     return s.forall(
         lambda t, u, i, v, j: implies(
             s.began(t, u, i),
@@ -167,7 +162,7 @@ def elected_by_one(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def elected_by_a_quorum(s: Any) -> Formula:
-    """Whoever elected a leader was a quorum of that configuration."""
+    """A leader's voters form a quorum of the configuration under which it was elected."""
     return s.forall(
         lambda n, t, q: implies(s.led(n, t, q), s.exists(lambda u, i: s.began(t, u, i) & s.quorum(u, i, q)))
     )
@@ -175,7 +170,7 @@ def elected_by_a_quorum(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def elected_by_the_latest(s: Any) -> Formula:
-    """It is the latest in the log that the leader had when it was elected."""
+    """A leader is elected under the latest configuration in its log at the time."""
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.began(t, v1, j1) & (u != t),
@@ -186,7 +181,7 @@ def elected_by_the_latest(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def elections_skip_one_at_most(s: Any) -> Formula:
-    """If it had the commit that a configuration rests on, this elected it, the one before, or a later one."""
+    """A server with a configuration's base entry is elected under it, its predecessor or a later one."""
     return s.forall(
         lambda t, v, j, w, k, c, z: implies(
             s.based(w, k, c) & s.book(t, c, w, z) & (w != t) & s.began(t, v, j),
@@ -197,7 +192,7 @@ def elections_skip_one_at_most(s: Any) -> Formula:
 
 @part(cites="§5.4.1")
 def candidates_end_before(s: Any) -> Formula:
-    """The log of a candidate ends in a term before that of the election."""
+    """A candidate's last log term is earlier than the term of the election."""
     return s.forall(lambda n, t, i, u: implies(s.asked(n, t, i, u), u < t))
 
 
@@ -206,13 +201,13 @@ def candidates_end_before(s: Any) -> Formula:
 
 @part(cites="§5.4.2")
 def committed_in_its_term(s: Any) -> Formula:
-    """An entry that a leader counted is of the leader's term, and in its log."""
+    """An entry committed by counting replicas is from the leader's term and in its log."""
     return s.forall(lambda t, i: implies(s.counted(t, i), s.exists(lambda x: s.book(t, i, t, x))))
 
 
 @part(cites="§5.4.2, dissertation §4.1")
 def counted_by_a_quorum(s: Any) -> Formula:
-    """A quorum of the configuration that the leader used acknowledged the entry."""
+    """A committed entry was acknowledged by a quorum of the leader's configuration."""
     return s.forall(
         lambda t, i, u, j: implies(
             s.counted_by(t, i, u, j),
@@ -226,7 +221,7 @@ def counted_by_a_quorum(s: Any) -> Formula:
 
 @part(cites="dissertation §4.1")
 def counted_by_the_latest(s: Any) -> Formula:
-    """Up to that entry, none is under a later configuration; it elected the leader, or is of its term."""
+    """A commit uses a configuration no older than the entry's, which elected the leader or is its own."""
     return s.forall(
         lambda t, i, u, j, k, w, x, v, j1: implies(
             s.counted_by(t, i, u, j),
@@ -242,11 +237,76 @@ def the_committed_is_not_lost(s: Any) -> Formula:
     return s.forall(lambda t, i, x: implies(s.counted(t, i) & s.book(t, i, t, x), ~s.lost(t, i, t, x)))
 
 
-_OF_ONE_CONFIGURATION = (raft.the_lost_was_not_committed, raft.committed_by_counting)
+# The first commit to overtake an entry and the first leader to lack it both used a configuration equal or
+# adjacent to the entry's, so their quorums intersect.
+
+
+@part()
+def passed_by_every_later_one(s: Any) -> Formula:
+    """An entry is overtaken before term w if a later entry is committed in a term before w."""
+    return s.forall(
+        lambda w, u, j, t, i: implies(s.counted(t, i) & (t < w) & earlier(u, j, t, i), s.passed(w, u, j))
+    )
+
+
+@part()
+def some_entry_passed_first(s: Any) -> Formula:
+    """If an entry was overtaken, some commit was the first to overtake it."""
+    return s.forall(
+        lambda w, u, j: implies(
+            s.passed(w, u, j),
+            s.exists(lambda t, i, v, k: s.passed_by(w, u, j, t, i) & s.counted_by(t, i, v, k)),
+        )
+    )
+
+
+@part()
+def the_first_to_pass_was_near(s: Any) -> Formula:
+    """The first commit to overtake an entry used a configuration whose base entry is no later."""
+    return s.forall(
+        lambda w, u, j, t, i, v, k, c: implies(
+            s.passed_by(w, u, j, t, i),
+            (t < w)
+            & s.counted(t, i)
+            & earlier(u, j, t, i)
+            & implies(s.counted_by(t, i, v, k) & s.based(v, k, c), no_later(v, c, u, j)),
+        )
+    )
+
+
+@part()
+def some_leader_missed_it_first(s: Any) -> Formula:
+    """If a later leader lacked an entry, some leader was the first to be elected without it."""
+    return s.forall(
+        lambda t, i, x: implies(
+            s.lost(t, i, t, x), s.exists(lambda w, n, q: s.missed_by(t, i, x, w) & s.led(n, w, q))
+        )
+    )
+
+
+@part()
+def the_first_to_miss_it_was_near(s: Any) -> Formula:
+    """The first leader to lack an entry was elected under a configuration of no later term, by voters that
+    left the entry's term without acknowledging it.
+    """
+    return s.forall(
+        lambda t, i, x, w, n, q, m, v, j: implies(
+            s.missed_by(t, i, x, w),
+            (t < w)
+            & raft.has_log(s, w)
+            & implies(s.began(w, v, j), v <= t)
+            & implies(
+                s.led(n, w, q) & s.member(m, q), s.left(m, t) & ~(s.acked(m, t, i) & s.book(t, i, t, x))
+            ),
+        )
+    )
+
+
+_FIXED_MEMBERSHIP_ONLY = (raft.the_lost_was_not_committed, raft.committed_by_counting)
 
 INVARIANT = (
     election_safety,
-    *(one for one in raft.INVARIANT if one not in _OF_ONE_CONFIGURATION),
+    *(conjunct for conjunct in raft.INVARIANT if conjunct not in _FIXED_MEMBERSHIP_ONLY),
     *(changes_rest_on_a_commit, each_rests_on_something, quorums_of_one_meet, quorums_of_neighbours_meet),
     leaders_replace_what_is_there,
     *(configurations_come_before, configurations_follow_each_other, one_is_skipped_at_most),
@@ -256,4 +316,4 @@ INVARIANT = (
     *(the_committed_is_not_lost, passed_by_every_later_one, some_entry_passed_first),
     *(the_first_to_pass_was_near, some_leader_missed_it_first, the_first_to_miss_it_was_near),
 )
-"""All of Raft's but what speaks of any quorum, and what holds of configurations."""
+"""Raft's conjuncts, except those that assume fixed membership, plus those about configurations."""

@@ -1,7 +1,7 @@
-"""The model of single-server changes, read as steps of the proof: what it says beyond the model of Raft.
+"""Extend Raft's refinement mapping to the model with single-server membership changes.
 
-In the proof, an entry tells which configuration it is under; in the model, the log before it does. So each
-value gets a name that says both, and the model of Raft is read with these names.
+In the proof, an entry's value determines its configuration; in the model, the preceding log does. Each value
+is therefore tagged with its configuration before the mapping for plain Raft is applied.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -24,28 +24,33 @@ from seatrial.properties.raft.proof.membership.picture import told
 from seatrial.properties.raft.proof.picture import looks_real
 
 Place = tuple[int, int]
-"""The term and the index of an entry that holds a configuration; 0 and 0 stand for the first one."""
+"""The term and index of a configuration entry. (0, 0) is the initial configuration."""
 
 FIRST: Place = (0, 0)
 
 
 def things(system: System) -> raft.Things:
-    """Return what there is in a group; all its servers are its first members."""
-    there = dict(raft.things(system))
-    some = _subsets(there["server"])
-    places = [FIRST, *product(there["term"][1:], there["index"][1:])]
-    values = [_name(value, place) for value in there["value"][1:] for place in places]
-    held = [_name(None, place) for place in places[1:]]
-    return {**there, "value": [raft.NOTHING, *values, *held], "quorum": some, "members": some[::-1]}
+    """Return the values of each sort in a system whose initial configuration contains all servers."""
+    domains = dict(raft.things(system))
+    subsets = _subsets(domains["server"])
+    positions = [FIRST, *product(domains["term"][1:], domains["index"][1:])]
+    values = [_name(value, position) for value in domains["value"][1:] for position in positions]
+    configurations = [_name(None, position) for position in positions[1:]]
+    return {
+        **domains,
+        "value": [raft.NOTHING, *values, *configurations],
+        "quorum": subsets,
+        "members": subsets[::-1],
+    }
 
 
 def _subsets(servers: Sequence[str]) -> list[str]:
-    return ["+".join(some) for size in range(1, len(servers) + 1) for some in combinations(servers, size)]
+    return ["+".join(subset) for size in range(1, len(servers) + 1) for subset in combinations(servers, size)]
 
 
-def _name(value: object, place: Place) -> str:
-    """Return what the proof calls a value, or a configuration (None), by where its configuration is."""
-    return f"{value or 'members'} under {place[0]}.{place[1]}"
+def _name(value: object, position: Place) -> str:
+    """Return the tagged name of a value, or of a configuration entry if `value` is None."""
+    return f"{value or 'members'} under {position[0]}.{position[1]}"
 
 
 def _voters(configuration: object) -> str:
@@ -53,149 +58,161 @@ def _voters(configuration: object) -> str:
     return "+".join(sorted(configuration.voters))
 
 
-def group(s: Any, there: raft.Things) -> Claims:
-    """Return the majorities of all members that there may be, and which configuration a value is under."""
-    known = {
+def group(s: Any, domains: raft.Things) -> Claims:
+    """Return axioms that define each member set's majorities and each value's configuration."""
+    axioms = {
         "the first term is 0": s.zero == s.of("t", 0),
         "the first index is 0": s.start == s.of("i", 0),
         "the first entry has no value": s.nothing == s.of("x", raft.NOTHING),
-        "all servers are the first members": s.initial == s.of("g", there["members"][0]),
+        "all servers are the initial members": s.initial == s.of("g", domains["members"][0]),
     }
-    for some in there["quorum"]:
-        known[f"who is in {some}"] = _are(
-            s, "n", some.split("+"), lambda n, some=some: s.member(n, s.of("q", some))
+    for subset in domains["quorum"]:
+        axioms[f"the members of {subset}"] = _holds_exactly(
+            s, "n", subset.split("+"), lambda n, subset=subset: s.member(n, s.of("q", subset))
         )
-    for all_ in there["members"]:
-        servers = all_.split("+")
-        majorities = ["+".join(some) for some in combinations(servers, majority(len(servers)))]
-        known[f"the majorities of {all_}"] = _are(
-            s, "q", majorities, lambda q, all_=all_: s.elects(q, s.of("g", all_))
+    for members in domains["members"]:
+        servers = members.split("+")
+        majorities = ["+".join(subset) for subset in combinations(servers, majority(len(servers)))]
+        axioms[f"the majorities of {members}"] = _holds_exactly(
+            s, "q", majorities, lambda q, members=members: s.elects(q, s.of("g", members))
         )
-    for value in there["value"][1:]:
+    for value in domains["value"][1:]:
         term, index = value.rsplit(" ", 1)[1].split(".")
-        known[f"what {value} means"] = s.under(s.of("x", value), s.of("t", int(term)), s.of("i", int(index)))
-    return known
+        axioms[f"the configuration of {value}"] = s.under(
+            s.of("x", value), s.of("t", int(term)), s.of("i", int(index))
+        )
+    return axioms
 
 
-def _are(s: Any, letter: str, names: Sequence[str], holds: Any) -> Any:
-    """Return that something holds for the things with these names, and for no other."""
+def _holds_exactly(s: Any, letter: str, names: Sequence[str], holds: Any) -> Any:
+    """Return the formula that `holds` is true for exactly the named servers or quorums."""
     if letter == "n":
-        return s.forall(lambda n: same(holds(n), reduce(or_, (n == s.of("n", one) for one in names))))
-    return s.forall(lambda q: same(holds(q), reduce(or_, (q == s.of("q", one) for one in names))))
+        return s.forall(lambda n: same(holds(n), reduce(or_, (n == s.of("n", name) for name in names))))
+    return s.forall(lambda q: same(holds(q), reduce(or_, (q == s.of("q", name) for name in names))))
 
 
-def _place(log: Log, index: int) -> Place:
-    """Return where the configuration is that an entry is under."""
-    held = (at for at in range(index, 0, -1) if isinstance(log[at - 1].value, Configuration))
-    return next(((log[at - 1].term, at) for at in held), FIRST)
+def _configuration_at(log: Log, index: int) -> Place:
+    """Return the position of the configuration in effect at `index`."""
+    configurations = (
+        offset for offset in range(index, 0, -1) if isinstance(log[offset - 1].value, Configuration)
+    )
+    return next(((log[offset - 1].term, offset) for offset in configurations), FIRST)
 
 
-def _called(log: Log, index: int) -> Entry:
-    """Return an entry with the name that the proof has for its value."""
-    one = log[index - 1]
-    value = None if isinstance(one.value, Configuration) else one.value
-    return Entry(one.term, Value(_name(value, _place(log, index))))
+def _tag_entry(log: Log, index: int) -> Entry:
+    """Return the entry at `index` with its value tagged."""
+    entry = log[index - 1]
+    value = None if isinstance(entry.value, Configuration) else entry.value
+    return Entry(entry.term, Value(_name(value, _configuration_at(log, index))))
 
 
-def _named(server: Server) -> Server:
-    """Return a server that has the names of the proof in its log, and in what it says to have committed."""
+def _tag_server(server: Server) -> Server:
+    """Return the server with the values in its log and commit history tagged."""
     log = server.durable.log
-    committed = tuple(evolve(one, entry=_called(log, one.index)) for one in server.history.committed)
+    committed = tuple(
+        evolve(commit, entry=_tag_entry(log, commit.index)) for commit in server.history.committed
+    )
     return evolve(
         server,
-        durable=evolve(server.durable, log=tuple(_called(log, at) for at in range(1, len(log) + 1))),
+        durable=evolve(
+            server.durable, log=tuple(_tag_entry(log, offset) for offset in range(1, len(log) + 1))
+        ),
         history=evolve(server.history, committed=committed),
     )
 
 
-def claims(s: Any, what: Any) -> Claims:
-    """Return what a server or a message in flight says."""
-    if isinstance(what, Server):
-        return {**raft.claims(s, _named(what)), **_claims_of_server(s, what)}
-    if isinstance(what, Message) and isinstance(what.payload, AppendEntries):
-        said = what.payload
-        rest = evolve(what, payload=evolve(said, entries=()))
-        return {**raft.claims(s, rest), **_claims_of_entries(s, said)}
-    return raft.claims(s, what)
+def claims(s: Any, subject: Any) -> Claims:
+    """Return the constraints that a server or an in-flight message puts on the abstract state."""
+    if isinstance(subject, Server):
+        return {**raft.claims(s, _tag_server(subject)), **_server_constraints(s, subject)}
+    if isinstance(subject, Message) and isinstance(subject.payload, AppendEntries):
+        request = subject.payload
+        rest = evolve(subject, payload=evolve(request, entries=()))
+        return {**raft.claims(s, rest), **_entry_constraints(s, request)}
+    return raft.claims(s, subject)
 
 
-def _claims_of_server(s: Any, server: Server) -> Claims:
+def _server_constraints(s: Any, server: Server) -> Claims:
     log = server.durable.log
-    said = {
-        "the first members": s.forall(lambda q: same(s.quorum(s.zero, s.start, q), s.elects(q, s.initial)))
+    formulas = {
+        "the initial members": s.forall(lambda q: same(s.quorum(s.zero, s.start, q), s.elects(q, s.initial)))
     }
-    for index, one in enumerate(log, start=1):
-        if isinstance(one.value, Configuration):
-            said[say("the members in its entry at {}", index)] = _decides(s, one, index)
+    for index, entry in enumerate(log, start=1):
+        if isinstance(entry.value, Configuration):
+            formulas[say("the members in its entry at {}", index)] = _defines_quorums(s, entry, index)
     if server.leads():
         t, committed = s.of("t", server.durable.current_term), server.running().commit_index
-        said["the configuration that it uses"] = s.uses(t, *_at(s, _place(log, last_index(log))))
-        said["that it committed no more"] = s.forall(lambda c: ~s.counted(t, c) | (c <= s.of("i", committed)))
+        formulas["the configuration that it uses"] = s.uses(
+            t, *_position_terms(s, _configuration_at(log, last_index(log)))
+        )
+        formulas["its highest committed index"] = s.forall(
+            lambda c: ~s.counted(t, c) | (c <= s.of("i", committed))
+        )
         if committed and term_at(log, committed) == server.durable.current_term:
-            said["that it committed in its term"] = s.counted(t, s.of("i", committed))
-    return said
+            formulas["its commit in the current term"] = s.counted(t, s.of("i", committed))
+    return formulas
 
 
-def _at(s: Any, place: Place) -> tuple[Any, Any]:
-    return s.of("t", place[0]), s.of("i", place[1])
+def _position_terms(s: Any, position: Place) -> tuple[Any, Any]:
+    return s.of("t", position[0]), s.of("i", position[1])
 
 
-def _decides(s: Any, one: Entry, index: int) -> Any:
-    """Return that a configuration decides by the majorities of its voters."""
-    t, i, members = s.of("t", one.term), s.of("i", index), s.of("g", _voters(one.value))
+def _defines_quorums(s: Any, entry: Entry, index: int) -> Any:
+    """Return the formula that a configuration's quorums are the majorities of its voters."""
+    t, i, members = s.of("t", entry.term), s.of("i", index), s.of("g", _voters(entry.value))
     return s.forall(lambda q: same(s.quorum(t, i, q), s.elects(q, members)))
 
 
-def _claims_of_entries(s: Any, said: AppendEntries) -> Claims:
-    """Return that a leader's log has what it sent; which configuration that is under, it need not tell."""
-    claims: dict[str, Any] = {}
-    t, sent = s.of("t", said.term), None
-    for index, one in enumerate(said.entries, start=said.prev_log_index + 1):
-        i, u = s.of("i", index), s.of("t", one.term)
-        value: object = one.value
+def _entry_constraints(s: Any, request: AppendEntries) -> Claims:
+    """Return constraints that the sent entries are in the leader's log, under some configuration."""
+    formulas: dict[str, Any] = {}
+    t, sent = s.of("t", request.term), None
+    for index, entry in enumerate(request.entries, start=request.prev_log_index + 1):
+        i, u = s.of("i", index), s.of("t", entry.term)
+        value: object = entry.value
         if isinstance(value, Configuration):
-            claims[say("the members in the entry at {}", index)] = _decides(s, one, index)
-            value, sent = None, (one.term, index)
-        before = [FIRST, *product(range(1, one.term + 1), range(1, said.prev_log_index + 1))]
-        claims[say("the entry at {}", index)] = reduce(
+            formulas[say("the members in the entry at {}", index)] = _defines_quorums(s, entry, index)
+            value, sent = None, (entry.term, index)
+        before = [FIRST, *product(range(1, entry.term + 1), range(1, request.prev_log_index + 1))]
+        formulas[say("the entry at {}", index)] = reduce(
             or_,
-            (s.book(t, i, u, s.of("x", _name(value, place))) for place in ([sent] if sent else before)),
+            (s.book(t, i, u, s.of("x", _name(value, position))) for position in ([sent] if sent else before)),
         )
-    return claims
+    return formulas
 
 
 def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[raft.Taken]:
-    """Yield the steps of the proof that a reaction of a server consists of."""
+    """Yield the abstract steps that correspond to a server's handling of one event."""
     after: Server = outcome.local
     old, new = before.durable.log, after.durable.log
-    for name, given in raft.steps(_named(before), event, evolve(outcome, local=_named(after))):
+    for name, arguments in raft.steps(_tag_server(before), event, evolve(outcome, local=_tag_server(after))):
         if name == "lead":
-            yield name, {**given, **_under(old, len(old))}
+            yield name, {**arguments, **_configuration_arguments(old, len(old))}
         elif name == "commit":
-            yield name, {**given, **_under(new, len(new))}
-        elif name == "request" and isinstance(new[given["i"] - 1].value, Configuration):
-            yield "change_members", {**given, **_changed(before, new, given["i"])}
+            yield name, {**arguments, **_configuration_arguments(new, len(new))}
+        elif name == "request" and isinstance(new[arguments["i"] - 1].value, Configuration):
+            yield "change_members", {**arguments, **_change_arguments(before, new, arguments["i"])}
         elif name == "request":
-            yield name, {**given, **_under(new, given["i"])}
+            yield name, {**arguments, **_configuration_arguments(new, arguments["i"])}
         else:
-            yield name, given
+            yield name, arguments
 
 
-def _under(log: Log, index: int) -> Mapping[str, int]:
-    term, at = _place(log, index)
-    return {"v": term, "j": at}
+def _configuration_arguments(log: Log, index: int) -> Mapping[str, int]:
+    term, offset = _configuration_at(log, index)
+    return {"v": term, "j": offset}
 
 
-def _changed(before: Server, log: Log, index: int) -> Mapping[str, Any]:
-    """Return what a leader relies on when it changes the members: the last entry that it committed."""
+def _change_arguments(before: Server, log: Log, index: int) -> Mapping[str, Any]:
+    """Return the arguments of `change_members`, including the leader's last committed entry."""
     committed = before.running().commit_index
-    entry = _called(log, committed) if committed else Entry(0, Value(raft.NOTHING))
+    entry = _tag_entry(log, committed) if committed else Entry(0, Value(raft.NOTHING))
     return {
         "k": committed,
         "w": entry.term,
         "y": entry.value,
         "g": _voters(log[index - 1].value),
-        **_under(log, index - 1),
+        **_configuration_arguments(log, index - 1),
     }
 
 

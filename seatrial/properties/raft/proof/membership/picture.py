@@ -1,4 +1,4 @@
-"""A small state of the proof with its configurations, as lines that a reader of Raft understands."""
+"""Format a finite model of the membership proof, including its configurations."""
 
 from collections.abc import Sequence
 
@@ -7,19 +7,19 @@ from seatrial.properties.raft.proof import picture as raft
 
 
 def told(facts: Facts) -> Sequence[str]:
-    """Return the lines for servers and logs, and one for each configuration: by which quorums it decides."""
-    deciding: dict[tuple[int, int], list[str]] = {}
+    """Return lines for the servers and logs, then a line with each configuration's quorums."""
+    by_configuration: dict[tuple[int, int], list[str]] = {}
     for term, index, quorum in sorted(facts["quorum"]):
-        members = sorted(server for server, one in facts["member"] if one == quorum)
-        deciding.setdefault((term, index), []).append(f"{{{', '.join(members)}}}")
+        members = sorted(server for server, owner in facts["member"] if owner == quorum)
+        by_configuration.setdefault((term, index), []).append(f"{{{', '.join(members)}}}")
     return [
         *raft.told(facts),
         *(
-            f"{_called(*place)} decides by {' or '.join(sorted(set(quorums)))}"
-            for place, quorums in deciding.items()
+            f"{_label(*position)} has the quorum {' or '.join(sorted(set(quorums)))}"
+            for position, quorums in by_configuration.items()
         ),
     ]
 
 
-def _called(term: int, index: int) -> str:
-    return f"the configuration of term {term} at {index}" if index else "the first configuration"
+def _label(term: int, index: int) -> str:
+    return f"the configuration of term {term} at {index}" if index else "the initial configuration"

@@ -1,4 +1,4 @@
-"""The steps of Raft with membership changes: a leader decides by the configuration in its log."""
+"""The abstract steps of Raft with membership changes. Quorums come from the leader's latest configuration."""
 
 from typing import Any
 
@@ -9,25 +9,27 @@ from seatrial.properties.raft.proof import steps as raft
 from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet
 
 
-def _near(s: Any, t: Any, i: Any, u: Any, j: Any) -> Formula:
-    """Return whether two configurations are the same, or one was made from the other."""
+def _adjacent(s: Any, t: Any, i: Any, u: Any, j: Any) -> Formula:
+    """Return the formula that two configurations are equal or one replaced the other."""
     return alike(t, i, u, j) | s.replaced(t, i, u, j) | s.replaced(u, j, t, i)
 
 
-def _more(change: Change, conditions: Any, updates: Updates) -> Change:
+def _extend(transition: Change, conditions: Any, updates: Updates) -> Change:
     return evolve(
-        change, conditions={**change.conditions, **conditions}, updates={**change.updates, **updates}
+        transition,
+        conditions={**transition.conditions, **conditions},
+        updates={**transition.updates, **updates},
     )
 
 
 @step("{n} is elected in term {t}")
 def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Change:
-    """A candidate has the votes of a quorum of the configuration in its log, and leads."""
-    change = _more(
+    """A candidate becomes leader with the votes of a quorum of its latest configuration."""
+    transition = _extend(
         raft.lead.change(s, n, t, q, i, u, x),
         {
             "the log of {n} ends under the configuration of term {v} at {j}": s.under(x, v, j),
-            "the quorum is one of this configuration": s.quorum(v, j, q),
+            "the quorum belongs to this configuration": s.quorum(v, j, q),
         },
         {
             "uses": lambda w, v1, i1: s.uses(w, v1, i1) | ((w == t) & alike(v1, i1, v, j)),
@@ -37,9 +39,9 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any)
             ),
         },
     )
-    follows = {
-        "its configuration rests on a commit": s.exists(lambda k: s.based(v, j, k)),
-        "if its log was passed, some entry was the first to do so": implies(
+    consequences = {
+        "its configuration has a base entry": s.exists(lambda k: s.based(v, j, k)),
+        "if its last entry was overtaken, some commit was the first to do so": implies(
             s.passed(t, u, i),
             s.exists(
                 lambda w, c, v1, i1, k: (
@@ -47,17 +49,17 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any)
                 )
             ),
         ),
-        "that was counted by a configuration that is near": s.forall(
+        "that commit used an equal or adjacent configuration": s.forall(
             lambda w, c, v1, i1, k: implies(
                 s.passed_by(t, u, i, w, c) & s.counted_by(w, c, v1, i1) & s.based(v1, i1, k),
-                _near(s, v, j, v1, i1),
+                _adjacent(s, v, j, v1, i1),
             )
         ),
-        "so its log was not passed": ~s.passed(t, u, i),
-        "it has what was committed before": s.forall(
+        "its last entry was not overtaken": ~s.passed(t, u, i),
+        "it has every entry committed in earlier terms": s.forall(
             lambda w, c, y: implies(s.counted(w, c) & (w < t) & s.book(w, c, w, y), s.log(n, c, w, y))
         ),
-        "if somebody has led the term, it was elected by a configuration": implies(
+        "any other leader of the term was elected under some configuration": implies(
             s.exists(lambda i1, v1, y: s.book(t, i1, v1, y)),
             s.exists(
                 lambda m, r, v1, i1, k: (
@@ -65,17 +67,17 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any)
                 )
             ),
         ),
-        "that is near, too": s.forall(
-            lambda v1, i1, k: implies(s.began(t, v1, i1) & s.based(v1, i1, k), _near(s, v, j, v1, i1))
+        "that configuration is equal or adjacent": s.forall(
+            lambda v1, i1, k: implies(s.began(t, v1, i1) & s.based(v1, i1, k), _adjacent(s, v, j, v1, i1))
         ),
     }
-    return evolve(change, follows={**follows, **change.follows})
+    return evolve(transition, follows={**consequences, **transition.follows})
 
 
 @step("{n} appends an entry at {i}")
 def request(s: Any, n: Any, t: Any, i: Any, x: Any, v: Any, j: Any) -> Change:
-    """A leader appends an entry to its log; the configuration stays."""
-    return _more(
+    """A leader appends an entry that does not change the configuration."""
+    return _extend(
         raft.request.change(s, n, t, i, x),
         {"the entry is under the configuration that {n} uses": s.uses(t, v, j) & s.under(x, v, j)},
         {},
@@ -87,13 +89,13 @@ def change_members(
     s: Any, n: Any, t: Any, i: Any, x: Any, k: Any, w: Any, y: Any, v: Any, j: Any, g: Any
 ) -> Change:
     """A leader appends an entry that holds a new configuration, and uses it from then on."""
-    change = _more(
+    transition = _extend(
         raft.request.change(s, n, t, i, x),
         {
             "the entry at {k} is of term {t}": w == t,
             "the entry at {k} was committed": s.counted(w, k) & (w <= t) & s.log(n, k, w, y),
             "no configuration came after it": s.under(y, v, j) & s.uses(t, v, j),
-            "each two quorums of the old and the new members meet": s.forall(
+            "all old and new quorums intersect": s.forall(
                 lambda q, r: implies(s.quorum(v, j, q) & s.elects(r, g), meet(s, q, r))
             ),
             "the new entry holds the configuration": s.under(x, t, i),
@@ -108,7 +110,7 @@ def change_members(
         },
     )
     return evolve(
-        change,
+        transition,
         follows={
             "this configuration is new": s.forall(
                 lambda q, k1, u1, j1: (
@@ -124,30 +126,30 @@ def change_members(
 
 @step("{n} commits the entry at {i} in term {t}")
 def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Change:
-    """A leader finds an entry on a quorum of the configuration that it uses, and commits all up to it."""
+    """A leader commits up to an entry that a quorum of its configuration has acknowledged."""
 
-    def passes(w: Any, u1: Any, i1: Any) -> Formula:
+    def overtakes(w: Any, u1: Any, i1: Any) -> Formula:
         return (t < w) & earlier(u1, i1, t, i)
 
-    change = _more(
+    transition = _extend(
         raft.commit.change(s, n, t, q, i, u, x),
         {
-            "the quorum is one of the configuration that {n} uses": s.uses(t, v, j) & s.quorum(v, j, q),
-            "{n} has committed none after it": s.forall(lambda c: implies(s.counted(t, c), c < i)),
+            "the quorum belongs to the configuration that {n} uses": s.uses(t, v, j) & s.quorum(v, j, q),
+            "{n} has committed no later entry": s.forall(lambda c: implies(s.counted(t, c), c < i)),
         },
         {
             "counted_by": lambda w, c, v1, j1: (
                 s.counted_by(w, c, v1, j1) | (alike(w, c, t, i) & alike(v1, j1, v, j))
             ),
-            "passed": lambda w, u1, i1: s.passed(w, u1, i1) | passes(w, u1, i1),
+            "passed": lambda w, u1, i1: s.passed(w, u1, i1) | overtakes(w, u1, i1),
             "passed_by": lambda w, u1, i1, w1, c: (
                 s.passed_by(w, u1, i1, w1, c)
-                | (passes(w, u1, i1) & ~s.passed(w, u1, i1) & alike(w1, c, t, i))
+                | (overtakes(w, u1, i1) & ~s.passed(w, u1, i1) & alike(w1, c, t, i))
             ),
         },
     )
-    follows = {
-        "its configuration rests on a commit": s.exists(lambda k: s.based(v, j, k)),
+    consequences = {
+        "its configuration has a base entry": s.exists(lambda k: s.based(v, j, k)),
         "if a later leader lacked it, some leader was the first": implies(
             s.lost(t, i, t, x),
             s.exists(
@@ -160,14 +162,14 @@ def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: An
                 )
             ),
         ),
-        "that was elected by a configuration that is near": s.forall(
+        "that leader was elected under an equal or adjacent configuration": s.forall(
             lambda w, v1, j1, k: implies(
-                s.missed_by(t, i, x, w) & s.began(w, v1, j1) & s.based(v1, j1, k), _near(s, v, j, v1, j1)
+                s.missed_by(t, i, x, w) & s.began(w, v1, j1) & s.based(v1, j1, k), _adjacent(s, v, j, v1, j1)
             )
         ),
         "so no later leader lacked it": ~s.lost(t, i, t, x),
     }
-    return evolve(change, follows=follows)
+    return evolve(transition, follows=consequences)
 
 
 STEPS = (
