@@ -1,11 +1,14 @@
-"""What a reader sees who reads Traditional Chinese: nothing is left in English but names and terms."""
+"""The Traditional Chinese catalogue, and the tool that maintains it."""
 
 import re
+import sys
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from random import Random
+from string import Formatter
 
 import pytest
+from babel.messages.catalog import Catalog
 from pages import TRACES
 from tongues import FUNCTION_WORDS
 
@@ -22,148 +25,249 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.text import say
 from seatrial.locale import translated
 
-TERMS = {
-    *(
-        "apiserver",
-        "balancer",
-        "client",
-        "cluster",
-        "container",
-        "endpoints",
-        "etcd",
-        "kubelet",
-        "proxy",
-        "scheduler",
-    ),
-    *("revision", "serializable", "linearizable", "static", "taint", "topology", "id", "uid", "web", "no-op"),
+sys.path.insert(0, str(Path(__file__).parents[2] / "tools"))
+
+import translations
+
+FINISHED = {"missing": [], "fuzzy": [], "obsolete": []}
+
+# The catalogue
+
+
+def test_catalogue_is_current() -> None:
+    catalogue = translations.load()
+    translations.update(catalogue, translations.package_strings())
+    assert FINISHED == translations.unfinished(catalogue), "run make translations"
+    is_unchanged = translations.CATALOGUE.read_text(encoding="utf-8") == translations.dumps(catalogue)
+    assert is_unchanged, "run make translations"
+
+
+def test_catalogue_has_no_duplicate_entries() -> None:
+    """Babel would silently keep only the first translation."""
+    lines = re.findall(r"^msgid .*", translations.CATALOGUE.read_text(encoding="utf-8"), re.MULTILINE)
+    assert sorted(set(lines)) == sorted(lines)
+
+
+def placeholders(template: str) -> set[str]:
+    """Return the field names of a format string, numbering the automatic fields."""
+    names = [name for _, name, _, _ in Formatter().parse(template) if name is not None]
+    return {name or str(index) for index, name in enumerate(names)}
+
+
+OMITTED_PLACEHOLDERS = {"{} has committed {}, and of the followers {} {}: {}, not {}": {"3"}}
+"""Arguments that only English grammar needs, such as “has” or “have”."""
+
+
+def test_placeholders_match() -> None:
+    for message, translation in phrases("zh-TW").items():
+        expected = placeholders(message) - OMITTED_PLACEHOLDERS.get(message, set())
+        assert expected == placeholders(translation), message
+
+
+def test_script_messages_do_not_number_their_placeholders(tmp_path: Path) -> None:
+    """The JavaScript `gettext` fills in ``{}`` from left to right."""
+    source = "\n".join(path.read_text(encoding="utf-8") for path in translations.PACKAGE.rglob("*.js"))
+    messages = scan(tmp_path, source, "all.js").messages
+    assert messages
+    assert [] == [message for message in messages if re.search(r"\{\w+\}", phrases("zh-TW")[message])]
+
+
+def test_translations_contain_no_english_prose() -> None:
+    for message, translation in phrases("zh-TW").items():
+        assert not FUNCTION_WORDS.search(re.sub(r"\{\w*\}", "", translation)), message
+
+
+MAINLAND_TERMS = (
+    "網絡 信息 數據 服務器 默認 超時 集群 內存 硬盤 文件夾 代碼 軟件 硬件 接口 線程 進程 隊列 緩存 字符串"
+    " 調試 運行 創建 響應 日誌 數組 客戶端 宕機 心跳包 選主 協議 端口 缺省 打印 屏幕 搜索 模塊 視頻"
+)
+"""Terms for which Taiwan uses 網路, 訊息, 資料, 伺服器, 預設, 逾時, 叢集, 記憶體, 磁碟, 資料夾, …"""
+
+SIMPLIFIED_CHARACTERS = "说发这与节务现个为会从数据组过还连运执调关开应无领选举时态软络经让规则错误轮转机动设"
+
+
+def test_translations_follow_taiwanese_usage() -> None:
+    """Check vocabulary, characters, full-width punctuation, and spaces only between Chinese and Latin."""
+    for text in phrases("zh-TW").values():
+        assert [] == [term for term in MAINLAND_TERMS.split() if term in text], text
+        assert set() == set(text) & set(SIMPLIFIED_CHARACTERS), text
+        assert not re.search("[\u3400-\u9fff][,;!?]|[,;!?][\u3400-\u9fff]", text), text
+        assert not re.search("[\u3400-\u9fff][A-Za-z0-9]|[A-Za-z0-9][\u3400-\u9fff]", text), text
+        assert not re.search("[\u3400-\u9fff\uff01-\uff5e\u3001-\u3011] [\u3400-\u9fff]", text), text
+
+
+# Extraction and merging
+
+
+def scan(directory: Path, source: str, name: str = "module.py") -> translations.Strings:
+    """Extract the strings of a single source file."""
+    (directory / name).write_text(source, encoding="utf-8")
+    return translations.scan(directory)
+
+
+def merge(directory: Path, catalogue: Catalog, source: str) -> Catalog:
+    """Update a catalogue from a Python module, and check that a second update changes nothing."""
+    path, strings = directory / "test.po", scan(directory, source)
+    translations.update(catalogue, strings)
+    path.write_text(translations.dumps(catalogue), encoding="utf-8")
+    reloaded = translations.load(path)
+    translations.update(reloaded, strings)
+    assert path.read_text(encoding="utf-8") == translations.dumps(reloaded)
+    return reloaded
+
+
+def catalogue_with(message: str, *comments: str) -> Catalog:
+    catalogue = Catalog()
+    catalogue.add(message, "譯文", user_comments=comments)
+    return catalogue
+
+
+@pytest.mark.parametrize(
+    ("name", "source"),
+    [
+        ("module.py", 'print("ignored", say("{} step" if n == 1 else "{} steps", n))'),
+        ("page.jinja", '<p class="ignored">{{ say("{} step" if n == 1 else "{} steps", n) }}</p>'),
+        ("script.js", 'log("ignored", gettext("{} step", 1), `${gettext("{} steps", n)}`);'),
+    ],
+    ids=["python", "jinja", "javascript"],
+)
+def test_extraction(tmp_path: Path, name: str, source: str) -> None:
+    assert {"{} step", "{} steps"} == scan(tmp_path, source, name).messages
+
+
+def test_new_message_is_missing(tmp_path: Path) -> None:
+    catalogue = merge(tmp_path, Catalog(), 'say("{} crashes", name), say("{}: {}", name, value)')
+    assert {**FINISHED, "missing": ["{} crashes"]} == translations.unfinished(catalogue)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        'say("The leader steps down.")',
+        'HEADINGS = ["The leader steps down."]',
+        '"""The leader\nsteps down."""',
+    ],
+    ids=["call", "table", "docstring"],
+)
+def test_reworded_message_keeps_its_translation_as_fuzzy(tmp_path: Path, source: str) -> None:
+    catalogue = merge(tmp_path, catalogue_with("A leader stands down."), source)
+    assert {**FINISHED, "fuzzy": ["The leader steps down."]} == translations.unfinished(catalogue)
+    assert "譯文" == catalogue["The leader steps down."].string
+
+
+def test_deleted_message_is_obsolete_until_it_returns(tmp_path: Path) -> None:
+    catalogue = merge(tmp_path, catalogue_with("{} crashes"), "")
+    assert {**FINISHED, "obsolete": ["{} crashes"]} == translations.unfinished(catalogue)
+    catalogue = merge(tmp_path, catalogue, 'say("{} crashes", name)')
+    assert FINISHED == translations.unfinished(catalogue)
+    assert "譯文" == catalogue["{} crashes"].string
+
+
+@pytest.mark.parametrize("comment", ["computed", "released"])
+def test_comment_preserves_an_entry(tmp_path: Path, comment: str) -> None:
+    catalogue = merge(tmp_path, catalogue_with("commit_index", comment), "")
+    assert FINISHED == translations.unfinished(catalogue)
+    assert "譯文" == catalogue["commit_index"].string
+
+
+# Messages at run time
+
+ENGLISH_TERMS = {
+    *("apiserver", "balancer", "client", "cluster", "container", "endpoints", "etcd", "kubelet", "proxy"),
+    *("scheduler", "revision", "serializable", "linearizable", "static", "taint", "topology"),
+    *("id", "uid", "web", "no-op"),
 }
-"""English words that stay: what Chinese readers call so, and names without a digit."""
+"""Technical terms and identifiers that stay in English."""
 
-WORD = re.compile(r"(?<![\w/.-])[a-z][a-z-]+(?![\w/.-]*[\dA-Z])")
-
-
-def left_in_english(texts: Iterable[str | None]) -> dict[str, str]:
-    """Return the texts that are not, or not all, in Chinese, and what a reader sees of each."""
-    seen = {text: translated(text, "zh-TW") or text for text in texts if text}
-    return {text: said for text, said in seen.items() if set(WORD.findall(said)) - TERMS}
+LOWERCASE_WORD = re.compile(r"(?<![\w/.-])[a-z][a-z-]+(?![\w/.-]*[\dA-Z])")
 
 
-def sentences_of(narrative: Narrative) -> Iterator[str | None]:
-    """Yield every sentence that a page tells, those of the correct run among them."""
+def untranslated(texts: Iterable[str | None]) -> dict[str, str]:
+    """Map each text that is still partly or wholly English to the text that is displayed."""
+    displayed = {text: translated(text, "zh-TW") or text for text in texts if text}
+    return {
+        text: result
+        for text, result in displayed.items()
+        if set(LOWERCASE_WORD.findall(result)) - ENGLISH_TERMS
+    }
+
+
+def page_messages(narrative: Narrative) -> Iterator[str | None]:
+    """Yield the messages on a trace's page, including those of the correct protocol's run."""
     divergence = narrative.divergence
     yield from (narrative.finding, narrative.account, narrative.mistake, narrative.rule_sentence)
     yield from (narrative.property_sentence, narrative.sentence, narrative.returns)
     yield divergence.why if divergence else None
     for moment in (*narrative.moments[1:], *(divergence.moments if divergence else ())):
         yield from (moment.sentence, moment.kind.replace("-", " "))
-        yield from (standing.finding for standing in moment.standings)
+        yield from (status.finding for status in moment.standings)
     for flight in (*narrative.flights, *(divergence.flights if divergence else ())):
         yield from (flight.text, flight.label)
 
 
-def values_of(narrative: Narrative) -> Iterator[str]:
-    """Yield what a page shows of processes, and of what the mutated rule was asked and returned."""
+def page_values(narrative: Narrative) -> Iterator[str]:
+    """Yield the process states on a trace's page, and the mutated rule's arguments and results."""
     for moment in (*narrative.moments, *(narrative.divergence.moments if narrative.divergence else ())):
         for state in moment.states:
             yield state.summary
             yield from (text for field in state.fields for text in (field.name, field.value))
-        for asked in moment.wrong_answers:
-            yield from (asked.mutated, asked.correct, *(value for _, value in asked.arguments))
+        for call in moment.wrong_answers:
+            yield from (call.mutated, call.correct, *(value for _, value in call.arguments))
 
 
-def test_committed_traces() -> None:
-    """Every sentence and every value of every committed trace is said in Chinese."""
+def test_bundled_traces_are_translated() -> None:
     narratives = [narrate(replay(load(path))) for path in sorted(TRACES.glob("*/*.json"))]
-    sentences = {said for narrative in narratives for said in sentences_of(narrative)}
-    values = {said for narrative in narratives for said in values_of(narrative)}
-    assert len(sentences) > 900, "there is something to translate"
-    assert {} == left_in_english(sentences | values)
+    messages = {text for narrative in narratives for text in page_messages(narrative)}
+    values = {text for narrative in narratives for text in page_values(narrative)}
+    assert len(messages) > 900
+    assert {} == untranslated(messages | values)
 
 
-def told_on_the_way(scenario: Scenario, steps: int) -> Iterator[str]:
-    """Yield what a walk of a scenario says, drawn from a fixed seed: each kind of action is as likely."""
-    describer, drawn = Describer(scenario), Random(7)  # noqa: S311  # no secret
+def random_walk_messages(scenario: Scenario, steps: int) -> Iterator[str]:
+    """Yield the texts of a seeded random walk in which all action kinds are equally likely."""
+    describer, rng = Describer(scenario), Random(7)  # noqa: S311  # not used for security
     names = {parameter.name for parameter in scenario.parameters}
     faults = {name: 1 for name in ("crashes", "losses", "duplicates", "cuts") if name in names}
     system = scenario.build(scenario.complete(faults), None)
-    world = system.initial()
+    state = system.initial()
     for _ in range(steps):
-        offered = [(action, after) for action, after, beyond in system.actions(world) if not beyond]
-        if not offered:
+        enabled = [(action, successor) for action, successor, pruned in system.actions(state) if not pruned]
+        if not enabled:
             return
-        kind = drawn.choice(sorted({action.kind for action, _ in offered}))
-        action, after = drawn.choice([one for one in offered if one[0].kind == kind])
+        kind = rng.choice(sorted({action.kind for action, _ in enabled}))
+        action, successor = rng.choice([pair for pair in enabled if pair[0].kind == kind])
         yield from (str(action), action.kind.replace("-", " "))
         if action.message is not None:
             yield from (str(action.message), describer.label(action.message))
-        for process, new, old in zip(system.processes, after.locals, world.locals, strict=True):
-            state = describer.state(process, new, old)
-            yield state.summary
-            yield from (text for field in state.fields for text in (field.name, field.value))
-        world = after
+        for process, new, old in zip(system.processes, successor.locals, state.locals, strict=True):
+            description = describer.state(process, new, old)
+            yield description.summary
+            yield from (text for field in description.fields for text in (field.name, field.value))
+        state = successor
 
 
-@pytest.mark.parametrize("name", sorted(one.name for one in scenarios()))
-def test_what_may_happen(name: str) -> None:
-    """What happens in a scenario is said in Chinese, whether or not a committed trace has it."""
-    assert {} == left_in_english(told_on_the_way(find_scenario(name), 12))
+@pytest.mark.parametrize("name", sorted(scenario.name for scenario in scenarios()))
+def test_random_walks_are_translated(name: str) -> None:
+    """Cover actions that occur in no bundled trace."""
+    assert {} == untranslated(random_walk_messages(find_scenario(name), 12))
 
 
-def test_what_the_catalogue_states() -> None:
-    """Every scenario, property, mutant and parameter of the catalogue is said in Chinese."""
+def test_scenarios_are_translated() -> None:
     for scenario in scenarios():
-        sentences = [stated.sentence for stated in scenario.statements]
-        sentences += [hunt.mutant.sentence for hunt in scenario.hunts]
-        names = [one.name for one in (*scenario.parameters, *scenario.properties, *scenario.liveness)]
-        assert {} == left_in_english((scenario.sentence, *sentences, *names))
+        descriptions = [prop.sentence for prop in scenario.statements]
+        descriptions += [test.mutant.sentence for test in scenario.hunts]
+        names = [item.name for item in (*scenario.parameters, *scenario.properties, *scenario.liveness)]
+        assert {} == untranslated((scenario.sentence, *descriptions, *names))
 
 
-def test_where_runs_leave_a_proof() -> None:
-    """What a page says of the step with which a run leaves the proof of its protocol."""
-    names = {name: index for index, name in enumerate("nmotuvwijkc")}
+def test_proof_steps_are_translated() -> None:
+    """A mutant's page names the step at which the correct protocol's proof stops applying."""
+    arguments = {name: index for index, name in enumerate("nmotuvwijkc")}
     for proof in inductions():
         for step in proof.steps:
             conditions = changed_by(step, Unknown(proof)).conditions
-            assert {} == left_in_english(say(words, **names) for words in (step.told, *conditions))
-    again = replay(TRACES / "zoo" / "vote-not-persisted.json")
-    said = [moment.departure for moment in with_departure(narrate(again), again).moments]
-    assert [5] == [number for number, one in enumerate(said) if one]
-    assert {} == left_in_english(said)
-
-
-MAINLAND = (
-    "網絡 信息 數據 服務器 默認 超時 集群 內存 硬盤 文件夾 代碼 軟件 硬件 接口 線程 進程 隊列 緩存 字符串"
-    " 調試 運行 創建 響應 日誌 數組 客戶端 宕機 心跳包 選主 協議 端口 缺省 打印 屏幕 搜索 模塊 視頻"
-)
-
-"""What is said otherwise in Taiwan: 網路, 訊息, 資料, 伺服器, 預設, 逾時, 叢集, 記憶體, 磁碟, 資料夾, …"""
-
-SIMPLIFIED = "说发这与节务现个为会从数据组过还连运执调关开应无领选举时态软络经让规则错误轮转机动设"
-"""Some letters that are written otherwise in Taiwan."""
-
-
-def test_it_is_the_chinese_of_taiwan() -> None:
-    """No word is one of the mainland's, no letter is simplified, and marks are full-width beside Chinese."""
-    for text in phrases("zh-TW").values():
-        assert [] == [term for term in MAINLAND.split() if term in text], text
-        assert set() == set(text) & set(SIMPLIFIED), text
-        assert not re.search("[\u3400-\u9fff][,;!?]|[,;!?][\u3400-\u9fff]", text), text
-        assert not re.search("[\u3400-\u9fff][A-Za-z0-9]|[A-Za-z0-9][\u3400-\u9fff]", text), text
-        assert not re.search("[\u3400-\u9fff\uff01-\uff5e\u3001-\u3011] [\u3400-\u9fff]", text), text
-
-
-def test_every_translation_has_the_blanks_of_its_template() -> None:
-    """A translation fills no blank that its template does not have, and is not English."""
-    for template, meaning in phrases("zh-TW").items():
-        numbers = re.findall(r"(?<!\{)\{(\d+)\}", template) or range(template.count("{}"))
-        wanted = re.findall(r"(?<!\{)\{(\d+)\}", meaning) or range(meaning.count("{}"))
-        assert {*map(int, wanted)} <= {*map(int, numbers)}, template
-        assert not FUNCTION_WORDS.search(re.sub(r"\{\w*\}", "", meaning)), template
-
-
-def test_no_template_is_in_two_tables() -> None:
-    """A template stands in one place: what a later table says of it would win unseen."""
-    tables = Path(TRACES.parent, "seatrial").glob("*/zh_tw/*.py")
-    texts = "".join(path.read_text(encoding="utf-8") for path in tables)
-    told = re.findall(r'^    "(.+?)": ', texts, re.MULTILINE)
-    assert sorted(told) == sorted(set(told))
+            assert {} == untranslated(say(template, **arguments) for template in (step.told, *conditions))
+    replayed = replay(TRACES / "zoo" / "vote-not-persisted.json")
+    departures = [moment.departure for moment in with_departure(narrate(replayed), replayed).moments]
+    assert [5] == [number for number, departure in enumerate(departures) if departure]
+    assert {} == untranslated(departures)

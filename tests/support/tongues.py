@@ -1,4 +1,4 @@
-"""Which language a text is in, as a page marks it; and what would be wrong with Chinese."""
+"""Split the text of an HTML page by language, and detect English words in Chinese text."""
 
 import json
 import re
@@ -13,66 +13,76 @@ FUNCTION_WORDS = re.compile(
     r"had|but|as|if|than|only|no|nobody|nothing|an|a(?= [a-z]{2,}))(?![\w/-])",
     re.IGNORECASE,
 )
-"""English words that no name has. “a” is the name of a pod, too: it counts before another word."""
+"""English words that are never identifiers. “a” is also a pod name, so it matches only before a word."""
 
 HAN = re.compile("[\u3400-\u9fff\uff01-\uff5e\u3001-\u3011]")
+"""Chinese characters and full-width punctuation."""
 
 CODE = {"code", "pre", "script", "style", "title"}
-"""Elements with names and source; titles, of a page and in an image, are the script's to translate."""
+"""Elements to skip: source code, and page and SVG titles, which JavaScript translates."""
 
 
 class Tongues(HTMLParser):
-    """The texts of a page as one sees them who reads Chinese: `chinese` and what is marked `english`."""
+    """Collect the text that is visible when Chinese is selected.
+
+    Attributes:
+        chinese: Text that inherits or declares a Chinese language tag.
+        english: Text marked with ``lang="en"``.
+        data: The JSON data for the page's script.
+    """
 
     def __init__(self, page: str) -> None:
         super().__init__()
         self.chinese: list[str] = []
         self.english: list[str] = []
         self.data: Any = {}
-        self._open: list[tuple[str, str, bool, bool]] = []
+        self._stack: list[tuple[str, str, bool, bool]] = []
+        self._in_script_data = False
         self.feed(page)
         self.close()
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        given = dict(attrs)
-        _, lang, is_code, is_hidden = self._open[-1] if self._open else ("", "zh-Hant", False, False)
-        # The page itself is Chinese once that is chosen, whatever it says before a script has run.
-        said = given.get("lang") if tag != "html" else None
-        classes = (given.get("class") or "").split()
+        attributes = dict(attrs)
+        _, lang, is_code, is_hidden = self._stack[-1] if self._stack else ("", "zh-Hant", False, False)
+        # Selecting Chinese overwrites the language of the root element.
+        own_lang = attributes.get("lang") if tag != "html" else None
+        classes = (attributes.get("class") or "").split()
         is_code = is_code or tag in CODE
+        self._in_script_data = tag == "script" and attributes.get("id") == "narrative"
         if tag not in VOID:
-            self._open.append((tag, said or lang, is_code, is_hidden or "en" in classes))
+            self._stack.append((tag, own_lang or lang, is_code, is_hidden or "en" in classes))
 
     def handle_startendtag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        """Leave out an element without a text."""
+        """Ignore self-closing elements, which have no text."""
 
     def handle_endtag(self, tag: str) -> None:
-        while self._open and self._open.pop()[0] != tag:
+        self._in_script_data = False
+        while self._stack and self._stack.pop()[0] != tag:
             pass
 
     def handle_data(self, data: str) -> None:
-        tag, lang, is_code, is_hidden = self._open[-1] if self._open else ("", "", True, True)
-        if tag == "script" and data.startswith('{"words"'):
+        _, lang, is_code, is_hidden = self._stack[-1] if self._stack else ("", "", True, True)
+        if self._in_script_data:
             self.data = json.loads(data)
         if data.strip() and not is_code and not is_hidden:
             (self.english if lang == "en" else self.chinese).append(data.strip())
 
 
 def spoken(page: str) -> tuple[list[str], list[str]]:
-    """Return the texts of a page that are marked as Chinese, and as English, those of its script included."""
-    read = Tongues(page)
-    chinese, english = list(read.chinese), list(read.english)
-    for text, meaning in _data(read.data):
-        (english if meaning is None else chinese).append(text if meaning is None else meaning)
+    """Return a page's Chinese texts and its English texts, including those that its script displays."""
+    parser = Tongues(page)
+    chinese, english = list(parser.chinese), list(parser.english)
+    for text, translation in _script_texts(parser.data):
+        if translation is None:
+            english.append(text)
+        else:
+            chinese.append(translation)
     return chinese, english
 
 
-def _data(data: Any) -> Iterator[tuple[str, str | None]]:
-    """Yield what the script of a page writes, and what that means in Chinese; None where it is marked."""
-    meanings = data.get("meanings", {})
-    texts = [*data.get("lines", ()), *(value for one in data.get("start", ()) for value in one)]
-    texts += [value for delta in data.get("deltas", ()) for _, _, value in delta]
-    yield from meanings.items()
-    yield from ((text, text) for text in texts if text and text not in meanings)
-    for _, _, findings in data.get("standings", ()):
-        yield from map(tuple, findings.values())
+def _script_texts(data: Any) -> Iterator[tuple[str, str | None]]:
+    """Yield each text that the script displays with its translation, or None if it has none."""
+    yield from data.get("messages", {}).items()
+    yield from data.get("translations", {}).items()
+    for _, _, violations in data.get("statuses", ()):
+        yield from map(tuple, violations.values())
