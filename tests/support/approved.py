@@ -1,6 +1,6 @@
-"""Approved transcripts: what renderers print, as somebody has read it and committed it.
+"""Approval tests: compare rendered output with a reviewed, committed file.
 
-After a change of words, ``RENEW=1 pytest tests/render`` writes them anew; `git diff` then shows what changed.
+After rewording output, run ``RENEW=1 pytest tests/render`` and review the result with `git diff`.
 """
 
 import os
@@ -10,7 +10,7 @@ APPROVED = Path(__file__).parents[1] / "render" / "approved"
 
 
 def assert_approved(name: str, text: str) -> None:
-    """Assert that a text is what the file of this name has, line by line."""
+    """Assert that `text` matches the approved file `name`, line by line."""
     file = APPROVED / name
     if os.environ.get("RENEW"):
         file.parent.mkdir(exist_ok=True)

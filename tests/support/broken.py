@@ -1,7 +1,7 @@
-"""Raft with one rule wrong, for tests only: each breaks a property in a group as small as can be.
+"""Test-only Raft mutants. Each overrides one rule and violates a property in a minimal cluster.
 
-The mistakes that people really made are in `seatrial.model.raft.mutants`. Some of these are of that kind,
-too; others are nobody's, and break a property that a real mistake would break in a larger group only.
+The shipped mutants are in `seatrial.model.raft.mutants`. Some here resemble those; others are artificial,
+and violate a property that a realistic bug would violate only in a larger cluster.
 """
 
 from collections.abc import Collection
@@ -13,21 +13,21 @@ from seatrial.model.raft.state import Durable, Entry, Log, Progress, Role, Serve
 
 
 class HalfIsEnough(Raft):
-    """Half of the votes is taken for a majority."""
+    """Half of the votes counts as a majority."""
 
     def vote_quorum(self) -> int:
         return len(self.servers) // 2
 
 
 class LeadsOn(Raft):
-    """A leader that learns of a newer term takes its role into it."""
+    """A leader stays leader after adopting a newer term."""
 
     def role_in_adopted_term(self, role: Role) -> Role:
         return role
 
 
 class SkipsOne(Raft):
-    """A leader sends what comes after the next entry: off by one."""
+    """A leader skips one entry when replicating (off by one)."""
 
     def entries_to_send(self, log: Log, next_index: int) -> tuple[Entry, ...]:
         return log[next_index : next_index + self.batch]
@@ -41,42 +41,42 @@ class VotesForAnyLog(Raft):
 
 
 class LosesLog(Raft):
-    """The log is not on disk when it is answered for."""
+    """Log entries are acknowledged before they are persisted."""
 
     def survives_crash(self, durable: Durable) -> Durable:
         return evolve(durable, log=())
 
 
 class LosesVote(Raft):
-    """The vote is not on disk when it is given."""
+    """The vote is not persisted."""
 
     def survives_crash(self, durable: Durable) -> Durable:
         return evolve(durable, voted_for=None)
 
 
 class LosesTerm(Raft):
-    """The term is not on disk when it is answered for."""
+    """The term is not persisted."""
 
     def survives_crash(self, durable: Durable) -> Durable:
         return evolve(durable, current_term=0)
 
 
 class FollowsAnyTerm(Raft):
-    """A server adopts any other term, older ones, too."""
+    """A server adopts any different term, even an older one."""
 
     def is_newer_term(self, term: int, current_term: int) -> bool:
         return term != current_term
 
 
 class HearsOldLeaders(Raft):
-    """Entries of a leader of an older term are accepted."""
+    """A follower accepts entries from a leader of an older term."""
 
     def accepts_leader(self, term: int, current_term: int) -> bool:
         return True
 
 
 class CommitsOnHalf(Raft):
-    """Half of the servers is taken for a majority."""
+    """Half of the servers counts as a commit quorum."""
 
     def commit_quorum(self) -> int:
         return len(self.servers) // 2
@@ -90,14 +90,14 @@ class ReportsLogLength(Raft):
 
 
 class AlwaysTruncates(Raft):
-    """A follower cuts its log behind what a message brings, with or without a conflict."""
+    """A follower truncates its log after the received entries, even without a conflict."""
 
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:
         return log[:prev_log_index] + entries
 
 
 class KeepsTheLatestOnly(Raft):
-    """A leader replaces its log by the latest entry."""
+    """A leader replaces its log with the latest entry."""
 
     def log_after_request(self, log: Log, entry: Entry) -> Log:
         return (entry,)
@@ -118,21 +118,21 @@ class FreesVoteUnderLeader(Raft):
 
 
 class StandsInItsTerm(Raft):
-    """A server stands for election without a new term."""
+    """A server starts an election without incrementing its term."""
 
     def term_to_stand_in(self, current_term: int) -> int:
         return max(current_term, 1)
 
 
 class FollowsCommitIndexBack(Raft):
-    """A follower's commit index falls with a message that comes late."""
+    """A delayed message lowers a follower's commit index."""
 
     def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:
         return min(leader_commit, last_new_index)
 
 
 class RecountsFromZero(Raft):
-    """A leader takes for committed only what it can count itself."""
+    """A leader recomputes its commit index from zero, so the index can decrease."""
 
     def leader_commit_index(
         self, durable: Durable, commit_index: int, leader: ServerId, progress: Collection[Progress]
@@ -141,7 +141,7 @@ class RecountsFromZero(Raft):
 
 
 class BelievesTheLatest(Raft):
-    """A leader takes what it heard last for what matches."""
+    """A leader overwrites the match index with the latest acknowledgement, even a stale one."""
 
     def match_index_after(self, match_index: int, acknowledged: int) -> int:
         return acknowledged

@@ -44,9 +44,9 @@ def edit_header(directory, keys, value):
     folder._write_header(directory, header)
 
 
-def outcome(ran):
+def outcome(result):
     """Return the exit code and the JSON report of a command, without timings."""
-    assert ran.out, ran.err
-    return ran.code, json.loads(
-        ran.out, object_hook=lambda record: {key: record[key] for key in record if "second" not in key}
+    assert result.out, result.err
+    return result.code, json.loads(
+        result.out, object_hook=lambda record: {key: record[key] for key in record if "second" not in key}
     )

@@ -1,4 +1,4 @@
-"""The command line as a user meets it: words typed, an exit code, and two screens."""
+"""Helpers for running the CLI and inspecting its exit code, stdout and stderr."""
 
 import json
 import os
@@ -20,7 +20,7 @@ HERE = Path(__file__).parent
 
 @frozen
 class Ran:
-    """What came of a command: its exit code, what it printed, and what it complained of."""
+    """The exit code, stdout and stderr of a command."""
 
     code: object
     out: str
@@ -31,42 +31,42 @@ class Ran:
         return json.loads(self.out)
 
 
-def typed(capsys: pytest.CaptureFixture[str], *words: object) -> Ran:
-    """Run a command in this process."""
-    with pytest.raises(SystemExit) as ended:
-        main([str(word) for word in words])
+def typed(capsys: pytest.CaptureFixture[str], *args: object) -> Ran:
+    """Run a CLI command in-process."""
+    with pytest.raises(SystemExit) as exit_info:
+        main([str(arg) for arg in args])
     out, err = capsys.readouterr()
-    return Ran(ended.value.code, out, err)
+    return Ran(exit_info.value.code, out, err)
 
 
-def started(*words: object, **environment: str) -> "subprocess.Popen[bytes]":
-    """Start a command as a program of its own, in the folder in which a user would have `dining`."""
+def started(*args: object, **environment: str) -> "subprocess.Popen[bytes]":
+    """Start a CLI command as a subprocess in this directory, so that it can import the test models."""
     return subprocess.Popen(
-        [sys.executable, "-m", "seatrial", *map(str, words)],
+        [sys.executable, "-m", "seatrial", *map(str, args)],
         cwd=HERE,
         env={**os.environ, "PYTHONPATH": str(ROOT), **environment},
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
-        # A program that a shell starts in the background ignores Ctrl-C; this one shall not inherit that.
+        # Shells start background jobs with SIGINT ignored; do not let the child inherit that.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # noqa: PLW1509  # no threads yet
     )
 
 
 def ended(process: "subprocess.Popen[bytes]", seconds: float = 1800) -> Ran:
-    """Wait for a program to end. The timeout only stops one that hangs."""
+    """Wait for a subprocess to exit. The timeout only guards against hangs."""
     out, err = process.communicate(timeout=seconds)
     return Ran(process.returncode, out.decode(), err.decode())
 
 
-def assert_refused(ran: Ran, *said: str) -> None:
-    """Assert that a command was refused: exit code 2, one sentence that says this, and nothing printed.
+def assert_refused(result: Ran, *fragments: str) -> None:
+    """Assert exit code 2, empty stdout, and a one-line error that contains every fragment.
 
-    What is refused in the middle of a search may have had the kernels compiled before, which is told.
+    An error raised during a search may be preceded by the notice that kernels are being compiled.
     """
-    assert (ran.code, ran.out) == (2, "")
-    refusal = ran.err.removeprefix(f"seatrial: {COMPILING}\n")
-    assert refusal.startswith("seatrial: ")
-    assert refusal.count("\n") == 1, "one line"
-    assert refusal.endswith("\n")
-    for words in said:
-        assert words in refusal
+    assert (result.code, result.out) == (2, "")
+    error = result.err.removeprefix(f"seatrial: {COMPILING}\n")
+    assert error.startswith("seatrial: ")
+    assert error.count("\n") == 1, "the error must be a single line"
+    assert error.endswith("\n")
+    for fragment in fragments:
+        assert fragment in error

@@ -1,7 +1,7 @@
-"""A user's own system, found as ``dining:scenario``: philosophers round a table, a fork between any two.
+"""The dining philosophers as a user-defined model, loaded as ``dining:scenario``.
 
-With two at the table, by hand: nobody holds a fork; or p1 holds f1, or both; or p2 does. That is 5
-worlds, 6 steps, and depth 2. If each takes the left fork first, both can: no step leads on from there.
+With two philosophers, either no fork is held, or p1 or p2 holds f1 or both forks: 5 states, 6 transitions,
+depth 2. If both take their left fork first, they can deadlock.
 """
 
 from collections.abc import Mapping
@@ -38,7 +38,7 @@ class Take:
 
 @frozen
 class TakenBy:
-    """A fork is taken by a philosopher, in the same step."""
+    """The fork's side of `Take`, in the same step."""
 
     philosopher: ProcessId
 
@@ -50,7 +50,7 @@ class PutBack:
 
 @frozen
 class Manners:
-    """How to eat."""
+    """The protocol for picking up forks."""
 
     @rule(cites="Dijkstra, EWD 310")
     def first(self, left: ProcessId, right: ProcessId) -> ProcessId:
@@ -97,17 +97,17 @@ class NoMistake(Manners):
 
 
 def build(parameters: Mapping[str, Any], protocol: type[Manners] | None) -> System:
-    """Return a table of philosophers."""
+    """Build a table of philosophers."""
     manners, seats = (protocol or Manners)(), parameters["seats"]
     people = [ProcessId(f"p{seat}") for seat in range(1, seats + 1)]
     forks = [ProcessId(f"f{seat}") for seat in range(1, seats + 1)]
-    beside = {person: (forks[seat], forks[(seat + 1) % seats]) for seat, person in enumerate(people)}
+    forks_of = {person: (forks[seat], forks[(seat + 1) % seats]) for seat, person in enumerate(people)}
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         match event:
             case Take(fork):
                 wanted = (
-                    {*beside[process]} - local.holds if local.holds else {manners.first(*beside[process])}
+                    {*forks_of[process]} - local.holds if local.holds else {manners.first(*forks_of[process])}
                 )
                 return Outcome(evolve(local, holds=local.holds | {fork})) if fork in wanted else None
             case TakenBy(philosopher):
@@ -121,12 +121,12 @@ def build(parameters: Mapping[str, Any], protocol: type[Manners] | None) -> Syst
     takes = tuple(
         Action("take", ((person, Take(fork)), (fork, TakenBy(person))), sentence=f"{person} takes {fork}")
         for person in people
-        for fork in beside[person]
+        for fork in forks_of[person]
     )
     eats = tuple(
         Action(
             "eat",
-            ((person, PutBack()), *((fork, PutBack()) for fork in beside[person])),
+            ((person, PutBack()), *((fork, PutBack()) for fork in forks_of[person])),
             sentence=f"{person} eats",
         )
         for person in people
@@ -163,7 +163,7 @@ def somebody_eats(philosopher: Philosopher) -> Finding:
 @sometimes(Shape.ALL, Philosopher)
 def everybody_eats(philosophers: tuple[Philosopher, ...]) -> Finding:
     """Everybody has two forks, at the same time."""
-    return "everybody eats" if all(len(one.holds) == 2 for one in philosophers) else None
+    return "everybody eats" if all(len(philosopher.holds) == 2 for philosopher in philosophers) else None
 
 
 scenario = Scenario(

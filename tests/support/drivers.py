@@ -1,4 +1,4 @@
-"""etcd's drivers, for the tests that run real code: skipped where a driver is not built and cannot be."""
+"""The etcd drivers, for tests that run real code."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from seatrial.real.build import etcd
 
 
 def built(version: str | None = None) -> tuple[str, ...]:
-    """Return the command of a driver, which `make test` builds; no test uses the network."""
+    """Return a driver's command, or skip the test if it cannot be built offline. `make test` builds it."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("GOPROXY", "off")
         try:

@@ -1,12 +1,11 @@
-"""What engines are held against: each other's results, and two engines that are obviously right.
+"""Test oracles for the search engines: result comparison, a naive search and a naive liveness checker.
 
-The dumb search has no order, no path, and remembers nothing: it asks the model's functions themselves. A
-state is two sets: of processes with their local states, and of messages with how many copies of each are in
-flight.
+The naive search calls the model's functions directly, with no ordering, paths or memoization. A state is two
+sets: (process, local state) pairs and (message, number of copies in flight) pairs.
 
-The dumb liveness checker is for graphs of a few states. A run stays, from some time on, in some set of
-states, and again and again takes some steps between them. So it tries every set: it must be connected; what
-it owes is judged on all steps inside it, as to take more of them never breaks a fairness.
+The naive liveness checker handles only tiny graphs. Every infinite run eventually stays within one strongly
+connected set of states, so the checker tries every subset. It evaluates fairness on all transitions inside
+the subset, because taking more transitions never violates a fairness condition.
 """
 
 from collections import Counter
@@ -24,23 +23,25 @@ from seatrial.core.system import Action, System
 
 
 def comparable(result: Result) -> dict[str, Any]:
-    """Return all of a result that does not depend on the engine."""
-    own = {"engine", "workers", "seconds", "collision_probability", "stands_for"}
-    values = asdict(result, recurse=False, filter=lambda field, _: field.name not in own)
+    """Return the fields of a result that do not depend on the engine."""
+    engine_specific = {"engine", "workers", "seconds", "collision_probability", "stands_for"}
+    values = asdict(result, recurse=False, filter=lambda field, _: field.name not in engine_specific)
     return {**values, "witnesses": sorted(result.witnesses)}
 
 
 def built(
-    name: str, mutant: str | None = None, **given_values: int | None
+    name: str, mutant: str | None = None, **overrides: int | None
 ) -> tuple[System, tuple[Property, ...]]:
-    """Return a system of the catalogue and its properties."""
+    """Build a system from the catalogue and return it with its properties."""
     scenario = find_scenario(name)
-    which, enough = find_mutant(scenario, mutant) if mutant else (None, {})
-    parameters = scenario.complete({**enough, **{k.replace("_", "-"): v for k, v in given_values.items()}})
-    return scenario.build(parameters, which.protocol if which else None), tuple(scenario.properties)
+    found, mutant_parameters = find_mutant(scenario, mutant) if mutant else (None, {})
+    parameters = scenario.complete(
+        {**mutant_parameters, **{k.replace("_", "-"): v for k, v in overrides.items()}}
+    )
+    return scenario.build(parameters, found.protocol if found else None), tuple(scenario.properties)
 
 
-# The dumb search
+# Naive search
 
 
 State = tuple[frozenset[tuple[ProcessId, Local]], frozenset[tuple[Message, int]]]
@@ -48,30 +49,30 @@ IsBad = Callable[[dict[ProcessId, Local]], bool]
 
 
 def first(system: System) -> State:
-    """Return the state in which every run begins."""
+    """Return the initial state."""
     return frozenset(zip(system.processes, system.initial_locals, strict=True)), frozenset()
 
 
 def steps(system: System, state: State) -> Iterator[State]:
-    """Yield the state after each action that is enabled and within the bounds, one for each action."""
-    locals_now, in_flight = dict(state[0]), dict(state[1])
+    """Yield one successor for each action that is enabled and within the bounds."""
+    local_states, in_flight = dict(state[0]), dict(state[1])
     for kind in system.kinds:
-        about = kind.about
-        made = () if about is None else (about(message) for message in in_flight)
-        for action in (*kind.static, *made):
-            after = None if action is None else take(system, locals_now, in_flight, action)
+        make_action = kind.about
+        message_actions = () if make_action is None else (make_action(message) for message in in_flight)
+        for action in (*kind.static, *message_actions):
+            after = None if action is None else take(system, local_states, in_flight, action)
             if after is not None:
                 yield after
 
 
 def take(
-    system: System, locals_now: dict[ProcessId, Local], in_flight: dict[Message, int], action: Action
+    system: System, local_states: dict[ProcessId, Local], in_flight: dict[Message, int], action: Action
 ) -> State | None:
-    """Return the state after an action; None if it is not enabled, or forbidden."""
+    """Return the state after an action, or None if it is disabled or exceeds a bound."""
     changed: dict[ProcessId, Local] = {}
     sent: list[Message] = []
     for process, event in action.parts:
-        outcome = system.react(process, changed.get(process, locals_now[process]), event)
+        outcome = system.react(process, changed.get(process, local_states[process]), event)
         if outcome is None:
             return None
         local = changed[process] = outcome.local
@@ -82,91 +83,105 @@ def take(
     if action.message is not None and action.consumes:
         copies[action.message] -= 1
     copies.update(sent)
-    kept = {message: count if system.network.bag else 1 for message, count in copies.items() if count > 0}
-    capacity, most = system.network.capacity, system.network.copies
-    if capacity is not None and sum(kept.values()) > capacity:
+    remaining = {
+        message: count if system.network.bag else 1 for message, count in copies.items() if count > 0
+    }
+    capacity, max_copies = system.network.capacity, system.network.copies
+    if capacity is not None and sum(remaining.values()) > capacity:
         return None
-    if system.network.bag and most is not None and any(count > most for count in kept.values()):
+    if (
+        system.network.bag
+        and max_copies is not None
+        and any(count > max_copies for count in remaining.values())
+    ):
         return None
-    return frozenset((locals_now | changed).items()), frozenset(kept.items())
+    return frozenset((local_states | changed).items()), frozenset(remaining.items())
 
 
 def count(system: System) -> tuple[int, int]:
-    """Return how many states there are, and how many steps lead from them, in no order at all."""
-    waiting = {first(system)}
-    known = set(waiting)
+    """Return the number of reachable states and transitions."""
+    frontier = {first(system)}
+    visited = set(frontier)
     transitions = 0
-    while waiting:
-        reached = list(steps(system, waiting.pop()))
-        transitions += len(reached)
-        waiting |= set(reached) - known
-        known |= set(reached)
-    return len(known), transitions
+    while frontier:
+        successors = list(steps(system, frontier.pop()))
+        transitions += len(successors)
+        frontier |= set(successors) - visited
+        visited |= set(successors)
+    return len(visited), transitions
 
 
 def distance(system: System, is_bad: IsBad) -> int | None:
-    """Return how many actions away the nearest bad state is; None if there is none."""
-    known: set[State] = set()
+    """Return the depth of the nearest bad state, or None if there is none."""
+    visited: set[State] = set()
     level = {first(system)}
-    for actions in range(1000):
+    for depth in range(1000):
         if any(is_bad(dict(state[0])) for state in level):
-            return actions
-        known |= level
-        level = {after for state in level for after in steps(system, state)} - known
+            return depth
+        visited |= level
+        level = {after for state in level for after in steps(system, state)} - visited
         if not level:
             break
     return None
 
 
+# Naive liveness checker
+
+
 Step = tuple[int, str, int]
-"""From a world, by an action, to a world."""
+"""A transition: source state, action, target state."""
 
 
 @frozen
 class Plain:
-    """A graph by its steps, world 0 being the initial one; and what only a bound forbids, where."""
+    """A graph as an edge list, with initial state 0.
+
+    `forbidden` lists the (state, action) pairs that are disabled only by a bound.
+    """
 
     size: int
     steps: tuple[Step, ...]
     forbidden: tuple[tuple[int, str], ...] = ()
 
-    def reachable(self, begin: Iterable[int], allowed: frozenset[int]) -> frozenset[int]:
-        found = frozenset(begin) & allowed
+    def reachable(self, start: Iterable[int], allowed: frozenset[int]) -> frozenset[int]:
+        found = frozenset(start) & allowed
         while True:
-            more = found | {to for world, _, to in self.steps if world in found and to in allowed}
-            if more == found:
+            expanded = found | {
+                target for state, _, target in self.steps if state in found and target in allowed
+            }
+            if expanded == found:
                 return found
-            found = more
+            found = expanded
 
-    def enabled(self, world: int) -> set[str]:
-        bounded = {action for at, action in self.forbidden if at == world}
-        return {action for source, action, _ in self.steps if source == world} | bounded
+    def enabled(self, state: int) -> set[str]:
+        bounded = {action for at, action in self.forbidden if at == state}
+        return {action for source, action, _ in self.steps if source == state} | bounded
 
     def is_fair(
         self,
-        worlds: Sequence[int],
+        states: Sequence[int],
         taken: set[str],
         weak: frozenset[str],
         strong: frozenset[str],
     ) -> bool:
-        """Return whether a run that visits these worlds for ever, and takes these actions, owes nothing."""
+        """Return whether a run is fair if it visits these states and takes these actions infinitely often."""
         for action in weak | strong:
-            where = [action in self.enabled(world) for world in worlds]
-            is_owed = any(where) if action in strong else all(where)
-            if is_owed and action not in taken:
+            enabled_in = [action in self.enabled(state) for state in states]
+            is_required = any(enabled_in) if action in strong else all(enabled_in)
+            if is_required and action not in taken:
                 return False
         return True
 
 
 def homes(graph: Plain, weak: frozenset[str], strong: frozenset[str]) -> list[frozenset[int]]:
-    """Return every set of worlds in which a fair run can stay for ever, visiting all of them."""
+    """Return every set of states that a fair run can stay in forever while visiting all of them."""
     found = []
     for count in range(1, graph.size + 1):
-        for chosen in map(frozenset, combinations(range(graph.size), count)):
-            is_connected = all(chosen <= graph.reachable([world], chosen) for world in chosen)
-            taken = {action for source, action, to in graph.steps if {source, to} <= chosen}
-            if is_connected and graph.is_fair(sorted(chosen), taken, weak, strong):
-                found.append(chosen)
+        for subset in map(frozenset, combinations(range(graph.size), count)):
+            is_connected = all(subset <= graph.reachable([state], subset) for state in subset)
+            taken = {action for source, action, target in graph.steps if {source, target} <= subset}
+            if is_connected and graph.is_fair(sorted(subset), taken, weak, strong):
+                found.append(subset)
     return found
 
 
@@ -178,35 +193,35 @@ def is_broken(  # noqa: PLR0917  # the graph, the property and the fairness
     weak: frozenset[str],
     strong: frozenset[str],
 ) -> bool:
-    """Return whether some fair run breaks a liveness property."""
-    everywhere = frozenset(range(graph.size))
-    lacking = everywhere - goal
-    reached = graph.reachable([0], everywhere)
-    for home in homes(graph, weak, strong):
+    """Return whether some fair run violates a liveness property."""
+    all_states = frozenset(range(graph.size))
+    non_goal = all_states - goal
+    reached = graph.reachable([0], all_states)
+    for cycle in homes(graph, weak, strong):
         match when:
             case "eventually":
-                breaks = bool(home & graph.reachable([0], lacking)) and home <= lacking
+                violates = bool(cycle & graph.reachable([0], non_goal)) and cycle <= non_goal
             case "always eventually":
-                breaks = bool(home & reached) and home <= lacking
+                violates = bool(cycle & reached) and cycle <= non_goal
             case "leads to":
-                owing = graph.reachable(trigger & lacking & reached, lacking)
-                breaks = bool(home & owing) and home <= lacking
+                pending = graph.reachable(trigger & non_goal & reached, non_goal)
+                violates = bool(cycle & pending) and cycle <= non_goal
             case "eventually always":
-                breaks = bool(home & reached) and not home <= goal
-        if breaks:
+                violates = bool(cycle & reached) and not cycle <= goal
+        if violates:
             return True
     return False
 
 
-def beyond(graph: Plain, owed: frozenset[str]) -> Plain:
-    """Return the graph with one world more, without any step: behind each owed action that is forbidden.
+def beyond(graph: Plain, fair_actions: frozenset[str]) -> Plain:
+    """Add a sink state, and route every fair action that a bound forbids to it.
 
-    So it may be without the bound, as far as anybody knows who sees what is within it.
+    The sink represents the unknown behaviour beyond the bounds.
     """
-    last = graph.size
-    steps = tuple((world, action, last) for world, action in graph.forbidden if action in owed)
-    left = tuple((world, action) for world, action in graph.forbidden if action not in owed)
-    return Plain(last + 1, graph.steps + steps, left)
+    sink = graph.size
+    steps = tuple((state, action, sink) for state, action in graph.forbidden if action in fair_actions)
+    remaining = tuple((state, action) for state, action in graph.forbidden if action not in fair_actions)
+    return Plain(sink + 1, graph.steps + steps, remaining)
 
 
 def standing(  # noqa: PLR0917  # as above
@@ -217,23 +232,26 @@ def standing(  # noqa: PLR0917  # as above
     weak: frozenset[str],
     strong: frozenset[str],
 ) -> str:
-    """Return how a property stands: what is so whether all is well behind the bounds, or nothing is."""
-    more = beyond(graph, weak | strong)
-    if is_broken(more, when, goal | {graph.size}, trigger, weak, strong):
+    """Return a property's status. It is undetermined if it depends on what happens beyond the bounds."""
+    extended = beyond(graph, weak | strong)
+    if is_broken(extended, when, goal | {graph.size}, trigger, weak, strong):
         return "violated"
-    if is_broken(more, when, goal, trigger | {graph.size}, weak, strong):
+    if is_broken(extended, when, goal, trigger | {graph.size}, weak, strong):
         return "undetermined"
     return "holds"
 
 
-def nearest(graph: Plain, stop: frozenset[int], allowed: frozenset[int]) -> int | None:
-    """Return how many steps it is to the nearest of some worlds, within those that are allowed."""
-    now, known, steps = frozenset([0]) & allowed, frozenset[int](), 0
-    while now and not now & stop:
-        known |= now
-        now = frozenset(to for source, _, to in graph.steps if source in now and to in allowed) - known
+def nearest(graph: Plain, targets: frozenset[int], allowed: frozenset[int]) -> int | None:
+    """Return the distance to the nearest target through allowed states, or None if there is no path."""
+    level, visited, steps = frozenset([0]) & allowed, frozenset[int](), 0
+    while level and not level & targets:
+        visited |= level
+        level = (
+            frozenset(target for source, _, target in graph.steps if source in level and target in allowed)
+            - visited
+        )
         steps += 1
-    return steps if now else None
+    return steps if level else None
 
 
 def objection_to(  # noqa: PLR0917  # the graph, the property, the fairness and the lasso
@@ -246,14 +264,14 @@ def objection_to(  # noqa: PLR0917  # the graph, the property, the fairness and 
     stem: Sequence[Step],
     loop: Sequence[Step],
 ) -> str | None:
-    """Say what is wrong with a lasso that shall break a liveness property; None if nothing is."""
-    here, worlds = 0, [0]
+    """Return why a lasso is not a counterexample to a liveness property, or None if it is one."""
+    current, states = 0, [0]
     for step in (*stem, *loop):
-        if step not in graph.steps or step[0] != here:
-            return f"{step} is no step from {here}"
-        here = step[2]
-        worlds.append(here)
-    on_loop = worlds[len(stem) :]
+        if step not in graph.steps or step[0] != current:
+            return f"{step} is not a transition from {current}"
+        current = step[2]
+        states.append(current)
+    on_loop = states[len(stem) :]
     if on_loop[0] != on_loop[-1]:
         return "the loop does not close"
     taken = {action for _, action, _ in loop}
@@ -261,12 +279,12 @@ def objection_to(  # noqa: PLR0917  # the graph, the property, the fairness and 
         return "it is not fair"
     match when:
         case "eventually":
-            is_kept = bool(goal & set(worlds))
+            holds = bool(goal & set(states))
         case "always eventually":
-            is_kept = bool(goal & set(on_loop))
+            holds = bool(goal & set(on_loop))
         case "leads to":
-            last = max((n for n, world in enumerate(worlds) if world in goal), default=-1)
-            is_kept = bool(goal & set(on_loop)) or not trigger & set(worlds[last + 1 :])
+            last = max((n for n, state in enumerate(states) if state in goal), default=-1)
+            holds = bool(goal & set(on_loop)) or not trigger & set(states[last + 1 :])
         case "eventually always":
-            is_kept = set(on_loop) <= goal
-    return "the property is kept" if is_kept else None
+            holds = set(on_loop) <= goal
+    return "the property holds" if holds else None

@@ -1,6 +1,6 @@
-"""What must happen at the philosophers' table (`dining`), and a race that no bound lets end.
+"""Liveness scenarios: the dining philosophers (`dining`), and a race between two unbounded counters.
 
-With weak fairness one philosopher can starve: the fork is free again and again, but not without a break.
+Under weak fairness a philosopher can starve: the fork is free infinitely often, but not continuously.
 """
 
 from collections.abc import Mapping
@@ -23,14 +23,16 @@ STRONG = Fairness("strong on taking a fork, weak on eating", weak=("eat",), stro
 
 
 def has_a_fork(philosophers: tuple[Philosopher, ...]) -> Lack:
-    holding = [one.id for one in philosophers if one.holds]
+    holding = [philosopher.id for philosopher in philosophers if philosopher.holds]
     return f"{' and '.join(holding)} has a fork in hand" if holding else None
 
 
 @always_eventually(Philosopher, fairness=WEAK, cites="Dijkstra, EWD 310")
 def somebody_eats_again(philosophers: tuple[Philosopher, ...]) -> Lack:
     """Again and again somebody eats."""
-    return None if any(len(one.holds) == 2 for one in philosophers) else "nobody has both forks"
+    return (
+        None if any(len(philosopher.holds) == 2 for philosopher in philosophers) else "nobody has both forks"
+    )
 
 
 @leads_to(Philosopher, has_a_fork, fairness=WEAK, cites="Dijkstra, EWD 310")
@@ -68,23 +70,25 @@ hungry = evolve(feast, name="hungry", liveness=(the_last_eats_if_all_are_weak, t
 endless = evolve(feast, name="endless", liveness=(the_feast_ends,))
 
 
-# A race: two counters, and a bound on how far they go.
+# A race between two counters, limited by a bound.
 
 
 @eventually(Count, fairness=Fairness("weak on adding", weak=("add",)), cites="")
 def somebody_is_at_three(counts: tuple[Count, ...]) -> Lack:
     """At some time a counter is at three."""
-    return None if any(one.number == 3 for one in counts) else "no counter is at three"
+    return None if any(counter.number == 3 for counter in counts) else "no counter is at three"
 
 
 @sometimes(Shape.ONE, Count)
-def somebody_adds(one: Count) -> Finding:
+def somebody_adds(counter: Count) -> Finding:
     """A counter goes on."""
-    return "it went on" if one.number else None
+    return "it went on" if counter.number else None
 
 
 def race_up_to(parameters: Mapping[str, Any], _: type | None = None) -> System:
-    return counters(None, None, bounds=(Bound("goal", parameters["goal"], Count, lambda one: one.number),))
+    return counters(
+        None, None, bounds=(Bound("goal", parameters["goal"], Count, lambda counter: counter.number),)
+    )
 
 
 race = Scenario(
@@ -100,18 +104,18 @@ race = Scenario(
 @eventually_always(Count, fairness=Fairness("weak on adding", weak=("add",)), cites="")
 def all_stay_apart(counts: tuple[Count, ...]) -> Lack:
     """In the end the counters are never all at three."""
-    return "all counters are at three" if all(one.number == 3 for one in counts) else None
+    return "all counters are at three" if all(counter.number == 3 for counter in counts) else None
 
 
 @always_eventually(Count, fairness=Fairness("weak on adding", weak=("add",)), cites="")
 def all_are_low_again(counts: tuple[Count, ...]) -> Lack:
     """Again and again no counter is above two."""
-    high = [one.number for one in counts if one.number > 2]
+    high = [counter.number for counter in counts if counter.number > 2]
     return f"a counter is at {high[0]}" if high else None
 
 
 def at_three(counts: tuple[Count, ...]) -> Lack:
-    return "a counter is at three" if any(one.number == 3 for one in counts) else None
+    return "a counter is at three" if any(counter.number == 3 for counter in counts) else None
 
 
 @leads_to(Count, at_three, fairness=Fairness("weak on adding", weak=("add",)), cites="")
@@ -122,20 +126,19 @@ def three_leads_back(counts: tuple[Count, ...]) -> Lack:
 
 apart = evolve(race, name="apart", liveness=(all_stay_apart, all_are_low_again, three_leads_back))
 
-# The same without an end: what counts is who is ahead, and by how much.
+# The same race without an end: states are normalized to the difference between the counters.
 
 BEHIND, AHEAD = ProcessId("c1"), ProcessId("c2")
 
 
-def normal(world: World) -> World:
-    lowest = min(one.number for one in world.locals)
-    return World(tuple(Count(one.number - lowest) for one in world.locals), world.messages)
+def normal(state: World) -> World:
+    lowest = min(counter.number for counter in state.locals)
+    return World(tuple(Count(counter.number - lowest) for counter in state.locals), state.messages)
 
 
 def told(before: World, after: World) -> str:
-    return (
-        f"every count + {min(one.number for one in after.locals) - min(one.number for one in before.locals)}"
-    )
+    start, end = (min(counter.number for counter in state.locals) for state in (before, after))
+    return f"every count + {end - start}"
 
 
 @eventually(Count, fairness=Fairness("weak on adding", weak=("add",)), cites="")

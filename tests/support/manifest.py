@@ -1,7 +1,7 @@
-"""The manifest: what a search of each scenario, and of each mutant's hunt, comes to; `manifest.json`.
+"""The expected search result of every scenario and mutation test, stored in `manifest.json`.
 
-``python tests/support/manifest.py`` searches everything anew and writes the file: two or three minutes. A
-change of the model may change it, and then says why; a change of anything else may not.
+``python tests/support/manifest.py`` regenerates the file in two or three minutes. Only a change to a model
+may alter it, and the commit must explain why.
 """
 
 import json
@@ -22,7 +22,7 @@ FILE = Path(__file__).with_name("manifest.json")
 
 
 def outcome_of(report: Report) -> dict[str, Any]:
-    """Return what must stay the same of a report: no time, no engine."""
+    """Return the parts of a report that do not depend on timing or the engine."""
     result = report.result
     return {
         "verdict": result.verdict.value,
@@ -43,38 +43,43 @@ def search(
     killed_by: str | None = None,
     engine: Engine = Engine(),  # frozen
     *,
-    limits: Limits = Limits(),  # as well
+    limits: Limits = Limits(),  # frozen
     folder: OpenFolder | None = None,
 ) -> Report:
-    """Search a scenario with its default parameters, or a mutant's hunt."""
+    """Search a scenario with its default parameters, or run a mutation test."""
     return check(scenario, {}, mutant=mutant, property=killed_by, limits=limits, engine=engine, folder=folder)
 
 
 def searches() -> Iterator[tuple[str, str | None, str | None]]:
-    """Yield each scenario by itself, then each hunt: the mutant, and the property that must kill it.
+    """Yield (scenario, mutant, killing property) for every scenario and then every mutation test.
 
-    What only a calm search finds is not among them: the correct protocol cannot be exhausted there.
+    Mutants that only a macro-step search finds are omitted: at their bounds, the correct protocol cannot be
+    searched exhaustively.
     """
     yield from ((scenario.name, None, None) for scenario in scenarios())
-    yield from ((one.found_as, one.name, one.hunt.killed_by) for one in exhibits() if one.is_exhausted)
+    yield from (
+        (exhibit.found_as, exhibit.name, exhibit.hunt.killed_by)
+        for exhibit in exhibits()
+        if exhibit.is_exhausted
+    )
 
 
 def key_of(scenario: str, mutant: str | None) -> str:
-    """Return the key of a search in the file."""
+    """Return the manifest key of a search."""
     return scenario if mutant is None else f"{scenario} {mutant}"
 
 
 def read() -> dict[str, dict[str, Any]]:
-    """Return the manifest as it was written: by key, what the search came to."""
-    found: dict[str, dict[str, Any]] = json.loads(FILE.read_text(encoding="utf-8"))
-    return found
+    """Return the stored outcomes by key."""
+    outcomes: dict[str, dict[str, Any]] = json.loads(FILE.read_text(encoding="utf-8"))
+    return outcomes
 
 
 if __name__ == "__main__":
-    found = {}
+    outcomes = {}
     for scenario, mutant, killed_by in searches():
-        began = process_time()
-        found[key_of(scenario, mutant)] = outcome_of(search(scenario, mutant, killed_by))
-        print(f"{process_time() - began:6.1f} s  {key_of(scenario, mutant)}", flush=True)  # noqa: T201
-    lines = [f"{json.dumps(key)}: {json.dumps(outcome)}" for key, outcome in found.items()]
+        start = process_time()
+        outcomes[key_of(scenario, mutant)] = outcome_of(search(scenario, mutant, killed_by))
+        print(f"{process_time() - start:6.1f} s  {key_of(scenario, mutant)}", flush=True)  # noqa: T201
+    lines = [f"{json.dumps(key)}: {json.dumps(outcome)}" for key, outcome in outcomes.items()]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")

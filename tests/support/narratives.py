@@ -1,4 +1,4 @@
-"""Narratives to look at: those of the committed traces, each told once, and of runs made by hand."""
+"""Cached traces, replays and narratives for tests, and a strategy for random runs."""
 
 from collections.abc import Sequence
 from functools import cache
@@ -17,10 +17,10 @@ from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.step import steps_of
 
 TRACES = Path(__file__).parents[2] / "traces"
-"""The committed traces, of which the gallery is made."""
+"""The directory of committed traces, from which the gallery is built."""
 
 NAMES = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))
-"""The mutants of which a trace is committed."""
+"""The mutants that have a committed trace."""
 
 
 @cache
@@ -32,16 +32,16 @@ def trace_of(
     deadlock: bool = False,
     **parameters: int,
 ) -> Trace:
-    """Return the trace of the violation that a check finds."""
-    given = {name.replace("_", "-"): value for name, value in parameters.items()}
-    report = check(scenario, given, mutant=mutant, property=stated, limits=Limits(deadlock=deadlock))
+    """Run a check and return its trace."""
+    options = {name.replace("_", "-"): value for name, value in parameters.items()}
+    report = check(scenario, options, mutant=mutant, property=stated, limits=Limits(deadlock=deadlock))
     assert report.trace is not None
     return report.trace
 
 
 @cache
 def committed(name: str) -> Trace:
-    """Return the committed trace of a mutant of the zoo."""
+    """Load the committed trace of a zoo mutant."""
     return load(TRACES / "zoo" / f"{name}.json")
 
 
@@ -53,26 +53,26 @@ def replay_of(name: str) -> Replay:
 
 @cache
 def narrative_at(name: str) -> Narrative:
-    """Tell the committed trace of a mutant."""
+    """Return the narrative of a mutant's committed trace."""
     return narrate(replay_of(name))
 
 
 def told(trace: Trace) -> Narrative:
-    """Tell a trace."""
+    """Replay a trace and return its narrative."""
     return narrate(replay(trace))
 
 
 def replay_of_run(scenario: str, run: Sequence[Any], **parameters: int | None) -> Replay:
-    """Return a run of a correct scenario as if a trace of it had been replayed; it violates nothing."""
+    """Wrap a run of an unmutated scenario in a `Replay` that has no violation."""
     case = make_case(scenario, {name.replace("_", "-"): value for name, value in parameters.items()})
-    stated = next(one for one in case.checked if one.kind.value != "sometimes")
+    invariant = next(prop for prop in case.checked if prop.kind.value != "sometimes")
     actions = tuple(map(encode_action, run))
     trace = Trace(
         id=trace_id(case.name, case.parameters, None, actions),
         scenario=case.name,
         parameters=case.parameters,
         mutant=None,
-        property=stated.name,
+        property=invariant.name,
         finding="nothing",
         actions=actions,
         steps=steps_of(case.system, run),
@@ -81,13 +81,13 @@ def replay_of_run(scenario: str, run: Sequence[Any], **parameters: int | None) -
 
 
 @st.composite
-def runs(draw: st.DrawFn, system: Any, most: int = 40) -> list[Any]:
+def runs(draw: st.DrawFn, system: Any, max_steps: int = 40) -> list[Any]:
     """Draw a run of a system, within its bounds."""
-    world, run = system.initial(), []
-    for _ in range(draw(st.integers(0, most))):
-        offered = [(action, after) for action, after, beyond in system.actions(world) if not beyond]
-        if not offered:
+    state, run = system.initial(), []
+    for _ in range(draw(st.integers(0, max_steps))):
+        enabled = [(action, after) for action, after, exceeded in system.actions(state) if not exceeded]
+        if not enabled:
             break
-        action, world = draw(st.sampled_from(offered))
+        action, state = draw(st.sampled_from(enabled))
         run.append(action)
     return run

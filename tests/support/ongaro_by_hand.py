@@ -1,8 +1,8 @@
-"""Ongaro's TLA+ specification once more, by hand: plain dictionaries, one function for each action.
+"""An independent, literal transcription of Ongaro's TLA+ specification, used as a test oracle.
 
-It shares no code with `seatrial.model.ongaro`, and is as slow as it is literal: each variable of the TLA+ is
-a key of the state, each function of the TLA+ a dictionary. An action yields the states that it leads to,
-none where its guard does not hold. What is named here is named there (``ongardie/raft.tla``).
+It shares no code with `seatrial.model.ongaro` and is not optimized. Each TLA+ variable is a key of the state
+dictionary, and each TLA+ function is a dictionary. Each action is a generator of successor states, and yields
+nothing if its guard is false. Names follow ``ongardie/raft.tla``.
 """
 
 from collections.abc import Hashable, Iterator
@@ -17,7 +17,7 @@ APPEND_ENTRIES_REQUEST, APPEND_ENTRIES_RESPONSE = "AppendEntries", "AppendEntrie
 
 
 def record(**fields: Any) -> Message:
-    """Return a record that can be a key: its fields and their values, in the order of the fields."""
+    """Return a hashable record: (field, value) pairs sorted by field."""
     return tuple(sorted(fields.items()))
 
 
@@ -267,7 +267,7 @@ def next_states(s: State, values: list[str], *, restarts: bool) -> Iterator[Stat
 
 
 def is_within(s: State, terms: int, entries: int, in_flight: int, copies: int) -> bool:
-    """Return whether a state is within the bounds: what TLC knows as a CONSTRAINT."""
+    """Return whether a state is within the bounds, like a TLC CONSTRAINT."""
     return (
         all(term <= terms for term in s["currentTerm"].values())
         and all(len(log) <= entries for log in s["log"].values())
@@ -277,24 +277,24 @@ def is_within(s: State, terms: int, entries: int, in_flight: int, copies: int) -
 
 
 def frozen(value: Any) -> Hashable:
-    """Return a value as one that can be in a set, equal for equal values."""
+    """Convert a value to a hashable form that preserves equality."""
     if isinstance(value, dict):
-        return frozenset((key, frozen(one)) for key, one in value.items())
+        return frozenset((key, frozen(item)) for key, item in value.items())
     return frozenset(value) if isinstance(value, set) else value
 
 
 def reachable(
     *, servers: int, terms: int, entries: int, values: int, in_flight: int, copies: int, restarts: int
 ) -> set[Hashable]:
-    """Return every state that is reached within the bounds, by way of such states only."""
-    first = initial([f"n{number}" for number in range(1, servers + 1)])
+    """Return every state that is reachable without leaving the bounds."""
+    start = initial([f"n{number}" for number in range(1, servers + 1)])
     requests = [f"v{number}" for number in range(1, values + 1)]
-    seen, waiting = {frozen(first)}, [first]
-    while waiting:
-        for after in next_states(waiting.pop(), requests, restarts=bool(restarts)):
+    seen, stack = {frozen(start)}, [start]
+    while stack:
+        for after in next_states(stack.pop(), requests, restarts=bool(restarts)):
             if is_within(after, terms, entries, in_flight, copies):
                 state = frozen(after)
                 if state not in seen:
                     seen.add(state)
-                    waiting.append(after)
+                    stack.append(after)
     return seen

@@ -1,4 +1,4 @@
-"""Pages of traces, rendered once: those of the committed traces, and of a user's own system."""
+"""Cached HTML pages of traces, and a strict HTML parser for inspecting them."""
 
 from functools import cache
 from html.parser import HTMLParser
@@ -24,7 +24,7 @@ SHOWN = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/mus
 """Traces that tests look for in the gallery, besides those of the course."""
 
 VOID = {"meta", "link", "br", "hr", "img", "input", "wbr"}
-"""Elements without an end. Those of SVG end themselves."""
+"""HTML elements without a closing tag. SVG elements are self-closing."""
 
 
 @cache
@@ -35,30 +35,30 @@ def page_of(name: str) -> str:
 
 @cache
 def site() -> dict[str, str]:
-    """Return a gallery of the course and some other traces; whoever asks is best in the group “gallery”.
+    """Build a gallery from the course and a sample of other traces. Callers belong in xdist group "gallery".
 
-    It is all that can be told apart on a page: to replay and write every committed trace takes 10 s.
+    The sample covers every kind of page; rendering all committed traces would take 10 s.
     """
-    taught = {f"{place}.json" for lesson in course_in(TRACES) for place in lesson.traces}
-    every = sorted(path.relative_to(TRACES).as_posix() for path in TRACES.glob("*/*.json"))
-    with TemporaryDirectory() as folder:
-        for place in {CAPTIONS, COURSE, *taught, *SHOWN, *every[::9]}:
-            (Path(folder) / place).parent.mkdir(exist_ok=True)
-            copy(TRACES / place, Path(folder) / place)
-        return site_of(Path(folder))
+    course_traces = {f"{name}.json" for lesson in course_in(TRACES) for name in lesson.traces}
+    all_traces = sorted(path.relative_to(TRACES).as_posix() for path in TRACES.glob("*/*.json"))
+    with TemporaryDirectory() as directory:
+        for name in {CAPTIONS, COURSE, *course_traces, *SHOWN, *all_traces[::9]}:
+            (Path(directory) / name).parent.mkdir(exist_ok=True)
+            copy(TRACES / name, Path(directory) / name)
+        return site_of(Path(directory))
 
 
 def long_narrative(steps: int) -> Narrative:
-    """Tell a run of seven servers of so many steps, drawn from a fixed seed, in which much goes wrong."""
+    """Return the narrative of a seeded random run of seven Raft servers with many faults."""
     faults = {"crashes": 3, "losses": 6, "duplicates": 4, "cuts": 3}
     scenario = find_scenario("raft")
     parameters = scenario.complete({"servers": 7, "terms": 6, "requests": 4, "in-flight": None, **faults})
     system = scenario.build(parameters, None)
-    world, run, drawn = system.initial(), list[Any](), Random(5)  # noqa: S311  # no secret
+    state, run, rng = system.initial(), list[Any](), Random(5)  # noqa: S311  # not used for security
     for _ in range(steps):
-        offered = [(action, after) for action, after, beyond in system.actions(world) if not beyond]
-        kind = drawn.choice(sorted({action.kind for action, _ in offered}))
-        action, world = drawn.choice([one for one in offered if one[0].kind == kind])
+        enabled = [(action, after) for action, after, exceeded in system.actions(state) if not exceeded]
+        kind = rng.choice(sorted({action.kind for action, _ in enabled}))
+        action, state = rng.choice([pair for pair in enabled if pair[0].kind == kind])
         run.append(action)
     violation = Violation("election-safety", "nothing is wrong", tuple(run))
     trace = make_trace("raft", parameters, None, system, violation)
@@ -66,7 +66,7 @@ def long_narrative(steps: int) -> Narrative:
 
 
 class Read(HTMLParser):
-    """A page, read strictly: every element ends where it must, and no attribute or id is there twice."""
+    """A strictly parsed page: elements must nest properly, and attributes and ids must be unique."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -76,7 +76,7 @@ class Read(HTMLParser):
         self.feed(text)
         self.close()
         assert self._open == []
-        self.ids = [given["id"] for _, given in self.elements if "id" in given]
+        self.ids = [attributes["id"] for _, attributes in self.elements if "id" in attributes]
         assert len(set(self.ids)) == len(self.ids)
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
@@ -85,12 +85,12 @@ class Read(HTMLParser):
             self._open.append(tag)
 
     def handle_startendtag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        assert len(dict(attrs)) == len(attrs), f"an attribute of {tag} is there twice"
+        assert len(dict(attrs)) == len(attrs), f"duplicate attribute in {tag}"
         self.elements.append((tag, dict(attrs)))
 
     def handle_endtag(self, tag: str) -> None:
-        assert self._open, f"{tag} ends, and nothing is open"
-        assert tag == self._open.pop(), f"{tag} ends at {self.getpos()}"
+        assert self._open, f"closing tag {tag} without an open element"
+        assert tag == self._open.pop(), f"mismatched closing tag {tag} at {self.getpos()}"
 
     def handle_data(self, data: str) -> None:
         if self._open and self._open[-1] not in {"script", "style"}:
@@ -98,9 +98,9 @@ class Read(HTMLParser):
 
     @property
     def text(self) -> str:
-        """All that a reader sees, in one line."""
+        """The visible text, with whitespace collapsed."""
         return " ".join(" ".join(self.texts).split())
 
     def all(self, tag: str) -> list[dict[str, str | None]]:
-        """Return the attributes of each element of this name."""
-        return [given for name, given in self.elements if name == tag]
+        """Return the attributes of every element with this tag."""
+        return [attributes for name, attributes in self.elements if name == tag]

@@ -1,4 +1,4 @@
-"""Letters on one link, numbered for ever: what is owed to each, where all but the first look the same."""
+"""Letters with unbounded sequence numbers on one link, for testing per-message fairness under renumbering."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -32,7 +32,7 @@ class Letter:
 
 @frozen
 class Received:
-    """What the receiver has: how many letters, and whether the first is among them."""
+    """The receiver's state: the number of letters received, and whether letter 1 is among them."""
 
     letters: int = 0
     first: bool = False
@@ -40,7 +40,7 @@ class Received:
 
 @frozen
 class Send:
-    """The event that the next letter is sent."""
+    """The event of sending the next letter."""
 
 
 def react(process: ProcessId, local: Any, event: Event) -> Outcome | None:
@@ -53,11 +53,11 @@ def react(process: ProcessId, local: Any, event: Event) -> Outcome | None:
     return None
 
 
-def normal(world: World) -> World:
-    """Number the letters on their way anew, in their order; the first remains the first."""
-    _, received = world.locals
+def normal(state: World) -> World:
+    """Renumber the letters in flight consecutively. Only the original first letter gets number 1."""
+    _, received = state.locals
     first = 2 if received.first else 1
-    letters = tuple(Letter(number) for number, _ in enumerate(world.messages, start=first))
+    letters = tuple(Letter(number) for number, _ in enumerate(state.messages, start=first))
     return World((Count(len(letters) + first - 1), Received(first - 1, received.first)), letters)
 
 
@@ -66,7 +66,7 @@ def told(before: World, after: World) -> str:
 
 
 def first_on_its_way(locals_: tuple[Any, ...]) -> Lack:
-    """Say that the first letter was sent and has not arrived."""
+    """Return a message if the first letter was sent but has not arrived."""
     sent, received = locals_
     return "the first letter has not arrived" if sent.number and not received.first else None
 
@@ -97,9 +97,9 @@ def all_have_arrived(locals_: tuple[Any, ...]) -> Lack:
 
 
 @sometimes(Shape.ONE, Received)
-def first_arrived(one: Received) -> Finding:
+def first_arrived(receiver: Received) -> Finding:
     """The first letter has arrived."""
-    return "it has" if one.first else None
+    return "it has" if receiver.first else None
 
 
 def arrival(letter: Letter) -> Action:
@@ -109,25 +109,25 @@ def arrival(letter: Letter) -> Action:
 
 def build(parameters: Mapping[str, Any], _: type | None = None) -> System:
     send = Action("send", ((SENDER, Send()),), sentence="a letter is sent")
-    most = parameters["letters"]
+    limit = parameters["letters"]
     return System(
         (SENDER, RECEIVER),
         (Count(), Received()),
         react,
         (ActionKind("arrive", "a letter arrives", about=arrival), ActionKind("send", "one is sent", (send,))),
-        bounds=(Bound("letters", most, Count, lambda sender: int(sender.number)),),
+        bounds=(Bound("letters", limit, Count, lambda sender: int(sender.number)),),
         quotient=Quotient(normal, told),
     )
 
 
-def run_of(system: System, *wanted: str | int) -> list[Action]:
-    """Return a run: the actions of a kind, or the arrival of the letter of a number."""
-    world, run = system.initial(), []
-    for one in wanted:
-        action, world = next(
+def run_of(system: System, *choices: str | int) -> list[Action]:
+    """Build a run. Each choice is an action kind, or the number of a letter to deliver."""
+    state, run = system.initial(), []
+    for choice in choices:
+        action, state = next(
             (action, after)
-            for action, after, _ in system.actions(world)
-            if action.kind == one or (action.message is not None and action.message.number == one)
+            for action, after, _ in system.actions(state)
+            if action.kind == choice or (action.message is not None and action.message.number == choice)
         )
         run.append(action)
     return run
@@ -145,12 +145,12 @@ first_arrives = Scenario(
 all_arrive = evolve(first_arrives, name="all-arrive", liveness=(all_have_arrived,))
 
 
-# One letter on its way at most. It may get lost, which is noticed: then another is sent in its place.
+# Stop-and-wait: at most one letter is in flight. The sender notices a loss and sends another.
 
 
 @frozen
 class Careful:
-    """A sender that knows the number of its last letter, and whether that is on its way."""
+    """A sender that tracks its last letter's number and whether that letter is in flight."""
 
     number: int = 0
     on_its_way: bool = False
@@ -158,11 +158,11 @@ class Careful:
 
 @frozen
 class Free:
-    """The event that the sender's letter is on its way no longer."""
+    """The event that the sender's letter is no longer in flight."""
 
 
 def react_carefully(process: ProcessId, local: Any, event: Event) -> Outcome | None:
-    """React as a sender that waits for its letter; its numbers go on for ever."""
+    """React as a stop-and-wait sender with unbounded sequence numbers."""
     match event:
         case Send() if process == SENDER and not local.on_its_way:
             return Outcome(Careful(local.number + 1, on_its_way=True), (Letter(local.number + 1),))
@@ -174,17 +174,17 @@ def react_carefully(process: ProcessId, local: Any, event: Event) -> Outcome | N
 
 
 def react_in_turn(process: ProcessId, local: Any, event: Event) -> Outcome | None:
-    """The same, but the numbers are 1 and 2, in turn."""
+    """React as a stop-and-wait sender whose sequence numbers alternate between 1 and 2."""
     outcome = react_carefully(process, local, event)
     if outcome is None or outcome.local != Careful(3, on_its_way=True):
         return outcome
     return Outcome(Careful(1, on_its_way=True), (Letter(1),))
 
 
-def anew(world: World) -> World:
-    """Number the letter on its way 1."""
-    sender, received = world.locals
-    letters = tuple(Letter(1) for _ in world.messages)
+def anew(state: World) -> World:
+    """Renumber the letter in flight to 1."""
+    sender, received = state.locals
+    letters = tuple(Letter(1) for _ in state.messages)
     return World((Careful(len(letters), sender.on_its_way), received), letters)
 
 
@@ -219,18 +219,18 @@ def lossy(react_: Any, quotient: Quotient | None) -> System:
 all_may_be_lost = evolve(
     first_arrives,
     name="all-may-be-lost",
-    build=lambda given, _=None: lossy(react_carefully, Quotient(anew, told)),
+    build=lambda parameters, _=None: lossy(react_carefully, Quotient(anew, told)),
     liveness=(a_letter_arrives,),
 )
-"""To lose each letter for ever is fair to each: none is on its way again and again."""
+"""Losing every letter is fair, because no single letter is in flight infinitely often."""
 
 in_turn = evolve(
     first_arrives,
     name="in-turn",
     parameters=(Parameter("renamed", "whether worlds are renamed, though nothing is", 1),),
-    build=lambda given, _=None: lossy(
-        react_in_turn, Quotient(lambda world: world, told) if given["renamed"] else None
+    build=lambda parameters, _=None: lossy(
+        react_in_turn, Quotient(lambda state: state, told) if parameters["renamed"] else None
     ),
     liveness=(letter_one_arrives,),
 )
-"""Here letter 1 is on its way again and again, and so it arrives, though letter 2 can arrive before it."""
+"""Letter 1 is in flight infinitely often, so it must arrive, although letter 2 may arrive first."""

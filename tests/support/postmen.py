@@ -1,6 +1,6 @@
-"""A user's own system of two processes, with a message that can be lost, and any texts that a test likes.
+"""A user-defined model with two processes, a lossy link and configurable text, for rendering tests.
 
-The first sends a letter to the second, again and again: it may arrive, or be lost. Nobody shall get two.
+The first process repeatedly sends letters to the second. The invariant is that at most one is received.
 """
 
 from typing import Any
@@ -20,7 +20,7 @@ from seatrial.core.system import Action, ActionKind, System
 
 @frozen(cache_hash=True)
 class Postman:
-    """How many letters he wrote, and got; and a note, which never changes."""
+    """The numbers of letters written and received, and a constant note."""
 
     note: str
     wrote: int = 0
@@ -43,16 +43,16 @@ class Letter:
 
 @frozen(cache_hash=True)
 class Nothing:
-    """Nothing happens to him, and yet it takes a step."""
+    """An event that takes a step but changes nothing."""
 
 
 def _system(first: str, second: str, text: str) -> System:
-    one, other = ProcessId(first), ProcessId(second)
+    sender, receiver = ProcessId(first), ProcessId(second)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         match event:
             case Write() if local.wrote < 3:
-                letter = Message(one, other, Letter(text, local.wrote + 1))
+                letter = Message(sender, receiver, Letter(text, local.wrote + 1))
                 return Outcome(evolve(local, wrote=local.wrote + 1), (letter,))
             case Receive():
                 return Outcome(evolve(local, got=local.got + 1))
@@ -60,28 +60,28 @@ def _system(first: str, second: str, text: str) -> System:
                 return Outcome(local)
         return None
 
-    write = Action("write", ((one, Write()),), sentence=f"{one} writes {text}")
+    write = Action("write", ((sender, Write()),), sentence=f"{sender} writes {text}")
     return System(
-        processes=(one, other),
+        processes=(sender, receiver),
         initial_locals=(Postman(text), Postman(text)),
         react=react,
         kinds=(
             ActionKind("deliver", "a letter arrives", about=_deliver),
             ActionKind("write", "a letter is written", (write,)),
-            ActionKind("lose", "a letter is lost", about=_lose(one)),
+            ActionKind("lose", "a letter is lost", about=_lose(sender)),
         ),
     )
 
 
 def _deliver(message: Message) -> Action:
-    got = Receive(message)
+    event = Receive(message)
     return Action(
-        "deliver", ((message.destination, got),), message, sentence=f"{message.destination} gets it"
+        "deliver", ((message.destination, event),), message, sentence=f"{message.destination} gets it"
     )
 
 
-def _lose(one: ProcessId) -> Any:
-    return lambda message: Action("lose", ((one, Nothing()),), message, sentence=f"lost: {message}")
+def _lose(sender: ProcessId) -> Any:
+    return lambda message: Action("lose", ((sender, Nothing()),), message, sentence=f"lost: {message}")
 
 
 @always(Shape.ONE, Postman, cites="")
@@ -91,7 +91,7 @@ def one_letter_at_most(postman: Postman) -> Finding:
 
 
 def letters(first: str = "anna", second: str = "bert", text: str = "hello") -> Scenario:
-    """Return the two, by these names; they write this text."""
+    """Return the scenario with the given process names and letter text."""
     return Scenario(
         name="postmen",
         sentence=f"Two postmen, and what they write: {text}",
@@ -102,17 +102,17 @@ def letters(first: str = "anna", second: str = "bert", text: str = "hello") -> S
 
 
 scenario = letters()
-"""What a user would find as ``postmen:scenario``."""
+"""The default scenario, loaded as ``postmen:scenario``."""
 
 
 def letters_narrative(first: str = "anna", second: str = "bert", text: str = "hello") -> Narrative:
-    """Tell a run in which the first letter arrives, the second is lost, and the third is one too many."""
-    told = letters(first, second, text)
-    system = told.build({}, None)
-    world, run = system.initial(), list[Action]()
+    """Narrate a run in which the first letter arrives, the second is lost and the third is a violation."""
+    model = letters(first, second, text)
+    system = model.build({}, None)
+    state, run = system.initial(), list[Action]()
     for kind in ("write", "deliver", "write", "lose", "write", "deliver"):
-        action, world, _ = next(one for one in system.actions(world) if one[0].kind == kind)
+        action, state, _ = next(step for step in system.actions(state) if step[0].kind == kind)
         run.append(action)
-    violation = Inspector(told.properties).violation_of(system, run)
+    violation = Inspector(model.properties).violation_of(system, run)
     trace = make_trace("postmen:scenario", {}, None, system, violation)
-    return narrate(Replay(trace, told, system, tuple(run), violation.finding, len(run)))
+    return narrate(Replay(trace, model, system, tuple(run), violation.finding, len(run)))

@@ -1,7 +1,7 @@
-"""What a scene is made of: a server in some state, an event, and what comes of it.
+"""Builders and helpers for unit tests of the Raft handlers.
 
-A log is written as its terms, ``(1, 1, 4)``: the entry at index 2 of term 1 holds the value ``v1.2``,
-so that, as in a real run, no two entries of one term and index differ.
+A log is written as its terms, such as ``(1, 1, 4)``. The entry of term 1 at index 2 has the value ``v1.2``,
+so entries with the same term and index are equal, as in a real run.
 """
 
 from collections.abc import Iterable, Mapping
@@ -27,7 +27,7 @@ from seatrial.model.raft.state import (
 
 
 def group_of(size: int) -> tuple[ServerId, ...]:
-    """Return the names of a group's servers."""
+    """Return the server ids of a cluster of this size."""
     return tuple(ServerId(f"n{number}") for number in range(1, size + 1))
 
 
@@ -41,7 +41,7 @@ def entry(term: int, index: int) -> Entry:
 
 
 def log_of(*terms: int) -> Log:
-    """Return the log whose entries are of these terms."""
+    """Return a log whose entries have these terms."""
     return tuple(entry(term, index) for index, term in enumerate(terms, start=1))
 
 
@@ -67,7 +67,7 @@ def candidate(
     granted: Iterable[ServerId] | None = None,
     refused: Iterable[ServerId] = (),
 ) -> Server:
-    """Return a candidate, with its own vote unless said otherwise."""
+    """Return a candidate. By default it has only its own vote."""
     votes = frozenset((server,) if granted is None else granted)
     return Server(
         server,
@@ -85,16 +85,18 @@ def leader(
     progress: Mapping[ServerId, tuple[int, int]] | None = None,
     group: tuple[ServerId, ...] = THREE,
 ) -> Server:
-    """Return a leader; `progress` is a peer's next and match index, just elected unless said otherwise."""
+    """Return a leader. `progress` maps peers to (next index, match index); the default is newly elected."""
     entries = log_of(*log)
-    known = {peer: (len(entries) + 1, 0) for peer in group if peer != server} | dict(progress or {})
+    indexes = {peer: (len(entries) + 1, 0) for peer in group if peer != server} | dict(progress or {})
     return Server(
         server,
         Durable(term, server, entries),
         Volatile(
             Role.LEADER,
             commit,
-            progress=frozenset(Progress(peer, after, match) for peer, (after, match) in known.items()),
+            progress=frozenset(
+                Progress(peer, next_index, match) for peer, (next_index, match) in indexes.items()
+            ),
         ),
         History(elected=(term,)),
     )
@@ -108,38 +110,40 @@ def crashed(server: ServerId = N1, *, term: int = 1, log: Iterable[int] = ()) ->
 def append(
     *terms: int, term: int = 1, after_index: int = 0, after_term: int = 0, commit: int = 0
 ) -> AppendEntries:
-    """Return an AppendEntries with entries of these terms, after an index of a term."""
-    entries = tuple(entry(one, after_index + place) for place, one in enumerate(terms, start=1))
+    """Return an AppendEntries whose entries have these terms and follow the given index and term."""
+    entries = tuple(
+        entry(entry_term, after_index + offset) for offset, entry_term in enumerate(terms, start=1)
+    )
     return AppendEntries(term, after_index, after_term, entries, commit)
 
 
 def takes(server: Server, event: Event, rules: Raft = RULES) -> Outcome | None:
-    """Return what comes of an event at a server."""
+    """Return the outcome of an event at a server, or None if the event is disabled."""
     return handlers.react(rules, server, event)
 
 
 def after(server: Server, event: Event, rules: Raft = RULES) -> Server:
-    """Return the server after an event that is enabled."""
+    """Return the server's state after an event, which must be enabled."""
     outcome = takes(server, event, rules)
-    assert outcome is not None, f"{server.id} does not take {event}"
+    assert outcome is not None, f"{server.id} does not accept {event}"
     assert isinstance(outcome.local, Server)
     return outcome.local
 
 
 def sent(server: Server, event: Event, rules: Raft = RULES) -> tuple[Message, ...]:
-    """Return what a server sends at an event that is enabled."""
+    """Return the messages that a server sends on an event, which must be enabled."""
     outcome = takes(server, event, rules)
-    assert outcome is not None, f"{server.id} does not take {event}"
+    assert outcome is not None, f"{server.id} does not accept {event}"
     return outcome.sends
 
 
 def receive(payload: Payload, source: ServerId = N2, destination: ServerId = N1) -> Receive:
-    """Return the event that n1 receives something from n2, unless said otherwise."""
+    """Return a receive event, by default for a message from n2 to n1."""
     return Receive(Message(source, destination, payload))
 
 
 def answer(server: Server, payload: Payload, source: ServerId = N2, rules: Raft = RULES) -> Payload:
-    """Return what a server says to the sender of a message, and assert that it says that one thing."""
+    """Assert that a server replies to a message exactly once, and return the reply's payload."""
     (message,) = sent(server, receive(payload, source, server.id), rules)
     assert (server.id, source) == (message.source, message.destination)
     assert isinstance(message.payload, Payload)
@@ -152,51 +156,51 @@ def hears(server: Server, payload: Payload, source: ServerId = N2, rules: Raft =
 
 
 def role_of(server: Server) -> Role:
-    """Return the role of a server that runs."""
+    """Return the role of a running server."""
     assert server.volatile is not None
     return server.volatile.role
 
 
 def commit_index_of(server: Server) -> int:
-    """Return the commit index of a server that runs."""
+    """Return the commit index of a running server."""
     assert server.volatile is not None
     return server.volatile.commit_index
 
 
 def progress_of(server: Server, peer: ServerId = N2) -> tuple[int, int]:
-    """Return the next and the match index that a leader knows of a peer."""
-    known = server.progress_of(peer)
-    assert known is not None
-    return known.next_index, known.match_index
+    """Return a leader's next index and match index for a peer."""
+    progress = server.progress_of(peer)
+    assert progress is not None
+    return progress.next_index, progress.match_index
 
 
 def committed(term: int, *entries: tuple[int, Entry]) -> History:
-    """Return the history of a server that took entries for committed in a term."""
-    return History(committed=tuple(Committed(index, one, term) for index, one in entries))
+    """Return the history of a server that marked these (index, entry) pairs as committed in a term."""
+    return History(committed=tuple(Committed(index, log_entry, term) for index, log_entry in entries))
 
 
-def named(system: System, world: World, sentence: str) -> Action:
-    """Return the first action of a world whose sentence begins so."""
-    sentences = []
-    for action in system.candidates(world):
-        if str(action).startswith(sentence):
+def named(system: System, state: World, prefix: str) -> Action:
+    """Return the first candidate action whose description starts with `prefix`."""
+    descriptions = []
+    for action in system.candidates(state):
+        if str(action).startswith(prefix):
             return action
-        sentences.append(str(action))
-    raise AssertionError(f"no action begins with {sentence!r}; there are: {sentences}")
+        descriptions.append(str(action))
+    raise AssertionError(f"no action begins with {prefix!r}; there are: {descriptions}")
 
 
-def play(system: System, *sentences: str, world: World | None = None) -> World:
-    """Take the actions with these sentences, each of them enabled and within the bounds."""
+def play(system: System, *prefixes: str, world: World | None = None) -> World:
+    """Take the actions whose descriptions have these prefixes. Each must be enabled and within the bounds."""
     world = world or system.initial()
-    for sentence in sentences:
-        stepped = system.step(world, named(system, world, sentence))
-        assert stepped is not None, f"not enabled: {sentence}"
-        world, beyond = stepped
-        assert beyond == (), f"beyond the bound on {beyond}: {sentence}"
+    for prefix in prefixes:
+        stepped = system.step(world, named(system, world, prefix))
+        assert stepped is not None, f"not enabled: {prefix}"
+        world, exceeded = stepped
+        assert exceeded == (), f"beyond the bound on {exceeded}: {prefix}"
     return world
 
 
-def server_in(world: World, server: ServerId) -> Server:
-    """Return a server in a world."""
-    (found,) = (local for local in world.locals if isinstance(local, Server) and local.id == server)
+def server_in(state: World, server: ServerId) -> Server:
+    """Return a server's local state within a global state."""
+    (found,) = (local for local in state.locals if isinstance(local, Server) and local.id == server)
     return found

@@ -46,7 +46,7 @@ for command in commands:
     with redirect_stdout(io.TextIOWrapper(io.BytesIO(), encoding="utf-8")) as output:
         try:
             main()
-        except SystemExit as ended:
+        except SystemExit as error:
             output.seek(0)
-            results[command] = ended.code or 0, output.read()
+            results[command] = error.code or 0, output.read()
 json.dump(results, sys.stdout)

@@ -1,4 +1,4 @@
-"""Tiny systems whose graph is known by hand: so many worlds, steps and levels, and no Raft in sight."""
+"""Tiny systems whose numbers of states, transitions and levels can be derived on paper."""
 
 from collections.abc import Iterable
 from itertools import product
@@ -15,14 +15,14 @@ ANNA, BERT = PEOPLE = (ProcessId("Anna"), ProcessId("Bert"))
 
 @frozen
 class Count:
-    """A local state: how far a counter is."""
+    """A counter's local state."""
 
     number: int = 0
 
 
 @frozen
 class Add:
-    """The event that a counter goes on; one that would go beyond `most` does not."""
+    """The event of adding to a counter. It is disabled if the result would exceed `most`."""
 
     amount: int = 1
     most: int | None = None
@@ -35,29 +35,34 @@ def count(process: ProcessId, local: Count, event: Event) -> Outcome | None:
 
 
 def counters(
-    *most: int | None, bounds: Iterable[Bound] = (), amounts: Iterable[int] = (1,), kind: str = "add"
+    *maxima: int | None, bounds: Iterable[Bound] = (), amounts: Iterable[int] = (1,), kind: str = "add"
 ) -> System:
-    """Return counters that each go up to their most, one step at a time, in any order.
+    """Return independent counters, each with its own maximum.
 
-    Two of them, up to m and n: (m + 1)(n + 1) worlds, m(n + 1) + n(m + 1) steps, depth m + n.
+    Two counters with maxima m and n have (m + 1)(n + 1) states, m(n + 1) + n(m + 1) transitions and depth
+    m + n.
     """
-    who = tuple(ProcessId(f"c{number}") for number in range(1, len(most) + 1))
-    adding = tuple(
+    processes = tuple(ProcessId(f"c{number}") for number in range(1, len(maxima) + 1))
+    actions = tuple(
         Action(kind, ((process, Add(amount, limit)),), sentence=f"{process} adds {amount}")
-        for (process, limit), amount in product(zip(who, most, strict=True), amounts)
+        for (process, limit), amount in product(zip(processes, maxima, strict=True), amounts)
     )
     return System(
-        who, tuple(Count() for _ in who), count, (ActionKind(kind, "one adds", adding),), bounds=tuple(bounds)
+        processes,
+        tuple(Count() for _ in processes),
+        count,
+        (ActionKind(kind, "one adds", actions),),
+        bounds=tuple(bounds),
     )
 
 
 @frozen
 class Tick:
-    """The event that a ring's hand goes on."""
+    """The event of advancing the ring by one position."""
 
 
 def ring(size: int) -> System:
-    """Return one process that comes round: `size` worlds, `size` steps, depth `size` - 1, no end."""
+    """Return a counter modulo `size`: `size` states, `size` transitions, depth `size` - 1, no deadlock."""
     clock = ProcessId("clock")
 
     def tick(process: ProcessId, local: Count, event: Event) -> Outcome:
@@ -69,19 +74,19 @@ def ring(size: int) -> System:
 
 @frozen
 class Holder:
-    """A local state: whether one has the token."""
+    """A local state: whether the process has the token."""
 
     has_token: bool
 
 
 @frozen
 class Pass:
-    """The event that one passes the token on."""
+    """The event of passing the token."""
 
 
 @frozen
 class Token:
-    """What is passed, with a number that counts the passes up to a limit."""
+    """The payload that is passed between the processes."""
 
     number: int = 0
 
@@ -90,9 +95,9 @@ class Token:
 
 
 def passing(*, keeps: bool = False, network: Network = Network()) -> System:  # noqa: B008  # frozen
-    """Return two people who pass a token: 4 worlds, 4 steps, depth 3, no end.
+    """Return two processes that pass a token: 4 states, 4 transitions, depth 3, no deadlock.
 
-    One who `keeps` the token sends another each time.
+    With `keeps`, the sender keeps the token and sends a copy each time.
     """
 
     def react(process: ProcessId, local: Holder, event: Event) -> Outcome | None:
@@ -109,7 +114,9 @@ def passing(*, keeps: bool = False, network: Network = Network()) -> System:  # 
         event = ((message.destination, Receive(message)),)
         return Action("deliver", event, message, sentence=f"{message.destination} receives {message.payload}")
 
-    passes = tuple(Action("pass", ((who, Pass()),), sentence=f"{who} passes the token") for who in PEOPLE)
+    passes = tuple(
+        Action("pass", ((person, Pass()),), sentence=f"{person} passes the token") for person in PEOPLE
+    )
     kinds = (ActionKind("deliver", "it arrives", about=deliver), ActionKind("pass", "one passes", passes))
     return System(PEOPLE, (Holder(has_token=True), Holder(has_token=False)), react, kinds, network)
 
@@ -133,7 +140,7 @@ def never_to_anna(message: Message) -> Finding:
 
 
 def below(limit: int, of: type = Count) -> Property:
-    """State that no counter reaches a limit."""
+    """Return the invariant that no counter reaches `limit`."""
 
     @always(Shape.ONE, of, cites="")
     def below_limit(local: Count) -> Finding:
@@ -144,7 +151,7 @@ def below(limit: int, of: type = Count) -> Property:
 
 
 def reaches(limit: int) -> Property:
-    """State that some counter reaches a limit."""
+    """Return the witness that some counter reaches `limit`."""
 
     @sometimes(Shape.ONE, Count)
     def reaches_limit(local: Count) -> Finding:
@@ -155,12 +162,12 @@ def reaches(limit: int) -> Property:
 
 
 def sum_below(limit: int) -> Property:
-    """State that all counters together stay below a limit."""
+    """Return the invariant that the sum of all counters stays below `limit`."""
 
     @always(Shape.ALL, Count, cites="")
     def sum_below_limit(counts: tuple[Count, ...]) -> Finding:
         """The counters stay below the limit together."""
-        total = sum(one.number for one in counts)
+        total = sum(counter.number for counter in counts)
         return f"together they reached {total}" if total >= limit else None
 
     return sum_below_limit
@@ -174,7 +181,7 @@ def never_back(before: Count, after: Count) -> Finding:
 
 @frozen(cache_hash=True)
 class Counters:
-    """The local state of a memory: the next ticket, and the one whose turn it is."""
+    """The shared memory of a ticket lock: the next ticket and the ticket being served."""
 
     next: int = 0
     serving: int = 0
@@ -182,7 +189,7 @@ class Counters:
 
 @frozen(cache_hash=True)
 class Thread:
-    """The local state of a thread: its ticket, if it has one, and whether it is inside."""
+    """A thread's local state: its ticket, if any, and whether it is in the critical section."""
 
     ticket: int | None = None
     inside: bool = False
@@ -190,55 +197,58 @@ class Thread:
 
 @frozen(cache_hash=True)
 class Use:
-    """An event: what a thread does with the memory; once that has been read, with what is in it."""
+    """A thread's operation on the shared memory. `memory` is filled in once it has been read."""
 
     what: str
     memory: Counters = Counters()
 
 
 def ticket_lock(threads: int, tickets: int, *, honest: bool = True) -> System:
-    """Return threads that share a lock: each reads the memory and writes it in one step.
+    """Return a ticket lock in which each step reads and writes the shared memory atomically.
 
-    Unless it is `honest`, a thread enters though it is not its turn.
+    Unless `honest` is true, a thread may enter out of turn.
     """
     memory = ProcessId("memory")
-    who = tuple(ProcessId(f"t{number}") for number in range(1, threads + 1))
+    thread_ids = tuple(ProcessId(f"t{number}") for number in range(1, threads + 1))
 
     def react(process: ProcessId, local: Counters | Thread, event: Event) -> Outcome | None:
         if isinstance(event, Counters):
             return Outcome(event)
         if isinstance(local, Counters):
             return Outcome(local, passes=Use(event.what, local))
-        seen = event.memory
+        snapshot = event.memory
         match event.what:
             case "take" if local.ticket is None:
-                return Outcome(Thread(seen.next), passes=Counters(seen.next + 1, seen.serving))
+                return Outcome(Thread(snapshot.next), passes=Counters(snapshot.next + 1, snapshot.serving))
             case "enter" if local.ticket is not None and not local.inside:
-                if local.ticket == seen.serving or not honest:
-                    return Outcome(Thread(local.ticket, inside=True), passes=seen)
+                if local.ticket == snapshot.serving or not honest:
+                    return Outcome(Thread(local.ticket, inside=True), passes=snapshot)
             case "leave" if local.inside:
-                return Outcome(Thread(), passes=Counters(seen.next, seen.serving + 1))
+                return Outcome(Thread(), passes=Counters(snapshot.next, snapshot.serving + 1))
         return None
 
-    def using(what: str, one: ProcessId) -> Action:
+    def access(operation: str, thread: ProcessId) -> Action:
         return Action(
-            what, ((memory, Use(what)), (one, Passed()), (memory, Passed())), sentence=f"{one}: {what}"
+            operation,
+            ((memory, Use(operation)), (thread, Passed()), (memory, Passed())),
+            sentence=f"{thread}: {operation}",
         )
 
     kinds = (
-        ActionKind(what, what, tuple(using(what, one) for one in who)) for what in ("take", "enter", "leave")
+        ActionKind(operation, operation, tuple(access(operation, thread) for thread in thread_ids))
+        for operation in ("take", "enter", "leave")
     )
     return System(
-        (memory, *who),
-        (Counters(), *(Thread() for _ in who)),
+        (memory, *thread_ids),
+        (Counters(), *(Thread() for _ in thread_ids)),
         react,
         tuple(kinds),
         bounds=(Bound("tickets", tickets, Counters, lambda counters: counters.next),),
-        symmetries=(who,),
+        symmetries=(thread_ids,),
     )
 
 
 @always(Shape.PAIR, Thread, cites="")
-def one_inside(one: Thread, other: Thread) -> Finding:
+def one_inside(first: Thread, second: Thread) -> Finding:
     """At most one thread is inside."""
-    return "two are inside" if one.inside and other.inside else None
+    return "two are inside" if first.inside and second.inside else None

@@ -1,4 +1,4 @@
-"""Trace files to damage and to change, with an id that is made here anew."""
+"""Sample trace files and helpers to edit them, with an independent implementation of the trace id."""
 
 import json
 from base64 import b32encode
@@ -11,31 +11,33 @@ import narratives
 Content = dict[str, Any]
 
 
-def trace_of(scenario: str, mutant: str, stated: str | None = None, *, deadlock: bool = False) -> Content:
-    """Return the trace, as JSON, of the violation that a mutant causes."""
-    found = narratives.trace_of(scenario, mutant, stated, deadlock=deadlock)
-    content: Content = json.loads(json.dumps(found.as_json()))
+def trace_of(
+    scenario: str, mutant: str, property_name: str | None = None, *, deadlock: bool = False
+) -> Content:
+    """Return a mutant's counterexample as JSON."""
+    trace = narratives.trace_of(scenario, mutant, property_name, deadlock=deadlock)
+    content: Content = json.loads(json.dumps(trace.as_json()))
     return content
 
 
 VOTES: Content = json.loads((narratives.TRACES / "zoo" / "vote-twice.json").read_text(encoding="utf-8"))
-"""Six steps: n1 is elected by n2; n3 stands, and n1 votes for it."""
+"""Six steps: n2 elects n1, then n3 becomes a candidate and n1 votes for it."""
 
 FORKS = trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched")
-"""Two steps: p1 takes f1, and p2 takes it, too."""
+"""Two steps: p1 takes f1, then p2 also takes it."""
 
 STUCK = trace_of("dining:scenario", "dining:LeftFirst", deadlock=True)
-"""Two steps: each takes the left fork."""
+"""Two steps: each philosopher takes the left fork."""
 
 
 def write(path: Path, content: object) -> Path:
-    """Write a trace file as it is, right or wrong."""
+    """Write `content` as JSON without validating it."""
     path.write_text(json.dumps(content), encoding="utf-8")
     return path
 
 
 def changed(trace: Content, **fields: object) -> Content:
-    """Return a trace with other fields, and with the id that they make."""
+    """Return a copy of a trace with some fields replaced and its id recomputed."""
     content = {**trace, **fields}
     return {**content, "id": id_of(content)}
 
@@ -46,7 +48,7 @@ def act(kind: str, *parts: tuple[str, dict[str, Any]]) -> dict[str, Any]:
 
 
 def id_of(trace: Content) -> str:
-    """Return ``ST-`` and the first 10 characters of base32(sha256(canonical JSON of what is replayed))."""
+    """Return ``ST-`` plus the first 10 characters of base32(sha256(canonical JSON of the replay inputs))."""
     replayed = {name: trace[name] for name in ("scenario", "parameters", "mutant", "actions")}
     if isinstance(replayed["mutant"], str):
         replayed["mutant"] = replayed["mutant"].removeprefix("seatrial.")
@@ -54,7 +56,7 @@ def id_of(trace: Content) -> str:
 
 
 def canonical(value: object) -> str:
-    """Return JSON with its keys in order, and no space."""
+    """Return JSON with sorted keys and no whitespace."""
     if isinstance(value, dict):
         members = (f"{canonical(key)}:{canonical(value[key])}" for key in sorted(value))
         return "{" + ",".join(members) + "}"

@@ -1,4 +1,4 @@
-"""A folder of a user's own, in which commands are typed and mutants are written."""
+"""Fixtures for running commands and writing user-defined mutants in a temporary directory."""
 
 import sys
 from collections.abc import Callable, Iterator
@@ -11,7 +11,7 @@ from console import Ran, typed
 
 from seatrial.checker.cli import screen
 
-OWN = """
+MUTANT_TEMPLATE = """
 import itertools
 import random
 from attrs import evolve
@@ -20,7 +20,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable
 numbers = itertools.count(1)
 class Mine({base}):
-    '''Mine is another one.'''
+    '''A user-defined mutant.'''
     {method}
 """
 
@@ -29,20 +29,22 @@ class Mine({base}):
 def run(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> Callable[..., Ran]:
-    """Run a command in this process, in an empty folder."""
+    """Run a CLI command in-process, in an empty directory."""
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
-    monkeypatch.setattr(screen, "NARROW_EVERY", 3600)  # on a slow machine, too
+    monkeypatch.setattr(screen, "NARROW_EVERY", 3600)  # no progress lines, even on a slow machine
     monkeypatch.chdir(tmp_path)
     return partial(typed, capsys)
 
 
 @pytest.fixture
-def mine(run: Callable[..., Ran], tmp_path: Path) -> Iterator[Callable[..., str]]:  # in run's folder
-    """Write a mutant with this method into a module, to be imported anew; return its name."""
+def write_mutant(run: Callable[..., Ran], tmp_path: Path) -> Iterator[Callable[..., str]]:
+    """Return a function that writes a mutant with the given method to a fresh module and returns its name."""
 
     def write(method: str, base: str = "Raft") -> str:
         sys.modules.pop("own_module", None)
-        (tmp_path / "own_module.py").write_text(OWN.format(base=base, method=method), encoding="utf-8")
+        (tmp_path / "own_module.py").write_text(
+            MUTANT_TEMPLATE.format(base=base, method=method), encoding="utf-8"
+        )
         invalidate_caches()
         return "own_module:Mine"
 

@@ -1,4 +1,4 @@
-"""Citing a trace: the id is recomputed, the trace replayed, and a file that was edited refused."""
+"""`seatrial cite` recomputes the id, replays the trace and rejects edited files."""
 
 import json
 import re
@@ -23,39 +23,39 @@ Run = Callable[..., Ran]
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    """Run a command in this process."""
+    """Run a CLI command in-process."""
     return partial(typed, capsys)
 
 
-def twice() -> Any:
-    """Return the trace of a server that votes twice, as JSON."""
+def vote_twice() -> Any:
+    """Return the trace of the vote-twice mutant as JSON."""
     return json.loads(json.dumps(trace_of("raft", "vote-twice", "election-safety").as_json()))
 
 
-def write(folder: Path, content: Any) -> Path:
-    path = folder / "trace.json"
+def write(directory: Path, content: Any) -> Path:
+    path = directory / "trace.json"
     path.write_text(json.dumps(content), encoding="utf-8")
     return path
 
 
-def test_a_citation(run: Run, tmp_path: Path) -> None:
-    """The id comes first, then the command that makes the trace again, then text and BibTeX."""
-    ran = run("cite", write(tmp_path, twice()))
+def test_citation_output(run: Run, tmp_path: Path) -> None:
+    """The output is the id, the command that reproduces the trace, a text citation and BibTeX."""
+    result = run("cite", write(tmp_path, vote_twice()))
     command = "seatrial check raft --mutant vote-twice --property election-safety"
-    identity, _, shown, _, text, _, *bibtex = ran.out.splitlines()
-    assert (0, "ST-2PAWDJDPDQ", f"  {command}", "") == (ran.code, identity, shown, ran.err)
+    printed_id, _, command_line, _, text, _, *bibtex = result.out.splitlines()
+    assert (0, "ST-2PAWDJDPDQ", f"  {command}", "") == (result.code, printed_id, command_line, result.err)
     assert re.fullmatch(
         r"The seatrial authors \(2026\)\. raft with the mutant vote-twice violates election-safety in 6 "
         r"steps: n1 and n3 were both elected in term 1\. Trace ST-2PAWDJDPDQ of seatrial( [\d.]+)?; "
-        rf"found again by: {command}",
+        rf"reproduce with: {command}",
         text,
     )
     assert bibtex[0] == "@misc{ST-2PAWDJDPDQ,"
     assert bibtex[-1] == "}"
 
 
-def test_author_and_year_are_of_the_release() -> None:
-    """The author is the one of the package, and the year the one that the changes of its version have."""
+def test_author_and_year_match_the_release() -> None:
+    """The author matches pyproject.toml, and the year matches the latest changelog entry."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     assert [{"name": AUTHOR}] == project["authors"]
     heading = next(
@@ -67,12 +67,12 @@ def test_author_and_year_are_of_the_release() -> None:
     assert str(YEAR) == re.findall(r"\b20\d\d\b", heading)[0]
 
 
-def entry_of(bibtex: str) -> tuple[str, str, dict[str, str]]:
-    """Read a BibTeX entry, strictly: its kind, its key, and its fields, each in braces that balance."""
+def parse_bibtex(bibtex: str) -> tuple[str, str, dict[str, str]]:
+    """Strictly parse a BibTeX entry into its type, key and fields. Braces must balance."""
     head = re.match(r"@(\w+)\{([^\s,{}]+),", bibtex)
     assert head is not None
-    fields, place = {}, head.end()
-    while (field := re.compile(r"\s*(\w+)\s*=\s*\{").match(bibtex, place)) is not None:
+    fields, position = {}, head.end()
+    while (field := re.compile(r"\s*(\w+)\s*=\s*\{").match(bibtex, position)) is not None:
         depth, end = 1, field.end()
         while depth:
             depth += {"{": 1, "}": -1}.get(bibtex[end], 0)
@@ -80,16 +80,16 @@ def entry_of(bibtex: str) -> tuple[str, str, dict[str, str]]:
         assert field[1] not in fields
         fields[field[1]] = bibtex[field.end() : end - 1]
         assert bibtex[end] == ","
-        place = end + 1
-    assert bibtex[place:].strip() == "}"
+        position = end + 1
+    assert bibtex[position:].strip() == "}"
     return head[1], head[2], fields
 
 
 def test_bibtex_is_well_formed() -> None:
-    """It is one entry with all that a reference wants, and what TeX would take for its own is escaped."""
+    """The entry has all required fields, and TeX's special characters are escaped."""
     trace = trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched")
     bibtex = citation_of(trace, Path("trace.json")).bibtex
-    kind, key, fields = entry_of(bibtex)
+    kind, key, fields = parse_bibtex(bibtex)
     assert ("misc", trace.id) == (kind, key)
     assert {"author", "title", "year", "howpublished", "note"} <= set(fields)
     assert ("{The seatrial authors}", "2026") == (fields["author"], fields["year"])
@@ -99,19 +99,19 @@ def test_bibtex_is_well_formed() -> None:
 
 
 def witness() -> Any:
-    """Return the trace of a witness, as JSON."""
-    return json.loads(json.dumps(trace_of("raft", stated="leader-elected").as_json()))
+    """Return a witness trace as JSON."""
+    return json.loads(json.dumps(trace_of("raft", None, "leader-elected").as_json()))
 
 
 def lasso() -> Any:
-    """Return the committed trace of a loop, as JSON."""
+    """Return a committed lasso trace as JSON."""
     return json.loads((TRACES / "zoo" / "learner-refuses-vote.json").read_text(encoding="utf-8"))
 
 
-def test_what_it_shows_is_said(run: Run, tmp_path: Path) -> None:
-    """A property is violated, a witness reached, or the run ends in a deadlock: each is said so."""
-    for trace, said in (
-        (twice(), "raft with the mutant vote-twice violates election-safety in 6 steps: n1 and n3"),
+def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
+    """Safety violations, witnesses, liveness violations and deadlocks are each worded differently."""
+    for trace, message in (
+        (vote_twice(), "raft with the mutant vote-twice violates election-safety in 6 steps: n1 and n3"),
         (witness(), "raft reaches the witness leader-elected in 3 steps: n1 leads term 1"),
         (
             lasso(),
@@ -123,106 +123,109 @@ def test_what_it_shows_is_said(run: Run, tmp_path: Path) -> None:
         ),
     ):
         file = write(tmp_path, trace)
-        ran = run("cite", file)
-        assert (0, 2) == (ran.code, ran.out.count(said)), ran.err
-        assert (" violates " in ran.out) == (" violates " in said)
+        result = run("cite", file)
+        assert (0, 2) == (result.code, result.out.count(message)), result.err
+        assert (" violates " in result.out) == (" violates " in message)
         test = run("show", file, "--format", "pytest").out
-        assert said.partition(" steps")[0] in test
-        assert (" violates " in test) == (" violates " in said)
+        assert message.partition(" steps")[0] in test
+        assert (" violates " in test) == (" violates " in message)
 
 
-def test_a_witness_that_is_gone_is_no_violation_that_is(run: Run, tmp_path: Path) -> None:
-    """What no longer shows a witness is not said to violate nothing."""
+def test_edited_witness_name_is_rejected(run: Run, tmp_path: Path) -> None:
     content = {**witness(), "property": "split-vote"}
     assert_refused(
         run("cite", write(tmp_path, content)),
-        "property: the file says 'split-vote', its run 'leader-elected'",
+        "property: the file has 'split-vote', the replay 'leader-elected'",
     )
 
 
 @pytest.mark.parametrize(
-    ("edit", "said"),
+    ("edit", "message"),
     [
         (
             {"finding": "all is well"},
-            "finding: the file says 'all is well', its run 'n1 and n3 were both elec",
+            "finding: the file has 'all is well', the replay 'n1 and n3 were both elec",
         ),
-        ({"steps": []}, "number of steps: the file says 0, its run 6"),
+        ({"steps": []}, "number of steps: the file has 0, the replay 6"),
         (
             {"property": "log-matching"},
-            "property: the file says 'log-matching', its run '",
+            "property: the file has 'log-matching', the replay '",
         ),
         (
             {"property": "one-vote-per-term"},
-            "finding: the file says 'n1 and n3 were both elected in term 1', its run",
+            "finding: the file has 'n1 and n3 were both elected in term 1', the replay",
         ),
-        ({"fair": False}, "it has no loop, but says how one returns"),
-        ({"returns": "nothing"}, "it has no loop, but says how one returns"),
-        ({"loop": 1}, "it has a loop, but election-safety is no liveness property"),
-        ({"id": "ST-AAAAAAAAAA"}, "it says ST-AAAAAAAAAA, but its scenario"),
-        ({"parameters": {}}, "it says ST-2PAWDJDPDQ, but its scenario, parameters, mutant and actions make"),
-        ({"mutant": None}, "it says ST-2PAWDJDPDQ, but its scenario, parameters, mutant and actions make"),
+        ({"fair": False}, "it has no loop, but sets returns or fair"),
+        ({"returns": "nothing"}, "it has no loop, but sets returns or fair"),
+        ({"loop": 1}, "it has a loop, but election-safety is not a liveness property"),
+        ({"id": "ST-AAAAAAAAAA"}, "its id is ST-AAAAAAAAAA, but its scenario"),
+        (
+            {"parameters": {}},
+            "its id is ST-2PAWDJDPDQ, but its scenario, parameters, mutant and actions hash to",
+        ),
+        (
+            {"mutant": None},
+            "its id is ST-2PAWDJDPDQ, but its scenario, parameters, mutant and actions hash to",
+        ),
     ],
 )
-def test_what_was_edited_is_refused(run: Run, tmp_path: Path, edit: dict[str, Any], said: str) -> None:
-    """A file that says what its trace does not do is refused, and what differs is said."""
-    assert_refused(run("cite", write(tmp_path, {**twice(), **edit})), said)
+def test_edited_field_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any], message: str) -> None:
+    """A file that disagrees with its replay is rejected, and the error shows the difference."""
+    assert_refused(run("cite", write(tmp_path, {**vote_twice(), **edit})), message)
 
 
-def test_steps_that_were_edited_are_refused(run: Run, tmp_path: Path) -> None:
-    """The first step that tells what a replay does not do is named: its sentence, changes, or messages."""
-    for step, field, value, said in (
+def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
+    """The error names the step whose description, changes or sent messages differ from the replay."""
+    for step, field, value, message in (
         (
             2,
             "sentence",
             "n2 votes for n3",
-            "step 3: the file says 'n2 votes for n3', its run 'n1 receives",
+            "step 3: the file has 'n2 votes for n3', the replay 'n1 receives",
         ),
-        (4, "sent", [], "step 5, sent: the file says '', its run 'RequestVoteResponse(term 1, granted)"),
-        (5, "changes", [], "step 6, changes: the file says '', its run 'n3: volatile.role candidate"),
+        (4, "sent", [], "step 5, sent: the file has '', the replay 'RequestVoteResponse(term 1, granted)"),
+        (5, "changes", [], "step 6, changes: the file has '', the replay 'n3: volatile.role candidate"),
     ):
-        content = twice()
+        content = vote_twice()
         content["steps"][step][field] = value
         assert_refused(
-            run("cite", write(tmp_path, content)), "cannot be cited: ", said, "the file was edited, or"
+            run("cite", write(tmp_path, content)), "cannot be cited: ", message, "the file was edited, or"
         )
 
 
 @pytest.mark.parametrize(
-    ("edit", "said"),
+    ("edit", "message"),
     [
-        ({"loop": 0}, "loop: the file says 0, its run 2"),
-        ({"loop": 5}, "loop: the file says 5, its run 2"),
-        ({"loop": 6}, "its loop returns to step 6 (expected 0 to 5)"),
-        ({"loop": None}, "loop: the file says None, its run 2"),
+        ({"loop": 0}, "loop: the file has 0, the replay 2"),
+        ({"loop": 5}, "loop: the file has 5, the replay 2"),
+        ({"loop": 6}, "its loop returns to step 6, outside the range 0 to 5"),
+        ({"loop": None}, "loop: the file has None, the replay 2"),
         (
             {"fair": False},
-            "fair: the file says False, its run True",
+            "fair: the file has False, the replay True",
         ),
-        ({"returns": "every term"}, "returns: the file says 'every term', its run None"),
-        ({"finding": "all is well"}, "finding: the file says 'all is well', its run 'from"),
-        ({"property": "election-safety"}, "it has a loop, but election-safety is no liveness property"),
-        ({"scenario": "raft"}, "but its scenario, parameters, mutant and actions make"),
-        ({"steps": []}, "number of steps: the file says 0, its run 5"),
-        ({"actions": []}, "but its scenario, parameters, mutant and actions make"),
+        ({"returns": "every term"}, "returns: the file has 'every term', the replay None"),
+        ({"finding": "all is well"}, "finding: the file has 'all is well', the replay 'from"),
+        ({"property": "election-safety"}, "it has a loop, but election-safety is not a liveness property"),
+        ({"scenario": "raft"}, "but its scenario, parameters, mutant and actions hash to"),
+        ({"steps": []}, "number of steps: the file has 0, the replay 5"),
+        ({"actions": []}, "but its scenario, parameters, mutant and actions hash to"),
     ],
 )
-def test_a_lasso_that_was_edited_is_refused(
-    run: Run, tmp_path: Path, edit: dict[str, Any], said: str
-) -> None:
-    """Where it returns to, under which fairness, and how the world differs then: all is checked."""
+def test_edited_lasso_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any], message: str) -> None:
+    """The loop start, the fairness flag and the state shift per iteration are all verified."""
     file = write(tmp_path, {**lasso(), **edit})
-    assert_refused(run("cite", file), said)
-    told_anew = "steps" in edit
+    assert_refused(run("cite", file), message)
+    is_regenerated = "steps" in edit
     for command in ("show", "replay"):
-        if told_anew:
-            assert "" == run(command, file).err, "what its steps say is told anew"
+        if is_regenerated:
+            assert "" == run(command, file).err, "step descriptions are regenerated"
         else:
-            assert_refused(run(command, file), said)
+            assert_refused(run(command, file), message)
 
 
-def test_what_is_open_and_what_is_gone_contradicts_nothing(run: Run, tmp_path: Path) -> None:
-    """A run that a bound turns back, and one that is fair no more, are what they say."""
+def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_path: Path) -> None:
+    """A run cut off by a bound can be cited. A lasso that is no longer fair only replays."""
     file = tmp_path / "trace.json"
     assert 20 == run("check", "feast:race", "-o", file).code
     assert ("", 20) == (run("cite", file).err, run("replay", file).code)
@@ -231,34 +234,33 @@ def test_what_is_open_and_what_is_gone_contradicts_nothing(run: Run, tmp_path: P
     parts = [content[name] for name in ("scenario", "parameters", "mutant", "actions")]
     content["actions"] = parts[3] = parts[3][:2]
     file = write(tmp_path, {**content, "loop": 2, "id": trace_id(*parts)})
-    ran = run("replay", file)
-    assert (0, "") == (ran.code, ran.err)
-    assert "gone: every step is possible, but it is not fair" in ran.out
+    result = run("replay", file)
+    assert (0, "") == (result.code, result.err)
+    assert "gone: every step is possible, but it is not fair" in result.out
     assert_refused(run("cite", file), "cannot be cited: with the current model, it is not fair")
 
 
 @pytest.mark.parametrize("path", sorted(TRACES.glob("*/*.json")), ids=lambda path: path.stem)
 def test_every_committed_trace_can_be_cited(path: Path) -> None:
-    """No committed trace says what its run does not show; a hunt's is cited without any parameter."""
+    """Committed traces match their replays, and zoo traces are cited without explicit parameters."""
     citation = citation_of(load(path), path)
     if path.parent.name == "zoo":
-        hunted = next(one for one in exhibits() if one.name == path.stem)
-        words = f"check {hunted.found_as} --mutant {path.stem} --property {hunted.hunt.killed_by}"
-        assert f"seatrial {words if hunted.is_exhausted else f'zoo {path.stem}'}" == citation.command
+        exhibit = next(entry for entry in exhibits() if entry.name == path.stem)
+        arguments = f"check {exhibit.found_as} --mutant {path.stem} --property {exhibit.hunt.killed_by}"
+        assert f"seatrial {arguments if exhibit.is_exhausted else f'zoo {path.stem}'}" == citation.command
 
 
-def test_the_first_difference_is_said(run: Run, tmp_path: Path) -> None:
-    """Of several edits the first is told."""
-    content = twice()
+def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None:
+    content = vote_twice()
     for step in content["steps"]:
         step["sentence"] = "nothing happens"
-    ran = run("cite", write(tmp_path, {**content, "finding": "nothing"}))
-    assert_refused(ran, "step 1: the file says 'nothing happens'")
-    assert "step 2" not in ran.err
+    result = run("cite", write(tmp_path, {**content, "finding": "nothing"}))
+    assert_refused(result, "step 1: the file has 'nothing happens'")
+    assert "step 2" not in result.err
 
 
 @pytest.mark.parametrize(
-    ("trace", "said"),
+    ("trace", "options"),
     [
         (trace_of("raft", "quorum-half", "election-safety", servers=2), "--servers 2"),
         (trace_of("raft", "quorum-half", "election-safety", terms=2, requests=1), "--terms 2 --requests 1"),
@@ -267,30 +269,28 @@ def test_the_first_difference_is_said(run: Run, tmp_path: Path) -> None:
     ],
     ids=["servers", "terms", "in-flight", "deadlock"],
 )
-def test_the_command_makes_the_trace_again(run: Run, trace: Trace, said: str) -> None:
-    """The command gives the parameters that are not as they would be anyway, and finds the same trace."""
+def test_cited_command_reproduces_the_trace(run: Run, trace: Trace, options: str) -> None:
+    """The command lists the non-default parameters and finds the same trace."""
     command = citation_of(trace, Path("trace.json")).command
-    assert command.endswith(said)
-    _, *words = shlex.split(command)
-    assert trace.id == run(*words, "--format", "json").json["trace"]["id"]
+    assert command.endswith(options)
+    _, *arguments = shlex.split(command)
+    assert trace.id == run(*arguments, "--format", "json").json["trace"]["id"]
 
 
-def test_a_lasso_is_made_again_with_its_fairness(run: Run, tmp_path: Path) -> None:
-    """A liveness property that is violated without any fairness is found again without any."""
+def test_cited_command_keeps_no_fairness(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "trace.json"
     run("check", "feast:race_for_ever", "--no-fairness", "-o", file)
-    ran = run("cite", file)
-    command = ran.out.splitlines()[2].strip()
+    result = run("cite", file)
+    command = result.out.splitlines()[2].strip()
     assert "--no-fairness" in command
-    assert "violates the liveness property" in ran.out
-    _, *words = shlex.split(command)
-    trace = run(*words, "--format", "json").json["trace"]
-    assert ran.out.startswith(trace["id"])
+    assert "violates the liveness property" in result.out
+    _, *arguments = shlex.split(command)
+    trace = run(*arguments, "--format", "json").json["trace"]
+    assert result.out.startswith(trace["id"])
     assert trace["fair"] is False
 
 
-def test_no_parameter_is_said_without_need() -> None:
-    """A scenario with its own values, and no mutant, is checked by its name and the property."""
+def test_cited_command_omits_default_parameters() -> None:
     trace = trace_of("feast:race_for_ever")
-    words = command_of(trace, find_scenario("feast:race_for_ever"))
-    assert f"seatrial check feast:race_for_ever --property {trace.property}" == words
+    command = command_of(trace, find_scenario("feast:race_for_ever"))
+    assert f"seatrial check feast:race_for_ever --property {trace.property}" == command

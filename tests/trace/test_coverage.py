@@ -1,4 +1,4 @@
-"""Which rules of a protocol were called: the same in each engine, and nothing else changes by it."""
+"""Rule coverage is the same in every engine and does not affect the search."""
 
 from collections.abc import Callable
 from typing import Any
@@ -18,134 +18,128 @@ Run = Callable[..., Ran]
 ELECTION = {"requests": 0, "entries": 0, "terms": 1}
 
 
-def called(engine: str = COMPILED, **given: int) -> dict[str, int]:
-    """Return with how many different sets of arguments each rule of Raft is called in an election."""
-    report = check("raft", ELECTION | given, engine=Engine(engine), coverage=True)
+def call_counts(engine: str = COMPILED, **parameters: int) -> dict[str, int]:
+    """Return the number of distinct argument tuples for each Raft rule during an election."""
+    report = check("raft", ELECTION | parameters, engine=Engine(engine), coverage=True)
     assert report.case.coverage is not None
     return dict(report.case.coverage.called())
 
 
-class Same(Raft):
-    """A mutant that is none."""
+class Equivalent(Raft):
+    """A mutant that behaves like the correct protocol."""
 
     def vote_is_free(self, voted_for: Any, candidate: Any) -> bool:
         return super().vote_is_free(voted_for, candidate)
 
 
-def test_what_is_counted() -> None:
-    """It is what is counted of a mutated rule, and the same in each engine."""
-    counts = called()
-    assert counts == called(REFERENCE)
-    tally = check("raft", ELECTION, mutant=Same).tally
-    assert tally is not None
-    assert 3 == tally.asked == counts["vote_is_free"]
-    assert 1 == counts["vote_quorum"], "it has no arguments"
+def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
+    counts = call_counts()
+    assert counts == call_counts(REFERENCE)
+    statistics = check("raft", ELECTION, mutant=Equivalent).tally
+    assert statistics is not None
+    assert 3 == statistics.asked == counts["vote_is_free"]
+    assert 1 == counts["vote_quorum"], "the rule takes no arguments"
 
 
-def test_what_is_never_called() -> None:
-    """What survives a crash is asked only where there is one, whether the rules are counted or not."""
-    for given in ({}, {"crashes": 1}):
-        report = check("raft", ELECTION | given)
+def test_uncalled_rules() -> None:
+    """Crash rules are called only if crashes are enabled, with or without call counting."""
+    for parameters in ({}, {"crashes": 1}):
+        report = check("raft", ELECTION | parameters)
         assert report.case.coverage is not None
-        never = report.case.coverage.never_called()
-        assert never == tuple(name for name, count in called(**given).items() if not count)
-        assert bool(given) is not ({"survives_crash", "after_restart"} <= {*never})
+        uncalled = report.case.coverage.never_called()
+        assert uncalled == tuple(name for name, count in call_counts(**parameters).items() if not count)
+        assert bool(parameters) is not ({"survives_crash", "after_restart"} <= {*uncalled})
 
 
 ME = ProcessId("me")
 
 
 class Counting:
-    """Rules of each kind that Python has."""
+    """A protocol with instance, class and static methods as rules."""
 
-    most = 3
+    limit = 3
 
     @rule(cites="")
     def may_count(self, count: int) -> bool:
-        """It counts up to the maximum."""
+        """Count up to the maximum."""
         return count < self.maximum()
 
     @rule(cites="")
     @classmethod
     def maximum(cls) -> int:
-        """The maximum is of the class."""
-        return cls.most
+        """The maximum is a class attribute."""
+        return cls.limit
 
     @rule(cites="")
     @staticmethod
     def after(count: int) -> int:
-        """It counts one by one."""
+        """Count in steps of one."""
         return count + 1
 
     @rule(cites="")
     def unused(self) -> None:
-        """Nobody asks."""
+        """This rule is never called."""
 
 
-class Hasty(Counting):
-    most = 4
+class HigherLimit(Counting):
+    limit = 4
 
 
-def build(used: type[Counting]) -> Callable[..., System]:
-    """Return a function that builds one who counts, by the rules of a class if none is given."""
+def build(default: type[Counting]) -> Callable[..., System]:
+    """Return a builder for a counter system that uses `default` if it is given no protocol."""
 
-    def built(_: object, protocol: type[Counting] | None) -> System:
-        rules = protocol or used
+    def build_system(_: object, protocol: type[Counting] | None) -> System:
+        rules = protocol or default
 
         def react(_: ProcessId, count: int, __: object) -> Outcome | None:
             return Outcome(rules.after(count)) if rules().may_count(count) else None
 
-        counts = ActionKind("count", "it counts", (Action("count", ((ME, "count"),), sentence="it counts"),))
-        return System((ME,), (0,), react, (counts,))
+        kind = ActionKind("count", "increment", (Action("count", ((ME, "count"),), sentence="increment"),))
+        return System((ME,), (0,), react, (kind,))
 
-    return built
+    return build_system
 
 
 @always(Shape.ONE, int, cites="")
 def small(count: int) -> str | None:
     """The count stays small."""
-    return None if count < 9 else "it is large"
+    return None if count < 9 else "the count is too large"
 
 
-COUNTER = Scenario("counter", "One counts.", (), build(Counting), (small,), protocol=Counting)
+COUNTER = Scenario("counter", "A single counter.", (), build(Counting), (small,), protocol=Counting)
 
 
-@pytest.mark.parametrize("counts", [False, True])
-def test_each_kind_of_method(*, counts: bool) -> None:
-    """Static methods and those of the class are rules, too, and may be called on the class."""
-    report = check(COUNTER, coverage=counts)
+@pytest.mark.parametrize("coverage", [False, True])
+def test_static_and_class_methods_are_covered(*, coverage: bool) -> None:
+    report = check(COUNTER, coverage=coverage)
     assert ("holds", 4) == (report.verdict, report.result.states)
     assert report.case.coverage is not None
     assert ("unused",) == report.case.coverage.never_called()
     expected = {"may_count": 4, "maximum": 1, "after": 3, "unused": 0}
-    assert not counts or expected == report.case.coverage.called()
+    assert not coverage or expected == report.case.coverage.called()
 
 
-def test_another_protocol_than_the_scenario_names() -> None:
-    """What `build` does where it is given no protocol is what is checked, or it is refused."""
-    with pytest.raises(
-        WrongUsage, match="me reacts to str by other rules than those of the protocol Counting"
-    ):
-        check(evolve(COUNTER, build=build(Hasty)))
+def test_build_must_default_to_the_declared_protocol() -> None:
+    with pytest.raises(WrongUsage, match="me does not follow the protocol Counting when it handles str"):
+        check(evolve(COUNTER, build=build(HigherLimit)))
 
 
-def test_what_a_report_says(run: Run) -> None:
-    """A line names the rules that were never called, if they are few; `--coverage` has all."""
+def test_report_lists_uncalled_rules(run: Run) -> None:
+    """The report names uncalled rules if there are few; `--coverage` always names them."""
     few = " ".join(run("check", "raft", "--terms", 1).out.split())
     assert "rules never called: " in few
     many = " ".join(run("check", "kubernetes-tainted-node").out.split())
     assert "rules never called: 25 of 40 (--coverage names them) holds: " in many
-    every = run("check", "kubernetes-tainted-node", "--coverage")
-    told = " ".join(every.out.split())
-    assert "rules called, each with how many different sets of arguments: write_quorum " in told
-    assert "rules never called: may_lead, is_kept_in_crash, " in told
+    full = run("check", "kubernetes-tainted-node", "--coverage")
+    output = " ".join(full.out.split())
+    assert "rules called (distinct argument sets): write_quorum " in output
+    assert "rules never called: may_lead, is_kept_in_crash, " in output
     report = run("check", "kubernetes-tainted-node", "--coverage", "--format", "json").json
     assert 25 == len(report["rules_never_called"]) == list(report["rules_called"].values()).count(0)
 
 
-@pytest.mark.parametrize("words", [("ongaro",), ("raft", "--mutant", "vote-twice")])
-def test_coverage_of_no_rules(run: Run, words: tuple[str, ...]) -> None:
-    """Where no correct protocol is checked, there is nothing to count."""
-    ran = run("check", *words, "--coverage")
-    assert 2 == ran.code
-    assert "invalid --coverage: " in ran.err
+@pytest.mark.parametrize("arguments", [("ongaro",), ("raft", "--mutant", "vote-twice")])
+def test_coverage_requires_an_unmutated_protocol(run: Run, arguments: tuple[str, ...]) -> None:
+    result = run("check", *arguments, "--coverage")
+    assert 2 == result.code
+    assert "has no rules or is checked with a mutant; remove --coverage" in result.err

@@ -1,4 +1,4 @@
-"""A trace file: an id that anyone can recompute, and what is said of a damaged one."""
+"""Trace files: id computation, and error messages for damaged files."""
 
 import json
 import re
@@ -24,67 +24,73 @@ FIELDS = ("id", "scenario", "parameters", "mutant", "property", "finding", "acti
 
 @pytest.fixture
 def file(tmp_path: Path) -> Path:
-    """Return where a trace can be written."""
+    """Return a path for a trace file."""
     return tmp_path / "trace.json"
 
 
 @pytest.mark.parametrize("trace", [VOTES, FORKS, STUCK], ids=["votes", "forks", "stuck"])
 def test_id_can_be_recomputed(trace: Content) -> None:
-    """The id follows from the scenario, the parameters, the mutant and the actions by the recipe alone."""
+    """An independent implementation of the documented algorithm gives the same id."""
     assert trace["id"] == id_of(trace)
 
 
-def test_id_is_for_ever() -> None:
-    """The id of a trace is the same in every release: it may be cited."""
+def test_id_is_stable_across_releases() -> None:
+    """Ids may be cited, so they must never change."""
     assert STUCK["id"] == "ST-UPCXMIKUPB"
 
 
-def test_id_beyond_ascii(file: Path) -> None:
-    """What is not ASCII goes into the id as UTF-8, not as an escape."""
+def test_id_hashes_non_ascii_text_as_utf8(file: Path) -> None:
     assert canonical({"b": "Å", "a": None}) == '{"a":null,"b":"Å"}'
     trace = changed(FORKS, scenario="Ångström")
     with pytest.raises(WrongUsage, match="there is no scenario 'Ångström'"):
         replay(load(write(file, trace)))
 
 
-def test_id_is_the_same_everywhere() -> None:
-    """Two runs of the program, whatever the order of their sets, give the same trace, on either engine."""
-    words = ("check", "raft", "--mutant", "vote-twice", "--property", "election-safety", "--format", "json")
+def test_trace_is_independent_of_engine_and_hash_seed() -> None:
+    arguments = (
+        "check",
+        "raft",
+        "--mutant",
+        "vote-twice",
+        "--property",
+        "election-safety",
+        "--format",
+        "json",
+    )
     seeds = {"reference": "1", "compiled": "2"}
-    programs = [started(*words, "--engine", one, PYTHONHASHSEED=seed) for one, seed in seeds.items()]
-    assert [ended(program).json["trace"] for program in programs] == [VOTES] * 2
+    processes = [
+        started(*arguments, "--engine", engine, PYTHONHASHSEED=seed) for engine, seed in seeds.items()
+    ]
+    assert [ended(process).json["trace"] for process in processes] == [VOTES] * 2
 
 
-def test_id_says_what_is_replayed() -> None:
-    """Another scenario, parameter, mutant or action makes another id; what is only told does not."""
-    for other in (
+def test_id_depends_only_on_replay_inputs() -> None:
+    """The scenario, parameters, mutant and actions affect the id; descriptive fields do not."""
+    for edit in (
         {"scenario": "raft-election"},
         {"parameters": {**VOTES["parameters"], "terms": 2}},
         {"mutant": None},
         {"actions": VOTES["actions"][:-1]},
     ):
-        assert id_of({**VOTES, **other}) != VOTES["id"]
+        assert id_of({**VOTES, **edit}) != VOTES["id"]
     assert id_of({**VOTES, "steps": [], "finding": "", "property": ""}) == VOTES["id"]
 
 
-def test_report_in_place_of_a_trace(run: Run, tmp_path: Path) -> None:
-    """A file with the whole report is accepted in place of one with the trace alone."""
+def test_full_report_loads_as_a_trace(run: Run, tmp_path: Path) -> None:
     report = tmp_path / "report.json"
     run("check", "raft", "--mutant", "vote-twice", "--property", "election-safety", "-o", report)
     assert load(report) == load(write(tmp_path / "trace.json", VOTES))
 
 
-def test_layout_of_the_file(file: Path) -> None:
-    """The order of the keys and the space between them do not matter."""
+def test_key_order_and_whitespace_are_ignored(file: Path) -> None:
     file.write_text(json.dumps(dict(reversed(VOTES.items())), indent=7), encoding="utf-8")
     assert load(file) == load(write(file.with_name("plain.json"), VOTES))
 
 
-def test_a_report_that_contradicts_itself(run: Run, file: Path) -> None:
-    """A report that says that all holds, and has a trace, was edited."""
+def test_passing_report_with_a_trace_is_rejected(run: Run, file: Path) -> None:
     report = {"verdict": "holds", "trace": FORKS}
     assert_refused(
-        run("replay", write(file, report)), "is damaged: its verdict is 'holds', and it has a trace"
+        run("replay", write(file, report)), "is damaged: its verdict is 'holds', but it has a trace"
     )
 
 
@@ -100,12 +106,11 @@ def test_a_report_that_contradicts_itself(run: Run, file: Path) -> None:
         b"[" * 100_000,
         b"9" * 5_000,
     ],
-    ids=["empty", "blank", "text", "binary", "cut", "deep", "long"],
+    ids=["empty", "blank", "text", "binary", "truncated", "deeply-nested", "huge-integer"],
 )
-def test_not_json(run: Run, file: Path, command: str, content: bytes) -> None:
-    """A file that is not JSON is refused with one sentence."""
+def test_invalid_json_is_rejected(run: Run, file: Path, command: str, content: bytes) -> None:
     file.write_bytes(content)
-    assert_refused(run(command, file), f"{file} is no trace file: it is not JSON (")
+    assert_refused(run(command, file), f"{file} is not a trace file: it is not JSON (")
 
 
 @pytest.mark.parametrize(
@@ -123,27 +128,23 @@ def test_not_json(run: Run, file: Path, command: str, content: bytes) -> None:
         {"verdict": "violated", "trace": {}},
     ],
 )
-def test_other_json(run: Run, file: Path, content: object) -> None:
-    """JSON of another kind, from another tool say, is no trace file."""
+def test_unrelated_json_is_rejected(run: Run, file: Path, content: object) -> None:
     assert_refused(
-        run("replay", write(file, content)), f"{file} is no trace file (expected an object with id"
+        run("replay", write(file, content)), f"{file} is not a trace file: it must be an object with id"
     )
 
 
-def test_report_without_trace(run: Run, file: Path) -> None:
-    """A report in which nothing was violated has nothing to replay."""
+def test_report_without_trace_is_rejected(run: Run, file: Path) -> None:
     run("check", "dining:scenario", "-o", file, "--engine", "reference")
     assert_refused(run("replay", file), f"{file} is a report without a trace: nothing was violated")
 
 
-def test_folder(run: Run, tmp_path: Path) -> None:
-    """A folder is no trace file."""
+def test_directory_is_rejected(run: Run, tmp_path: Path) -> None:
     assert_refused(run("show", tmp_path), f"{tmp_path} cannot be read: Is a directory")
 
 
 @pytest.mark.parametrize("field", [field for field in FIELDS if field != "actions"])
-def test_missing_field(run: Run, file: Path, field: str) -> None:
-    """A trace that lacks a field is damaged, and the field is named."""
+def test_missing_field_is_named(run: Run, file: Path, field: str) -> None:
     content = {name: value for name, value in VOTES.items() if name != field}
     assert_refused(
         run("replay", write(file, content)),
@@ -152,13 +153,13 @@ def test_missing_field(run: Run, file: Path, field: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("field", "value", "where"),
+    ("field", "value", "message"),
     [
         ("id", 7, "expected str @ $.id"),
         ("id", None, "expected str @ $.id"),
         ("scenario", ["raft"], "expected str @ $.scenario"),
         ("parameters", [["servers", 3]], "expected an object @ $.parameters"),
-        ("parameters", {"servers": "3"}, "invalid --servers: 3 (expected an integer from 1 to 7)"),
+        ("parameters", {"servers": "3"}, "invalid --servers: 3; use an integer from 1 to 7"),
         (
             "parameters",
             {"servers": 3.0},
@@ -198,9 +199,10 @@ def test_missing_field(run: Run, file: Path, field: str) -> None:
         ("colour", "red", "extra fields found (colour) @ $"),
     ],
 )
-def test_wrong_type(run: Run, file: Path, field: str, value: object, where: str) -> None:
-    """A field of another type, or one that does not belong there, is damage, and it is said where."""
-    assert_refused(run("replay", write(file, {**VOTES, field: value})), f"{file} is damaged: ", where)
+def test_mistyped_or_unknown_field_is_located(
+    run: Run, file: Path, field: str, value: object, message: str
+) -> None:
+    assert_refused(run("replay", write(file, {**VOTES, field: value})), f"{file} is damaged: ", message)
 
 
 @pytest.mark.parametrize(
@@ -218,70 +220,71 @@ def test_wrong_type(run: Run, file: Path, field: str, value: object, where: str)
         {"actions": [{**VOTES["actions"][0], "kind": "crash"}, *VOTES["actions"][1:]]},
     ],
 )
-def test_tampered(run: Run, file: Path, fields: Content) -> None:
-    """A trace that was changed without its id is damaged, and both ids are named."""
+def test_id_mismatch_is_rejected(run: Run, file: Path, fields: Content) -> None:
+    """The error shows both the stored and the recomputed id."""
     content = {**VOTES, **fields}
     assert_refused(
         run("replay", write(file, content)),
-        f"{file} is damaged: it says {content['id']}, but its scenario, parameters, mutant and "
-        f"actions make {id_of(content)}",
+        f"{file} is damaged: its id is {content['id']}, but its scenario, parameters, mutant and "
+        f"actions hash to {id_of(content)}",
     )
 
 
-def test_half_a_character(run: Run, file: Path) -> None:
-    """Half of a surrogate pair, which JSON can say and UTF-8 cannot, is damage."""
+def test_lone_surrogate_is_rejected(run: Run, file: Path) -> None:
+    """JSON can represent a lone surrogate, but UTF-8 cannot."""
     assert_refused(
-        run("replay", write(file, {**VOTES, "mutant": "\ud83d"})), f"{file} is damaged: half a character"
+        run("replay", write(file, {**VOTES, "mutant": "\ud83d"})),
+        f"{file} is damaged: it contains an unpaired Unicode surrogate",
     )
 
 
-# What is damaged anywhere
+# Random corruption
 
 COMMITTED = sorted((ROOT / "traces").glob("*/*.json"))
 SMALL = [path for path in COMMITTED if path.stat().st_size < 12_000]
-"""Traces that replay in a moment."""
+"""Traces that replay quickly."""
 
-Place = tuple[Any, Any]
-"""A container in some JSON, and the key or the index of what is in it."""
+Location = tuple[Any, Any]
+"""A JSON container and a key or index into it."""
 
 
-def places(value: Any) -> list[Place]:
-    """Return every place in some JSON."""
+def locations(value: Any) -> list[Location]:
+    """Return the location of every nested value in a JSON document."""
     items: list[tuple[Any, Any]] = []
     if isinstance(value, dict):
         items = list(value.items())
     elif isinstance(value, list):
         items = list(enumerate(value))
-    return [place for key, inner in items for place in ((value, key), *places(inner))]
+    return [location for key, child in items for location in ((value, key), *locations(child))]
 
 
-ANYTHING = st.one_of(
+JSON_VALUES = st.one_of(
     st.none(), st.booleans(), st.integers(-2, 9), st.just(1.5), st.text(max_size=4), st.just([]), st.just({})
 )
 
 
 @st.composite
 def damaged(draw: st.DrawFn) -> Content:
-    """Draw a committed trace that was damaged in some places; maybe with the id that it has now."""
+    """Draw a committed trace with a few random corruptions, sometimes with a recomputed id."""
     content: Content = json.loads(draw(st.sampled_from(SMALL)).read_text(encoding="utf-8"))
     for _ in range(draw(st.integers(1, 3))):
-        found = places(content)
-        if not found:
+        candidates = locations(content)
+        if not candidates:
             break
-        inside, key = draw(st.sampled_from(found))
+        container, key = draw(st.sampled_from(candidates))
         match draw(st.sampled_from(["delete", "replace", "swap", "add"])):
             case "delete":
-                del inside[key]
+                del container[key]
             case "replace":
-                inside[key] = draw(ANYTHING)
+                container[key] = draw(JSON_VALUES)
             case "swap":
-                other, its = draw(st.sampled_from(found))
-                value = json.loads(json.dumps(inside[key]))
-                inside[key], other[its] = json.loads(json.dumps(other[its])), value
-            case _ if isinstance(inside, dict):
-                inside[draw(st.text(max_size=4))] = draw(ANYTHING)
+                other, other_key = draw(st.sampled_from(candidates))
+                value = json.loads(json.dumps(container[key]))
+                container[key], other[other_key] = json.loads(json.dumps(other[other_key])), value
+            case _ if isinstance(container, dict):
+                container[draw(st.text(max_size=4))] = draw(JSON_VALUES)
             case _:
-                inside.insert(key, draw(ANYTHING))
+                container.insert(key, draw(JSON_VALUES))
     if draw(st.booleans()) and {"scenario", "parameters", "mutant", "actions"} <= content.keys():
         content["id"] = id_of(content)
     return content
@@ -289,20 +292,20 @@ def damaged(draw: st.DrawFn) -> Content:
 
 @settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(content=damaged(), command=st.sampled_from(["show", "replay", "cite"]))
-def test_damage_is_told_in_a_sentence(
+def test_random_damage_never_crashes(
     capsys: pytest.CaptureFixture[str],
     tmp_path_factory: pytest.TempPathFactory,
     content: Content,
     command: str,
 ) -> None:
-    """Whatever was damaged: one sentence and exit code 2, or it is a trace all the same."""
+    """A corrupted file either gives a one-line error with exit code 2 or is still a valid trace."""
     file = write(tmp_path_factory.mktemp("damaged") / "trace.json", content)
-    ran = typed(capsys, command, file)
-    if ran.code == 2:
-        assert_refused(ran)
-        assert not re.search(r"Error|cattrs|NoneType|Traceback|object at 0x", ran.err), ran.err
+    result = typed(capsys, command, file)
+    if result.code == 2:
+        assert_refused(result)
+        assert not re.search(r"Error|cattrs|NoneType|Traceback|object at 0x", result.err), result.err
     else:
-        assert ran.err == ""
-        assert ran.code in ({0, 11, 12, 13, 20} if command == "replay" else {0})
-        again = load(file)
-        assert again.id == id_of(content if "actions" in content else content["trace"])
+        assert result.err == ""
+        assert result.code in ({0, 11, 12, 13, 20} if command == "replay" else {0})
+        loaded = load(file)
+        assert loaded.id == id_of(content if "actions" in content else content["trace"])

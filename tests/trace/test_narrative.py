@@ -1,4 +1,4 @@
-"""The narrative of a trace: who acts, what becomes of messages, wrong answers, where runs diverge."""
+"""Trace narratives: actors, message lifetimes, rule deviations and divergence from the correct run."""
 
 from typing import Any
 
@@ -37,7 +37,7 @@ from seatrial.core.system import System
 
 
 def test_vote_twice() -> None:
-    """The whole narrative of six steps: n1 is elected by n2; n3 stands, and n1 votes for it, too."""
+    """The full six-step narrative: n2 elects n1, then n3 becomes a candidate and n1 also votes for it."""
     narrative = narrative_at("vote-twice")
     assert [moment.actors for moment in narrative.moments] == [
         *((), ("n1",), ("n2",), ("n1",), ("n3",), ("n1",), ("n3",))
@@ -72,14 +72,14 @@ def test_vote_twice() -> None:
     ]
     last = narrative.moments[-1]
     assert "n1 and n3 were both elected in term 1" == narrative.finding
-    broken = last.standing("election-safety")
-    assert broken is not None
-    assert (False, 6, narrative.finding) == (broken.holds, broken.since, broken.finding)
+    status = last.standing("election-safety")
+    assert status is not None
+    assert (False, 6, narrative.finding) == (status.holds, status.since, status.finding)
     assert "seatrial check raft --mutant vote-twice --property election-safety" == narrative.command
 
 
-def test_where_the_correct_group_diverges() -> None:
-    """The correct n1 refuses n3; what the mutant does next cannot follow: no vote is in flight."""
+def test_divergence_from_the_correct_protocol() -> None:
+    """A correct n1 refuses n3, so the next step is impossible: no granted vote is in flight."""
     divergence = narrative_at("vote-twice").divergence
     assert divergence is not None
     assert (5, 6) == (divergence.at, divergence.stopped_at)
@@ -97,23 +97,21 @@ def test_where_the_correct_group_diverges() -> None:
     )
 
 
-def test_how_the_correct_group_goes_on() -> None:
-    """Once it has diverged, it takes the remaining steps, if there are any."""
+def test_correct_run_continues_after_diverging() -> None:
     narrative = narrative_at("leader-grants-prevote")
     assert "this is the last step, and leader-grants-no-pre-vote holds" == phrases.goes_on(narrative)
     assert narrative.divergence is not None
-    said = [phrases.contrast(one) for one in narrative.divergence.differences]
-    assert said == [
+    contrasts = [phrases.contrast(difference) for difference in narrative.divergence.differences]
+    assert contrasts == [
         "n1: pre-votes granted as leader, in terms: none (with the mutant: [1])",
         "n1: sent nothing (with the mutant: pre-vote granted, term 2 to n2)",
     ]
     earlier = evolve(narrative, divergence=evolve(narrative.divergence, at=6, moments=narrative.moments[6:]))
-    on = "it takes the remaining steps, too, and leader-grants-no-pre-vote is violated as well"
-    assert on == phrases.goes_on(earlier)
+    expected = "it takes the remaining steps, too, and leader-grants-no-pre-vote is violated as well"
+    assert expected == phrases.goes_on(earlier)
 
 
-def test_states_are_described() -> None:
-    """A server is told in a line; what a step changed is marked."""
+def test_state_has_a_summary_and_marks_changed_fields() -> None:
     narrative = narrative_at("vote-twice")
     state = narrative.moments[3].state("n1")
     assert "leader of term 1, log [], commit 0" == state.summary
@@ -124,8 +122,7 @@ def test_states_are_described() -> None:
     assert not narrative.moments[3].state("n2").changed
 
 
-def test_default_description() -> None:
-    """A system that nobody describes is told by its fields."""
+def test_default_description_lists_fields() -> None:
     narrative = told(trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched"))
     assert narrative.moments[1].state("p1") == State(
         "p1", "holds {f1}", (Field("holds", "{f1}", changed=True),)
@@ -143,11 +140,11 @@ def test_default_description() -> None:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_flights_are_followed(name: str) -> None:
-    """Every flight begins once and ends at most once; it arrives where it is addressed to."""
+def test_message_lifetimes_are_consistent(name: str) -> None:
+    """Every message is sent once and ends at most once, and only its destination receives it."""
     narrative = narrative_at(name)
-    begun = [flight for moment in narrative.moments for flight in moment.sent]
-    assert sorted(begun) == sorted(flight.id for flight in narrative.flights if flight.copy_of is None)
+    sent = [flight for moment in narrative.moments for flight in moment.sent]
+    assert sorted(sent) == sorted(flight.id for flight in narrative.flights if flight.copy_of is None)
     for flight in narrative.flights:
         sender = flight.sender
         assert sender is None or sender in narrative.moments[flight.sent_after].actors
@@ -155,34 +152,34 @@ def test_flights_are_followed(name: str) -> None:
             assert flight.ending == "still"
             continue
         assert flight.ended_at >= flight.sent_after
-        ended = narrative.moments[flight.ended_at]
-        assert flight.id == (ended.received if flight.ending == "received" else ended.lost)
+        last_step = narrative.moments[flight.ended_at]
+        assert flight.id == (last_step.received if flight.ending == "received" else last_step.lost)
         if flight.ending == "received":
-            assert flight.destination in (*ended.actors, *ended.others)
+            assert flight.destination in (*last_step.actors, *last_step.others)
 
 
-STOPPED = {"leave-what-failed", "first-endpoint-only"}
+STALLED = {"leave-what-failed", "first-endpoint-only"}
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_the_mistake_is_applied(name: str) -> None:
-    """In every trace of the zoo the wrong rule is asked, and answers what the right one would not.
+def test_every_zoo_trace_shows_a_deviation(name: str) -> None:
+    """The mutated rule is called and returns a different result from the correct rule.
 
-    But for two that stop for ever: there the mistake is what is not done after the last step.
+    The exceptions are two traces that stall forever: their bug is a missing action after the last step.
     """
     narrative = narrative_at(name)
-    applied = [one for moment in narrative.moments for one in moment.wrong_answers]
-    if name in STOPPED:
-        assert (narrative.loop, applied) == (len(narrative.steps()), [])
+    deviations = [deviation for moment in narrative.moments for deviation in moment.wrong_answers]
+    if name in STALLED:
+        assert (narrative.loop, deviations) == (len(narrative.steps()), [])
         return
-    assert applied
-    assert {narrative.rule} == {one.rule for one in applied}
-    assert all(one.mutated != one.correct for one in applied)
-    assert is_later(narrative)
+    assert deviations
+    assert {narrative.rule} == {deviation.rule for deviation in deviations}
+    assert all(deviation.mutated != deviation.correct for deviation in deviations)
+    assert diverges_after_first_deviation(narrative)
 
 
-def is_later(narrative: Narrative) -> bool:
-    """Return whether the runs part no earlier than the wrong rule first answers differently."""
+def diverges_after_first_deviation(narrative: Narrative) -> bool:
+    """Return whether the runs diverge no earlier than the mutated rule's first deviation."""
     first = next(moment.number for moment in narrative.moments if moment.wrong_answers)
     return narrative.divergence is not None and narrative.divergence.at >= first
 
@@ -201,72 +198,76 @@ RUNS = (
 
 
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
-def test_any_run_is_told(scenario: str, parameters: dict[str, int]) -> None:
-    """Whatever happens: what changes is marked, and only that; each message in flight is one flight."""
+def test_random_runs_are_narrated_consistently(scenario: str, parameters: dict[str, int]) -> None:
+    """Exactly the changed states are marked, and the tracked messages match those in flight."""
     system = make_case(scenario, parameters).system
 
     @settings(max_examples=10, deadline=None)
     @given(st.data())
-    def draw(data: st.DataObject) -> None:
+    def check_run(data: st.DataObject) -> None:
         run = data.draw(runs(system))
         narrative = narrate(replay_of_run(scenario, run, **parameters))
-        world, been = system.initial(), [system.initial()]
+        global_state, visited = system.initial(), [system.initial()]
         for moment, action in zip(narrative.steps(), run, strict=True):
-            before, world = world, system.step(world, action)[0]
-            for state, old, new in zip(moment.states, before.locals, world.locals, strict=True):
+            before, global_state = global_state, system.step(global_state, action)[0]
+            for state, old, new in zip(moment.states, before.locals, global_state.locals, strict=True):
                 assert state.changed == (old != new)
                 assert state.summary
                 assert "\n" not in state.summary
-            flying = [
+            in_flight = [
                 flight.text
                 for flight in narrative.flights
                 if (flight.copied_at or flight.sent_after) <= moment.number
                 and (flight.ended_at is None or flight.ended_at > moment.number)
             ]
-            assert sorted(str(message.payload) for message in world.messages) == sorted(flying)
-            assert moment.same_as == (been.index(world) if world in been else None)
-            been.append(world)
+            assert sorted(str(message.payload) for message in global_state.messages) == sorted(in_flight)
+            assert moment.same_as == (visited.index(global_state) if global_state in visited else None)
+            visited.append(global_state)
             assert moment.actors or moment.lost or moment.duplicated
             assert set(moment.actors) | set(moment.others) == {process for process, _ in action.parts}
 
-    draw()
+    check_run()
 
 
-def run_of(system: Any, *beginnings: str) -> list[Any]:
-    """Return the run of the first enabled actions whose sentences begin so."""
-    world, run = system.initial(), []
-    for words in beginnings:
-        offered = system.actions(world)
-        action, world = next((one, after) for one, after, _ in offered if str(one).startswith(words))
+def run_by_prefixes(system: Any, *prefixes: str) -> list[Any]:
+    """Build a run by taking, for each prefix, the first enabled action whose description starts with it."""
+    global_state, run = system.initial(), []
+    for prefix in prefixes:
+        enabled = system.actions(global_state)
+        action, global_state = next(
+            (candidate, after) for candidate, after, _ in enabled if str(candidate).startswith(prefix)
+        )
         run.append(action)
     return run
 
 
-def step_of_kind(scenario: str, *kinds: str, **parameters: int) -> Narrative:
+def narrate_kinds(scenario: str, *kinds: str, **parameters: int) -> Narrative:
     """Return the narrative of a run that takes the first enabled action of each kind."""
-    system = make_case(scenario, {name.replace("_", "-"): one for name, one in parameters.items()}).system
-    world, run = system.initial(), []
+    system = make_case(scenario, {name.replace("_", "-"): value for name, value in parameters.items()}).system
+    global_state, run = system.initial(), []
     for kind in kinds:
-        offered = system.actions(world)
-        action, world = next(
-            (one, after) for one, after, beyond in offered if one.kind == kind and not beyond
+        enabled = system.actions(global_state)
+        action, global_state = next(
+            (candidate, after)
+            for candidate, after, exceeded in enabled
+            if candidate.kind == kind and not exceeded
         )
         run.append(action)
     return narrate(replay_of_run(scenario, run, **parameters))
 
 
-def test_a_loss() -> None:
-    """A lost message ends its flight; it is the environment that acts, in the background."""
-    narrative = step_of_kind("raft-faults", "time-out", "lose")
+def test_lost_message() -> None:
+    """A loss ends the message's lifetime. Its actor is the environment, a background process."""
+    narrative = narrate_kinds("raft-faults", "time-out", "lose")
     lost = narrative.moments[2]
     assert (None, "m1", ("environment",)) == (lost.received, lost.lost, lost.actors)
     assert (2, "lost") == (narrative.flight("m1").ended_at, narrative.flight("m1").ending)
     assert [process.id for process in narrative.processes if process.background] == ["environment"]
 
 
-def test_a_duplicate() -> None:
-    """A duplicate arrives as a copy, with a flight of its own; the original is in flight still."""
-    narrative = step_of_kind("raft-faults", "time-out", "lose", "duplicate")
+def test_duplicated_message() -> None:
+    """The duplicate is tracked as a separate message, and the original stays in flight."""
+    narrative = narrate_kinds("raft-faults", "time-out", "lose", "duplicate")
     arrived = narrative.moments[3]
     assert (arrived.duplicated, arrived.actors) == ("m2", ("n3",))
     assert arrived.received is not None
@@ -275,47 +276,47 @@ def test_a_duplicate() -> None:
     assert narrative.flight("m2").ending == "still"
 
 
-def test_a_crash() -> None:
-    """A crashed server is down, and told by what is on its disk; a restart brings it back."""
-    narrative = step_of_kind("raft-faults", "time-out", "crash", "restart")
+def test_crash_and_restart() -> None:
+    """A crashed server is marked as down and described by its durable state until it restarts."""
+    narrative = narrate_kinds("raft-faults", "time-out", "crash", "restart")
     assert [moment.state("n1").down for moment in narrative.moments] == [False, False, True, False]
     assert "down; on its disk term 1, voted for n1, log []" == narrative.moments[2].state("n1").summary
 
 
-def test_ongaro_acts_on_messages_that_stay() -> None:
-    """A message that is acted on and stays is read; the network duplicates and drops by itself."""
+def test_ongaro_reads_messages_without_consuming_them() -> None:
+    """A handled message that stays in flight is marked as read. Duplicates and drops have no actor."""
     bag = {"copies": 2, "in_flight": 3}
-    narrative = step_of_kind("ongaro", "time-out", "ask-vote", "duplicate", "drop", **bag)
+    narrative = narrate_kinds("ongaro", "time-out", "ask-vote", "duplicate", "drop", **bag)
     copied, dropped = narrative.moments[3:]
     assert (copied.duplicated, copied.received, copied.sent) == ("m1", None, ())
     assert (dropped.lost, narrative.flight("m2").copy_of) == ("m1", "m1")
     assert ((), ()) == (copied.actors, dropped.actors)
     system = make_case("ongaro", {}).system
-    taken = run_of(system, "n1 times out", "n1 sends RequestVote to n2", "n2 adopts the term of")
-    read = narrate(replay_of_run("ongaro", taken)).moments[-1]
+    run = run_by_prefixes(system, "n1 times out", "n1 sends RequestVote to n2", "n2 adopts the term of")
+    read = narrate(replay_of_run("ongaro", run)).moments[-1]
     assert ("m1", None, None, ("n2",)) == (read.read, read.received, read.lost, read.actors)
 
 
-def test_what_is_sent_again() -> None:
-    """A network that is a set keeps one of two equal messages: the second is told as sent again."""
+def test_resent_message() -> None:
+    """A set network keeps one copy of equal messages, so the second is reported as resent."""
     system = make_case("raft", {"terms": 1, "in-flight": 4}).system
     elected = ("n1 times out", "n2 receives", "n1 receives")
-    run = run_of(system, *elected, *["n1 sends AppendEntries to n2"] * 2)
-    again = narrate(replay_of_run("raft", run, terms=1, in_flight=4)).moments[-1]
-    assert ((), 1) == (again.sent, len(again.resent))
+    run = run_by_prefixes(system, *elected, *["n1 sends AppendEntries to n2"] * 2)
+    last = narrate(replay_of_run("raft", run, terms=1, in_flight=4)).moments[-1]
+    assert ((), 1) == (last.sent, len(last.resent))
 
 
-def test_a_lasso() -> None:
-    """A lasso says where it returns; its liveness property stands as the goal is reached or not."""
+def test_lasso() -> None:
+    """The narrative gives the loop start, and the property's status shows whether its goal is met."""
     narrative = told(trace_of("feast:race_for_ever"))
     assert (0, Kind.LIVENESS) == (narrative.loop, narrative.property_kind)
-    standing = narrative.moments[0].standing(narrative.property)
-    assert standing is not None
-    assert (standing.kind, standing.holds) == (Kind.LIVENESS, False)
+    status = narrative.moments[0].standing(narrative.property)
+    assert status is not None
+    assert (status.kind, status.holds) == (Kind.LIVENESS, False)
 
 
-def test_a_deadlock() -> None:
-    """A deadlock is no property of the scenario; the correct philosophers diverge."""
+def test_deadlock() -> None:
+    """A deadlock has no property kind, and the correct protocol diverges from it."""
     narrative = told(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True))
     assert ("deadlock", None) == (narrative.property, narrative.property_kind)
     assert narrative.divergence is not None
@@ -327,7 +328,7 @@ def test_a_deadlock() -> None:
 
 IN_TERM_1 = "n1 was elected in term 1 with the votes of n1 and n2; "
 IN_TERM_2 = "n3 was elected in term 2 with the votes of n1 and n3"
-ACCOUNTS = {
+EXPLANATIONS = {
     "vote-twice": f"{IN_TERM_1}n3 was elected in term 1 with the votes of n1 and n3: n1 voted twice",
     "vote-not-persisted": f"{IN_TERM_1}n3 was elected in term 1 with the votes of n1 and n3: n1 voted twice",
     "quorum-half": (
@@ -336,10 +337,11 @@ ACCOUNTS = {
     ),
     "stale-term-vote-counted": (
         "n1 was elected in term 2 with the votes of n1 and n2; n2 was elected in term 2 with the votes of n2 "
-        "and n3: the vote of n2 was counted for both, and was given to one of them in that term"
+        "and n3: the vote of n2 was counted for both, but cast for only one of them in that term"
     ),
     "term-not-persisted": (
-        f"{IN_TERM_1}n1 was elected in term 1 with the votes of n1 and n3: it had forgotten the first"
+        f"{IN_TERM_1}n1 was elected in term 1 with the votes of n1 and n3: "
+        "it had forgotten the first election"
     ),
     "no-log-check-in-vote": f"{IN_TERM_2}; of these, n1 had v1 (term 1) at index 1",
     "ack-before-fsync": f"{IN_TERM_2}, none of whom had v1 (term 1) at index 1: it was in the log of n2",
@@ -348,31 +350,31 @@ ACCOUNTS = {
 }
 
 
-@pytest.mark.parametrize("mutant", ACCOUNTS)
-def test_accounts(mutant: str) -> None:
-    """It is told who was elected by whose votes, and which of the voters had what the leader lacks."""
-    assert ACCOUNTS[mutant] == narrative_at(mutant).account
+@pytest.mark.parametrize("mutant", EXPLANATIONS)
+def test_election_explanations(mutant: str) -> None:
+    """The explanation names each leader's voters, and which of them had the entry that the leader lacks."""
+    assert EXPLANATIONS[mutant] == narrative_at(mutant).account
 
 
-def test_a_cluster_is_described() -> None:
-    """The parts of a cluster are told in a line each; who dies is down, who is cut off is cut."""
+def test_kubernetes_components_are_described() -> None:
+    """Each component has a one-line summary. Failed and partitioned components are marked."""
     narrative = narrative_at("write-on-one-disk")
     assert "led by db1, 3 of 3 members up, revision 0: empty" == narrative.moments[0].state("etcd").summary
-    cut = step_of_kind("kubernetes-one-control-plane", "die")
-    assert [cut.moments[number].state("apiserver-cp1").summary for number in (0, 1)] == ["up", "down"]
-    assert cut.moments[1].state("etcd").down
-    (alone,) = step_of_kind("kubernetes-silent-node", "cut").moments[1].cuts
-    assert alone[0].startswith("kubelet-")
+    crashed = narrate_kinds("kubernetes-one-control-plane", "die")
+    assert [crashed.moments[number].state("apiserver-cp1").summary for number in (0, 1)] == ["up", "down"]
+    assert crashed.moments[1].state("etcd").down
+    (isolated,) = narrate_kinds("kubernetes-silent-node", "cut").moments[1].cuts
+    assert isolated[0].startswith("kubelet-")
 
 
-# What a mutant never does
+# Actions that a mutant prevents
 
 NO_STORE = WrongAnswer("reaches_store", (("members_up", "[no, yes, yes]"),), "False", "True", "etcd")
 NO_RESTART = WrongAnswer("restarts", (("state", "failed"),), "False", "True", "kubelet-w1")
 
 
 @pytest.mark.parametrize(
-    ("name", "never", "asked"),
+    ("name", "prevented", "deviation"),
     [
         (
             "first-endpoint-only",
@@ -390,76 +392,75 @@ NO_RESTART = WrongAnswer("restarts", (("state", "failed"),), "False", "True", "k
         ),
     ],
 )
-def test_what_is_never_done(name: str, never: tuple[Prevented, ...], asked: str) -> None:
-    """Where a rule is wrong in that nothing is done, it is told what the right one would go on to do."""
+def test_prevented_actions(name: str, prevented: tuple[Prevented, ...], deviation: str) -> None:
+    """If the bug disables actions, the narrative lists those that the correct rule would enable."""
     narrative = narrative_at(name)
-    assert all(not moment.wrong_answers for moment in narrative.moments), "no step shows the mistake"
-    assert never == narrative.prevented
+    assert all(not moment.wrong_answers for moment in narrative.moments), "no step shows a deviation"
+    assert prevented == narrative.prevented
     first, *lines = phrases.prevented(narrative)
-    assert never[0].sentence in first
-    assert [f"the mutated rule {asked}"] == lines
+    assert prevented[0].sentence in first
+    assert [f"the mutated rule {deviation}"] == lines
 
 
 @frozen
 class Counting:
-    """How to count."""
+    """A counting protocol."""
 
     @rule(cites="")
-    def goes_on(self, number: int) -> bool:
-        """Whoever can goes on."""
+    def may_increment(self, number: int) -> bool:
+        """A counter may always be incremented."""
         return True
 
 
 class Stops(Counting):
-    """Nobody goes on."""
+    """No counter may be incremented."""
 
-    def goes_on(self, number: int) -> bool:
+    def may_increment(self, number: int) -> bool:
         return False
 
 
 def counting(rules: Counting) -> System:
-    """Return two counters, at 0 and at 1, that a bound forbids to go beyond 1."""
+    """Return two counters, starting at 0 and 1, with an upper bound of 1."""
     base = counters(None, None, bounds=[Bound("small", 1, Count, lambda local: local.number)])
 
     def react(process: ProcessId, local: Count, event: Event) -> Outcome | None:
-        return count(process, local, event) if rules.goes_on(local.number) else None
+        return count(process, local, event) if rules.may_increment(local.number) else None
 
     return evolve(base, initial_locals=(Count(0), Count(1)), react=react)
 
 
-def test_what_a_bound_forbids_is_not_withheld() -> None:
-    """Of two that the rule stops, one would go beyond a bound; what the other is asked is its own."""
-    watch = RuleWatch(mutant_of(Stops, name="stops"))
-    prevented = prevented_in(counting(Counting()), counting(watch.protocol()), watch, (), 0)
-    asked = WrongAnswer("goes_on", (("number", "0"),), "False", "True", "c1")
-    assert [Prevented(0, "c1 adds 1", (asked,))] == list(prevented)
+def test_action_beyond_a_bound_is_not_listed_as_prevented() -> None:
+    """The mutant blocks both counters, but only c1 is within the bound. Only c1's rule call is listed."""
+    monitor = RuleWatch(mutant_of(Stops, name="stops"))
+    prevented = prevented_in(counting(Counting()), counting(monitor.protocol()), monitor, (), 0)
+    deviation = WrongAnswer("may_increment", (("number", "0"),), "False", "True", "c1")
+    assert [Prevented(0, "c1 adds 1", (deviation,))] == list(prevented)
 
 
-def test_nothing_is_withheld_where_nothing_is() -> None:
-    """A loop in which both protocols may do the same, and a run that ends, withhold nothing."""
+def test_no_prevented_actions() -> None:
+    """Nothing is listed for finite runs, or for loops in which both protocols enable the same actions."""
     for name in ("prevote-deadlock", "keep-old-backends", "vote-twice"):
         assert () == narrative_at(name).prevented
         assert [] == list(phrases.prevented(narrative_at(name)))
 
 
-def test_what_is_never_done_in_every_form() -> None:
-    """It is told as text, as Markdown and on the page."""
-    again = replay(load(TRACES / "zoo" / "leave-what-failed.json"))
-    narrative, never = narrate(again), "kubelet-w1 restarts container 1 of p1 by itself"
-    assert f"with the correct rule it would go on: {never}" in render_trace(
-        again.trace, again.scenario, narrative
+def test_prevented_actions_appear_in_text_markdown_and_html() -> None:
+    replayed = replay(load(TRACES / "zoo" / "leave-what-failed.json"))
+    narrative, action = narrate(replayed), "kubelet-w1 restarts container 1 of p1 by itself"
+    assert f"the correct rule would enable: {action}" in render_trace(
+        replayed.trace, replayed.scenario, narrative
     )
-    assert f"- with the correct rule it would go on: {never}" in trace_markdown(narrative, again)
-    assert never in trace_html(narrative).partition('<section class="state"')[0]
+    assert f"- the correct rule would enable: {action}" in trace_markdown(narrative, replayed)
+    assert action in trace_html(narrative).partition('<section class="state"')[0]
 
 
-def test_a_run_in_plain_words() -> None:
-    """The end of Figure 8, a few words a step: an old entry is committed, and the next leader lacks it."""
-    told = [str(moment.plain) for moment in narrative_at("commit-old-term-by-count").moments]
-    assert told[17:] == [
+def test_short_step_summaries() -> None:
+    """The end of Figure 8 of the Raft paper: an old entry is committed, and the next leader lacks it."""
+    summaries = [str(moment.plain) for moment in narrative_at("commit-old-term-by-count").moments]
+    assert summaries[17:] == [
         "n1 wins the election of term 3",
         "n1 sends AppendEntries to n3",
-        "n3 refuses n1: it lacks earlier entries",
+        "n3 lacks earlier entries and rejects n1",
         "n1 learns that n3 lacks earlier entries",
         "n1 sends AppendEntries to n3",
         "n3 stores v1",

@@ -1,4 +1,4 @@
-"""Replaying a trace: what it shows now, what is gone, and which files and steps are refused."""
+"""Replaying traces: reproduced and fixed violations, and rejected files and steps."""
 
 import json
 import os
@@ -13,7 +13,7 @@ import pytest
 from console import ROOT, Ran, assert_refused
 from trace_files import FORKS, STUCK, VOTES, Content, act, changed, id_of, trace_of, write
 
-from seatrial.article import catalogue as guest
+from seatrial.article import catalogue as plugin
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.trace.file import load
@@ -27,12 +27,11 @@ Run = Callable[..., Ran]
 
 @pytest.fixture
 def file(tmp_path: Path) -> Path:
-    """Return where a trace can be written."""
+    """Return a path for a trace file."""
     return tmp_path / "trace.json"
 
 
 def load_json(path: Path) -> Content:
-    """Return what is in a file."""
     content: Content = json.loads(path.read_text(encoding="utf-8"))
     return content
 
@@ -47,37 +46,35 @@ def load_json(path: Path) -> Content:
     ],
 )
 def test_round_trip(run: Run, file: Path, scenario: str, mutant: str) -> None:
-    """The trace that a check writes is the one that replays, with what it told."""
+    """A trace written by `check` replays to an identical trace and violation message."""
     report = check(scenario, mutant=mutant, engine=Engine("reference"))
     assert report.trace is not None
     write(file, report.trace.as_json())
-    again = replay(load(file))
-    assert again.trace == report.trace
-    assert (again.finding, again.seen_after) == (report.trace.finding, len(report.trace.actions))
+    replayed = replay(load(file))
+    assert replayed.trace == report.trace
+    assert (replayed.finding, replayed.seen_after) == (report.trace.finding, len(report.trace.actions))
     assert run("replay", file).code == 12
     assert run("show", file, "--format", "json").json == json.loads(json.dumps(report.trace.as_json()))
 
 
-def test_an_old_trace_stays_readable(run: Run, file: Path) -> None:
-    """A trace of a property that has another name today is replayed and shown by that name."""
+def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> None:
     written = load_json(ROOT / "traces" / "claims" / "backup-rebuilds.json")
     write(file, written | {"property": "a-restore-loses-nothing"})
-    again = replay(file)
-    assert (again.trace.property, again.kind) == ("restore-loses-write", Kind.SOMETIMES)
-    assert again.finding == written["finding"]
+    replayed = replay(file)
+    assert (replayed.trace.property, replayed.kind) == ("restore-loses-write", Kind.SOMETIMES)
+    assert replayed.finding == written["finding"]
     assert "reaches the witness restore-loses-write" in run("show", file).out
 
 
-def test_every_new_name_is_there() -> None:
-    """What a property was renamed to is the name of one, of the catalogue or of a guest."""
-    stated = {one.name for scenario in (*scenarios(), *guest.SCENARIOS) for one in scenario.statements}
-    assert set(guest.RENAMED.values()) <= stated
+def test_renamed_properties_exist() -> None:
+    """Every rename points to a property of a built-in or plugin scenario."""
+    names = {prop.name for scenario in (*scenarios(), *plugin.SCENARIOS) for prop in scenario.statements}
+    assert set(plugin.RENAMED.values()) <= names
 
 
-def test_what_is_told_is_told_anew(run: Run, file: Path) -> None:
-    """What a file says of its steps is not believed: they are made anew from its actions."""
-    lies = {"steps": [{"sentence": "nothing happens", "changes": [], "sent": []}]}
-    write(file, changed(FORKS, **lies))
+def test_step_descriptions_are_regenerated_from_actions(run: Run, file: Path) -> None:
+    edit = {"steps": [{"sentence": "nothing happens", "changes": [], "sent": []}]}
+    write(file, changed(FORKS, **edit))
     assert run("show", file, "--format", "json").json == FORKS
     shown = run("show", file).out
     assert "Counterexample: p2 snatched f1 from p1.\n" in shown
@@ -87,39 +84,40 @@ def test_what_is_told_is_told_anew(run: Run, file: Path) -> None:
 
 @pytest.mark.parametrize("command", ["show", "replay", "cite"])
 @pytest.mark.parametrize(
-    ("edit", "said"),
+    ("edit", "message"),
     [
         (
             {"finding": "all is well"},
-            "finding: the file says 'all is well', its run 'p2 snatched f1 from",
+            "finding: the file has 'all is well', the replay 'p2 snatched f1 from",
         ),
         (
             {"property": "deadlock", "finding": "p2 snatched f1 from p1"},
-            "property: the file says 'deadlock', its run 'no-fork",
+            "property: the file has 'deadlock', the replay 'no-fork",
         ),
     ],
 )
-def test_what_is_found_is_not_told_otherwise(
-    run: Run, file: Path, command: str, edit: Content, said: str
+def test_edited_violation_or_property_is_rejected(
+    run: Run, file: Path, command: str, edit: Content, message: str
 ) -> None:
-    """A file that says of its run, or of its property, what is not so is refused by whoever takes it."""
-    assert_refused(run(command, write(file, {**FORKS, **edit})), f"{file}", said, "the file was edited, or")
+    assert_refused(
+        run(command, write(file, {**FORKS, **edit})), f"{file}", message, "the file was edited, or"
+    )
 
 
-def test_older_files_may_use_other_words(run: Run, file: Path) -> None:
-    """A file from before a sentence was reworded replays: what it names is the same."""
+def test_reworded_violation_message_is_accepted(run: Run, file: Path) -> None:
+    """An older file replays if its message mentions the same processes."""
     write(file, {**FORKS, "finding": "f1 of p1 was taken by p2"})
     assert "p2 snatched f1 from p1" in run("replay", file).out
 
 
-def test_gone(run: Run, file: Path) -> None:
-    """A trace whose steps are possible, and whose property now holds, is gone: exit code 0."""
-    stood = trace_of("raft", "quorum-half", "election-safety")
-    correct = changed(stood, mutant=None)
+def test_fixed_violation_exits_with_zero(run: Run, file: Path) -> None:
+    """Every step is still enabled, but the property now holds."""
+    violating = trace_of("raft", "quorum-half", "election-safety")
+    correct = changed(violating, mutant=None)
     write(file, correct)
-    ran = run("replay", file)
-    said = f"{correct['id']}: gone: every step is possible, and election-safety holds.\n"
-    assert (ran.code, ran.out, ran.err) == (0, said, "")
+    result = run("replay", file)
+    message = f"{correct['id']}: gone: every step is possible, and election-safety holds.\n"
+    assert (result.code, result.out, result.err) == (0, message, "")
     assert run("replay", file, "--format", "json").json == {
         "id": correct["id"],
         "violated": False,
@@ -128,46 +126,45 @@ def test_gone(run: Run, file: Path) -> None:
     }
 
 
-def test_gone_is_shown_as_such(run: Run, file: Path) -> None:
-    """A trace that is gone is shown with what its file says, and that this is not so."""
+def test_show_marks_a_fixed_violation(run: Run, file: Path) -> None:
+    """The output quotes the stored violation and says that it no longer occurs."""
     write(file, changed(trace_of("raft", "quorum-half", "election-safety"), mutant=None))
-    ran = run("show", file)
-    assert (ran.code, ran.err) == (0, "")
-    assert ran.out.startswith(
-        "When it was written, the file said: n1 and n2 were both elected in term 1.\n"
+    result = run("show", file)
+    assert (result.code, result.err) == (0, "")
+    assert result.out.startswith(
+        "Originally recorded: n1 and n2 were both elected in term 1.\n"
         "With the current model, election-safety holds.\n"
         "  it is about election-safety: “"
     )
-    assert "role follower → candidate" in ran.out
-    assert "role follower → leader" not in ran.out
+    assert "role follower → candidate" in result.out
+    assert "role follower → leader" not in result.out
 
 
-def test_gone_deadlock(run: Run, file: Path) -> None:
-    """A deadlock is gone where a step leads on."""
+def test_fixed_deadlock(run: Run, file: Path) -> None:
+    """The final state now has an enabled action."""
     write(file, changed(STUCK, actions=STUCK["actions"][:1]))
-    ran = run("replay", file)
-    assert (ran.code, ran.out) == (
+    result = run("replay", file)
+    assert (result.code, result.out) == (
         0,
         f"{id_of(load_json(file))}: gone: every step is possible, and there is no deadlock.\n",
     )
 
 
-def test_found_on_the_way(run: Run, file: Path) -> None:
-    """A violation on the way counts, even if the last step violates nothing."""
-    p2_lets_go = act(
+def test_violation_before_the_last_step_counts(run: Run, file: Path) -> None:
+    p2_releases = act(
         "eat", ("p2", {"type": "PutBack"}), ("f2", {"type": "PutBack"}), ("f1", {"type": "PutBack"})
     )
     p2_takes_f2 = act(
         "take", ("p2", {"type": "Take", "fork": "f2"}), ("f2", {"type": "TakenBy", "philosopher": "p2"})
     )
-    write(file, changed(FORKS, actions=[*FORKS["actions"], p2_takes_f2, p2_lets_go]))
-    ran = run("replay", file)
-    assert ran.code == 12
-    assert ran.out.endswith(": still there after 2 steps: p2 snatched f1 from p1.\n")
+    write(file, changed(FORKS, actions=[*FORKS["actions"], p2_takes_f2, p2_releases]))
+    result = run("replay", file)
+    assert result.code == 12
+    assert result.out.endswith(": still there after 2 steps: p2 snatched f1 from p1.\n")
 
 
-def test_wrong_from_the_beginning(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """What is wrong in the initial world makes a trace without a step, which replays."""
+def test_violation_in_the_initial_state(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The trace has no steps and still replays."""
     (tmp_path / "hopeless.py").write_text(
         "import dining, attrs\n"
         "from seatrial.core import Shape, always\n"
@@ -180,93 +177,98 @@ def test_wrong_from_the_beginning(run: Run, tmp_path: Path, monkeypatch: pytest.
     )
     monkeypatch.syspath_prepend(tmp_path)
     file = tmp_path / "report.json"
-    ran = run("check", "hopeless:scenario", "-o", file, "--engine", "reference")
-    assert ran.code == 12
-    assert "Counterexample: there is f1.\n  violates no-forks: “There are no forks.”\n" in ran.out
-    assert ", 0 steps (the initial state)\n" in ran.out
-    again = run("replay", file)
-    assert (again.code, again.out.partition(": ")[2]) == (12, "still there after 0 steps: there is f1.\n")
+    result = run("check", "hopeless:scenario", "-o", file, "--engine", "reference")
+    assert result.code == 12
+    assert "Counterexample: there is f1.\n  violates no-forks: “There are no forks.”\n" in result.out
+    assert ", 0 steps (the initial state)\n" in result.out
+    replayed = run("replay", file)
+    assert (replayed.code, replayed.out.partition(": ")[2]) == (
+        12,
+        "still there after 0 steps: there is f1.\n",
+    )
 
 
 @pytest.mark.parametrize(
-    ("fields", "said"),
+    ("fields", "message"),
     [
         ({"scenario": "rafd"}, "there is no scenario 'rafd'; did you mean raft"),
         ({"scenario": "json:raft"}, "the module 'json' has no 'raft'"),
         ({"mutant": "vote-thrice"}, "there is no mutant of raft 'vote-thrice'; did you mean vote-twice?"),
         ({"mutant": ""}, "there is no mutant of raft ''; expected one of 23, such as "),
-        ({"property": "safety"}, "there is no property of raft 'safety'; did you mean "),
-        ({"parameters": {"servers": 99}}, "invalid --servers: 99 (expected an integer from 1 to 7)"),
-        ({"parameters": {"servers": None}}, "invalid --servers: none (expected an integer"),
+        ({"property": "safety"}, "raft has no property 'safety'; did you mean "),
+        ({"parameters": {"servers": 99}}, "invalid --servers: 99; use an integer from 1 to 7"),
+        ({"parameters": {"servers": None}}, "invalid --servers: none; use an integer"),
         ({"parameters": {"seats": 2}}, "there is no parameter of raft 'seats'"),
-        ({"parameters": {"in-flight": 1}}, "invalid --in-flight: 1 (expected at least 2, or none "),
+        ({"parameters": {"in-flight": 1}}, "invalid --in-flight: 1. Use at least 2, or none "),
     ],
 )  # fmt: skip
-def test_unknown(run: Run, file: Path, fields: Content, said: str) -> None:
-    """A trace of what there is not, or with invalid parameters, is refused by its id."""
+def test_unknown_names_and_invalid_parameters_are_rejected(
+    run: Run, file: Path, fields: Content, message: str
+) -> None:
     content = changed(VOTES, **fields)
     assert_refused(
-        run("replay", write(file, content)), f"{file if 'scenario' in fields else content['id']}: {said}"
+        run("replay", write(file, content)), f"{file if 'scenario' in fields else content['id']}: {message}"
     )
 
 
 @pytest.fixture
-def stranger(run: Run, tmp_path: Path) -> Iterator[Path]:  # in run's folder
-    """Return a trace of a module that leaves a file behind when it is imported."""
-    tmp_path.joinpath("strange_model.py").write_text(
-        "import pathlib\npathlib.Path('it ran').touch()\nfrom dining import Grabs, scenario\n",
+def untrusted_trace(run: Run, tmp_path: Path) -> Iterator[Path]:
+    """Return a trace that names a module which creates a marker file when imported."""
+    tmp_path.joinpath("untrusted_model.py").write_text(
+        "import pathlib\npathlib.Path('imported').touch()\nfrom dining import Grabs, scenario\n",
         encoding="utf-8",
     )
-    content = changed(FORKS, scenario="strange_model:scenario", mutant="strange_model:Grabs")
+    content = changed(FORKS, scenario="untrusted_model:scenario", mutant="untrusted_model:Grabs")
     tmp_path.joinpath("traces").mkdir()
     yield write(tmp_path / "traces" / "trace.json", content)
-    sys.modules.pop("strange_model", None)
+    sys.modules.pop("untrusted_model", None)
 
 
-@pytest.mark.parametrize("words", ["replay {}", "show {}", "cite {}", "gallery site --traces traces"])
-def test_a_trace_runs_no_code(run: Run, stranger: Path, words: str) -> None:
-    """A module that only a trace names is not imported, unless the user says so; then all is as usual."""
-    command = words.format(stranger).split()
-    said = "needs a module that is no part of seatrial, and its code would run (if you trust it, add --import"
-    assert_refused(run(*command), f"traces/trace.json {said} strange_model);")
-    assert not Path("it ran").exists()
-    ran = run(*command, "--import", "strange_model")
-    assert (ran.code, ran.err) == (12 if command[0] == "replay" else 0, "")
-    assert Path("it ran").exists()
+@pytest.mark.parametrize("template", ["replay {}", "show {}", "cite {}", "gallery site --traces traces"])
+def test_a_trace_runs_no_code(run: Run, untrusted_trace: Path, template: str) -> None:
+    """A module named only by a trace is not imported without `--import`."""
+    command = template.format(untrusted_trace).split()
+    message = (
+        "needs a module that is not part of seatrial, and its code would run (if you trust it, add --import"
+    )
+    assert_refused(run(*command), f"traces/trace.json {message} untrusted_model);")
+    assert not Path("imported").exists()
+    result = run(*command, "--import", "untrusted_model")
+    assert (result.code, result.err) == (12 if command[0] == "replay" else 0, "")
+    assert Path("imported").exists()
 
 
-def test_a_module_that_is_imported_needs_no_option(stranger: Path) -> None:
-    """In Python, whoever has imported the model of a trace can replay it."""
-    with pytest.raises(WrongUsage, match="--import strange_model"):
-        replay(stranger)
-    import_module("strange_model")
-    assert replay(stranger).finding == replay(load_json(stranger)).finding == FORKS["finding"]
+def test_already_imported_module_needs_no_option(untrusted_trace: Path) -> None:
+    with pytest.raises(WrongUsage, match="--import untrusted_model"):
+        replay(untrusted_trace)
+    import_module("untrusted_model")
+    assert replay(untrusted_trace).finding == replay(load_json(untrusted_trace)).finding == FORKS["finding"]
 
 
-def test_the_option_can_be_copied(run: Run, file: Path) -> None:
-    """A name that a shell would run, or a terminal, is told so that neither does."""
+def test_suggested_import_option_is_escaped(run: Run, file: Path) -> None:
+    """Shell metacharacters are quoted and control characters are escaped."""
     write(file, changed(FORKS, mutant="x';\n$(reboot):Grabs"))
     option = shlex.split(run("replay", file).err.partition("add ")[2].rpartition("); ")[0])
     assert option == ["--import", "x';\\n$(reboot)"]
 
 
-def test_the_folder_of_a_trace_is_not_searched(tmp_path: Path) -> None:
-    """A file beside a trace is not mistaken for a library that a page is made with."""
-    file = ROOT / "traces" / "claims" / "apiserver-authorises.json"  # whose mutant is module:Class
-    tmp_path.joinpath("jinja2.py").write_text("raise SystemExit('it ran')", encoding="utf-8")
+def test_local_file_does_not_shadow_a_library(tmp_path: Path) -> None:
+    """A jinja2.py in the working directory is not imported when rendering HTML."""
+    file = ROOT / "traces" / "claims" / "apiserver-authorises.json"  # its mutant is given as module:Class
+    tmp_path.joinpath("jinja2.py").write_text("raise SystemExit('imported')", encoding="utf-8")
     program = "import sys; sys.path.remove(''); from seatrial.checker.cli.main import main; main()"
-    ran = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", program, "show", file, "--format", "html"],
         cwd=tmp_path,
         env={**os.environ, "PYTHONPATH": str(ROOT)},
         capture_output=True,
         check=False,
     )
-    assert (ran.returncode, ran.stderr) == (0, b"")
+    assert (result.returncode, result.stderr) == (0, b"")
 
 
-def test_not_in_flight(run: Run, file: Path) -> None:
-    """A message that is not in flight cannot be received: which step it is, and which message, is said."""
+def test_delivery_of_a_missing_message_is_rejected(run: Run, file: Path) -> None:
+    """The error gives the step number and the message."""
     first, _, *rest = VOTES["actions"]
     assert_refused(
         run("replay", write(file, changed(VOTES, actions=[first, *rest]))),
@@ -275,8 +277,8 @@ def test_not_in_flight(run: Run, file: Path) -> None:
     )
 
 
-def test_not_taken(run: Run, file: Path) -> None:
-    """An event that a process does not take is told in the action's words, with the process."""
+def test_disabled_event_is_rejected(run: Run, file: Path) -> None:
+    """The error describes the action and names the process that does not accept it."""
     trace = changed(FORKS, mutant=None)
     assert_refused(
         run("replay", write(file, trace)),
@@ -285,20 +287,19 @@ def test_not_taken(run: Run, file: Path) -> None:
     )
 
 
-def test_no_such_kind(run: Run, file: Path) -> None:
-    """A kind of action that the scenario, with its parameters, does not have is told with those it has."""
+def test_unknown_action_kind_is_rejected(run: Run, file: Path) -> None:
+    """The error lists the kinds that the scenario has with these parameters."""
     crash = act("crash", ("environment", {"type": "Spend", "field": "crashes"}), ("n1", {"type": "Crash"}))
     assert_refused(
         run("replay", write(file, changed(VOTES, actions=[crash]))),
-        ": step 1 has an unknown kind: 'crash' (expected one of deliver, send, request, time-out",
+        ": step 1 has an unknown kind: 'crash'; the model has deliver, send, request, time-out",
     )
     assert_refused(
         run("replay", write(file, changed(VOTES, actions=[{}]))), ": step 1 has an unknown kind: None"
     )
 
 
-def test_no_such_action(run: Run, file: Path) -> None:
-    """An action of a process that there is not is told by its name."""
+def test_action_of_an_unknown_process_is_rejected(run: Run, file: Path) -> None:
     n9 = act("time-out", ("n9", {"type": "ElectionTimeout"}))
     assert_refused(
         run("replay", write(file, changed(VOTES, actions=[n9]))),
@@ -306,18 +307,17 @@ def test_no_such_action(run: Run, file: Path) -> None:
     )
 
 
-def test_beyond_a_bound(run: Run, file: Path) -> None:
-    """A step beyond a bound is refused, and the bound is named."""
+def test_step_beyond_a_bound_is_rejected(run: Run, file: Path) -> None:
     time_out = VOTES["actions"][0]
     assert_refused(
         run("replay", write(file, changed(VOTES, actions=[time_out, time_out]))),
-        ": step 2 is not enabled (n1 times out and becomes a candidate): it goes beyond the bound on terms",
+        ": step 2 is not enabled (n1 times out and becomes a candidate): it exceeds the bound on terms",
     )
 
 
 @pytest.mark.parametrize("term", [1.0, True, "1"])
-def test_almost_the_same_action(run: Run, file: Path, term: object) -> None:
-    """A number of another type is another action, though Python takes 1, 1.0 and True for equal."""
+def test_action_values_must_match_in_type(run: Run, file: Path, term: object) -> None:
+    """1, 1.0 and True are equal in Python, but denote different actions."""
     actions = json.loads(json.dumps(VOTES["actions"]))
     assert actions[1]["message"]["payload"]["term"] == 1
     actions[1]["message"]["payload"]["term"] = term
@@ -326,16 +326,14 @@ def test_almost_the_same_action(run: Run, file: Path, term: object) -> None:
     )
 
 
-def test_action_with_more_to_it(run: Run, file: Path) -> None:
-    """An action that says more than an action says is none."""
-    more = {**VOTES["actions"][0], "comment": "here it begins"}
+def test_action_with_an_extra_key_is_rejected(run: Run, file: Path) -> None:
+    action = {**VOTES["actions"][0], "comment": "here it begins"}
     assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[more]))), ": step 1 is not enabled (time-out)"
+        run("replay", write(file, changed(VOTES, actions=[action]))), ": step 1 is not enabled (time-out)"
     )
 
 
-def test_step_after_the_end(run: Run, file: Path) -> None:
-    """After a deadlock no step is possible."""
+def test_step_after_a_deadlock_is_rejected(run: Run, file: Path) -> None:
     assert_refused(
         run("replay", write(file, changed(STUCK, actions=STUCK["actions"] * 2))),
         ": step 3 is not enabled (p1 takes f1)",

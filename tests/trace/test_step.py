@@ -1,4 +1,4 @@
-"""What a step changed, the fields that differ and nothing else; and what it sent."""
+"""The field changes and sent messages recorded for each step of a trace."""
 
 import pytest
 from attrs import evolve, field, frozen
@@ -34,39 +34,34 @@ class Other:
     disk: Disk = Disk()
 
 
-def told(before: object, after: object) -> list[tuple[str, str, str]]:
-    """Return the changes of n1, each with its field and what it was and is."""
-    found = changes("n1", before, after)
-    assert {change.process for change in found} <= {"n1"}
-    return [(change.field, change.before, change.after) for change in found]
+def diff(before: object, after: object) -> list[tuple[str, str, str]]:
+    """Return n1's changes as (field, before, after) tuples."""
+    result = changes("n1", before, after)
+    assert {change.process for change in result} <= {"n1"}
+    return [(change.field, change.before, change.after) for change in result]
 
 
-def test_a_change() -> None:
-    """A change says whose it is, of which field, and what that was and is."""
+def test_change_records_process_field_and_values() -> None:
     assert changes("n1", Disk(), Disk(term=1)) == (Change("n1", "term", "0", "1"),)
 
 
-def test_nothing_changed() -> None:
-    """Between two equal values nothing changed."""
-    assert told(Server(), Server()) == []
+def test_equal_values_have_no_changes() -> None:
+    assert diff(Server(), Server()) == []
 
 
-def test_nested_records() -> None:
-    """Where records nest, a field is dotted; those that did not change are not told."""
+def test_nested_fields_have_dotted_names() -> None:
     after = Server(Disk(term=1), Memory(role="leader"))
-    assert told(Server(), after) == [("disk.term", "0", "1"), ("memory.role", "follower", "leader")]
+    assert diff(Server(), after) == [("disk.term", "0", "1"), ("memory.role", "follower", "leader")]
 
 
-def test_order_of_the_fields() -> None:
-    """Changes are in the order of the fields."""
-    assert [name for name, _, _ in told(Disk(), Disk(2, ("a",)))] == ["term", "log"]
+def test_changes_are_in_field_order() -> None:
+    assert [name for name, _, _ in diff(Disk(), Disk(2, ("a",)))] == ["term", "log"]
 
 
-def test_a_record_that_goes() -> None:
-    """A record that goes or comes is told as a whole, in its own words."""
-    gone = Server(memory=None)
-    assert told(Server(), gone) == [("memory", "a follower", "none")]
-    assert told(gone, Server()) == [("memory", "none", "a follower")]
+def test_added_or_removed_record_is_shown_with_str() -> None:
+    crashed = Server(memory=None)
+    assert diff(Server(), crashed) == [("memory", "a follower", "none")]
+    assert diff(crashed, Server()) == [("memory", "none", "a follower")]
 
 
 @frozen
@@ -82,33 +77,29 @@ class Group:
     members: tuple[Member, ...]
 
 
-def test_members_of_a_value_that_is_a_list() -> None:
-    """A value that is itself a list of records is told member by member, too."""
+def test_top_level_list_is_compared_by_member() -> None:
     before, after = (Member("a"), Member("b")), (Member("a"), Member("b", Disk(term=1)))
-    assert told(before, after) == [("[b].disk.term", "0", "1")]
+    assert diff(before, after) == [("[b].disk.term", "0", "1")]
 
 
 @pytest.mark.parametrize("ids", ["ab", "acb", "aab", "xyz"])
-def test_parts_that_come_and_go(ids: str) -> None:
-    """Where parts come, go, change places or share an id, all of them are told."""
+def test_list_is_shown_in_full_when_its_ids_change(ids: str) -> None:
+    """Adding, removing, reordering or duplicating ids disables the comparison by member."""
     before, after = Group(tuple(map(Member, "abc"))), Group(tuple(map(Member, ids)))
-    ((name, _, now),) = told(before, after)
-    assert (name, now.count("Member")) == ("members", len(ids))
+    ((name, _, shown),) = diff(before, after)
+    assert (name, shown.count("Member")) == ("members", len(ids))
 
 
-def test_truth() -> None:
-    """True and false are told as yes and no."""
-    assert told((True,), (False,)) == [("", "[yes]", "[no]")]
+def test_booleans_are_shown_as_yes_and_no() -> None:
+    assert diff((True,), (False,)) == [("", "[yes]", "[no]")]
 
 
-def test_a_field_that_does_not_count() -> None:
-    """A field that does not count when records are compared is no news."""
-    assert told(Server(note="a"), Server(Disk(1), note="b")) == [("disk.term", "0", "1")]
+def test_field_excluded_from_equality_is_ignored() -> None:
+    assert diff(Server(note="a"), Server(Disk(1), note="b")) == [("disk.term", "0", "1")]
 
 
-def test_another_class() -> None:
-    """A value of another class is told as a whole."""
-    ((name, before, after),) = told(Server(), Other())
+def test_value_of_another_class_is_shown_in_full() -> None:
+    ((name, before, after),) = diff(Server(), Other())
     assert (name, before, after) == ("", str(Server()), str(Other()))
 
 
@@ -120,13 +111,12 @@ def test_another_class() -> None:
         (None, (1, 2), ("", "none", "[1, 2]")),
     ],
 )
-def test_no_record(before: object, after: object, change: tuple[str, str, str]) -> None:
-    """A local state that is no record has no field to name."""
-    assert told(before, after) == [change]
+def test_plain_value_has_no_field_name(before: object, after: object, change: tuple[str, str, str]) -> None:
+    assert diff(before, after) == [change]
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "was", "became"),
+    ("before", "after", "shown_before", "shown_after"),
     [
         ((), ("a",), "{}", "{a}"),
         (("a",), ("a", "b"), "{a}", "{a, b}"),
@@ -135,91 +125,90 @@ def test_no_record(before: object, after: object, change: tuple[str, str, str]) 
         (("a",), ("b",), "{a}", "{b}"),
     ],
 )
-def test_sets(before: tuple[str, ...], after: tuple[str, ...], was: str, became: str) -> None:
-    """A set that grew or shrank is told in full; where members were replaced, only those are."""
-    change = told(Memory(votes=frozenset(before)), Memory(votes=frozenset(after)))
-    assert change == [("votes", was, became)]
+def test_sets(before: tuple[str, ...], after: tuple[str, ...], shown_before: str, shown_after: str) -> None:
+    """A set that grew or shrank is shown in full; otherwise only the replaced members are shown."""
+    change = diff(Memory(votes=frozenset(before)), Memory(votes=frozenset(after)))
+    assert change == [("votes", shown_before, shown_after)]
 
 
-def test_tuples_are_told_in_full() -> None:
-    """A list is told in full, as the place of what changed matters."""
-    assert told(Disk(log=("a", "b")), Disk(log=("a", "c"))) == [("log", "[a, b]", "[a, c]")]
+def test_tuples_are_shown_in_full() -> None:
+    """Unlike in a set, the position of a changed element matters."""
+    assert diff(Disk(log=("a", "b")), Disk(log=("a", "c"))) == [("log", "[a, b]", "[a, c]")]
 
 
-def test_members_of_a_list() -> None:
-    """Of a list of records that have ids only those are told that changed, each by its fields."""
+def test_records_with_ids_are_compared_by_field() -> None:
     before = Group((Member("s1"), Member("s2"), Member("s3")))
     after = Group((Member("s1"), Member("s2", Disk(1, ("a",))), Member("s3", is_up=False)))
-    assert told(before, after) == [
+    assert diff(before, after) == [
         ("members[s2].disk.term", "0", "1"),
         ("members[s2].disk.log", "[]", "[a]"),
         ("members[s3].is_up", "yes", "no"),
     ]
     voter = Group((Member("s1", memory=Memory("voter")),))
     leader = Group((Member("s1", memory=Memory("leader", frozenset({"s1"}))),))
-    assert told(voter, leader) == [("members[s1].memory", "a voter", "a leader")], (
-        "another memory, as a whole"
+    assert diff(voter, leader) == [("members[s1].memory", "a voter", "a leader")], (
+        "a replaced record is shown in full"
     )
-    ((name, _, _),) = told(before, Group(before.members[:2]))
-    assert name == "members", "who comes or goes changes the list"
-    ((name, _, _),) = told(Group((Member("s1"), Member("s1"))), Group((Member("s1"), Member("s1", Disk(1)))))
-    assert name == "members", "an id that two have is none"
+    ((name, _, _),) = diff(before, Group(before.members[:2]))
+    assert name == "members", "removing a member changes the whole list"
+    ((name, _, _),) = diff(Group((Member("s1"), Member("s1"))), Group((Member("s1"), Member("s1", Disk(1)))))
+    assert name == "members", "duplicate ids do not identify members"
 
 
-def test_changes_of_several_fields() -> None:
-    """What two steps changed in different fields is what changed in both together."""
+def test_changes_to_different_fields_compose() -> None:
     before = Server(Disk(1, ("a",)), Memory("candidate", frozenset({"n1"})))
     halfway = evolve(before, disk=Disk(2, ("a", "b")))
     after = evolve(halfway, memory=Memory("leader"))
-    assert [name for name, _, _ in told(before, after)] == [
+    assert [name for name, _, _ in diff(before, after)] == [
         "disk.term",
         "disk.log",
         "memory.role",
         "memory.votes",
     ]
-    assert told(before, halfway) + told(halfway, after) == told(before, after)
+    assert diff(before, halfway) + diff(halfway, after) == diff(before, after)
 
 
-# The steps of a run
+# Steps of a Raft run
 
 
-def told_of(
-    sentences: list[str], parameters: dict[str, int | None]
+def changes_and_sends(
+    descriptions: list[str], parameters: dict[str, int | None]
 ) -> list[tuple[tuple[str, ...], tuple[str, ...]]]:
-    """Return the fields that each step of a run of Raft changed, and what it sent."""
+    """Run the described Raft actions and return each step's changed fields and sent messages."""
     system = RAFT.build(RAFT.complete(parameters), None)
-    world, run = system.initial(), []
-    for sentence in sentences:
-        action, world = next((one, after) for one, after, _ in system.actions(world) if str(one) == sentence)
+    state, run = system.initial(), []
+    for description in descriptions:
+        action, state = next(
+            (enabled, after) for enabled, after, _ in system.actions(state) if str(enabled) == description
+        )
         run.append(action)
     return [(tuple(change.field for change in step.changes), step.sent) for step in steps_of(system, run)]
 
 
-def test_what_a_step_sent() -> None:
-    """A step tells what it sent, and neither what it received nor what was in flight before."""
+def test_step_lists_only_newly_sent_messages() -> None:
     request = "RequestVote(term 1, last log index 0 of term 0)"
-    answer = "RequestVoteResponse(term 1, granted) from n2 to n1"
-    stands = (
+    response = "RequestVoteResponse(term 1, granted) from n2 to n1"
+    election_start = (
         ("durable.current_term", "durable.voted_for", "volatile.role", "volatile.votes_granted"),
         (f"{request} from n1 to n2", f"{request} from n1 to n3"),
     )
-    votes = ("durable.current_term", "durable.voted_for")
+    vote_fields = ("durable.current_term", "durable.voted_for")
     run = [
         "n1 times out and becomes a candidate",
         f"n2 receives a duplicate of {request} from n1",
         f"n2 receives {request} from n1",
         f"lost: {request} from n1 to n3",
     ]
-    as_set = {"duplicates": 1, "losses": 1, "in-flight": None}
-    assert told_of(run, as_set) == [
-        stands,
-        ((*votes, "duplicates"), (answer,)),
+    set_network = {"duplicates": 1, "losses": 1, "in-flight": None}
+    assert changes_and_sends(run, set_network) == [
+        election_start,
+        ((*vote_fields, "duplicates"), (response,)),
         ((), ()),
         (("losses",), ()),
     ]
-    assert told_of(run, {**as_set, "copies": 2, "in-flight": 4}) == [
-        stands,
-        ((*votes, "duplicates"), (answer,)),
-        ((), (answer,)),
+    assert changes_and_sends(run, {**set_network, "copies": 2, "in-flight": 4}) == [
+        election_start,
+        ((*vote_fields, "duplicates"), (response,)),
+        ((), (response,)),
         (("losses",), ()),
     ]

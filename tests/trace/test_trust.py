@@ -86,10 +86,10 @@ def test_lazy_module_attributes_are_not_triggered(monkeypatch):
 
 def test_a_driver_runs_once_the_user_names_it(run):
     driver = shlex.join([sys.executable, str(ROOT / "examples/python/toy_raft.py")])
-    found = run("check", "raft", "--real", driver, "--property", "leader-elected", "-o", "t.json")
+    result = run("check", "raft", "--real", driver, "--property", "leader-elected", "-o", "t.json")
     assert_refused(run("show", "t.json"), f"add --driver {shlex.quote(driver)}")
     assert_refused(run("show", "t.json", "--driver", "another command"))
-    hint = shlex.split(found.out.rpartition("again: seatrial ")[2])
+    hint = shlex.split(result.out.rpartition("to replay its trace: seatrial ")[2])
     assert "still there" in run(*hint).out
     assert replay("t.json", driver=driver).finding
     assert f"driver={driver!r}" in run("show", "t.json", "--driver", driver, "--format", "pytest").out

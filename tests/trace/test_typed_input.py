@@ -38,19 +38,22 @@ def save(run, tmp_path, monkeypatch):
     monkeypatch.setattr(modules, "_paths", {})
     monkeypatch.setattr(modules, "_directories", [])
     yield save
-    forget(tmp_path)
+    unload_modules(tmp_path)
 
 
-def forget(directory):
+def unload_modules(directory):
     for name, module in list(sys.modules.items()):
         if str(getattr(module, "__dict__", {}).get("__file__")).startswith(str(directory)):
             del sys.modules[name]
 
 
 @pytest.mark.parametrize(
-    ("file", "typed", "recorded"),
+    ("file", "argument", "recorded"),
     [
-        *(("light.py", typed, "light") for typed in ("light", "light.py", "./light.py", "light.py:lamp")),
+        *(
+            ("light.py", argument, "light")
+            for argument in ("light", "light.py", "./light.py", "light.py:lamp")
+        ),
         *((file, file, "light") for file in ("sub/light.py", "my files/light.py", "me@home/light.py")),
         ("sub/light.py", "sub/light:lamp", "light"),
         ("my-light.py", "my-light.py", "my-light"),
@@ -58,11 +61,11 @@ def forget(directory):
         ("sub/queue.py", "sub/queue.py", "queue_"),
     ],
 )
-def test_a_model_is_named_by_its_file(run, save, tmp_path, file, typed, recorded):  # noqa: PLR0917
+def test_a_model_is_named_by_its_file(run, save, tmp_path, file, argument, recorded):  # noqa: PLR0917
     save(file)
-    assert run("check", typed, "-o", "t.json").code == 12
-    assert check(typed, violates="dark").trace.scenario == f"{recorded}:lamp"
-    forget(tmp_path)
+    assert run("check", argument, "-o", "t.json").code == 12
+    assert check(argument, violates="dark").trace.scenario == f"{recorded}:lamp"
+    unload_modules(tmp_path)
     assert run("replay", "t.json", "--import", file).code == 12
 
 
@@ -85,7 +88,7 @@ def test_a_mutant_is_named_by_its_file(run, save):
 
 def test_a_regression_test_loads_the_file(run, save, tmp_path, monkeypatch):
     run("check", save("sub/light.py"), "--format", "pytest", "-o", "test_it.py")
-    forget(tmp_path)
+    unload_modules(tmp_path)
     sys.path.remove(str(tmp_path / "sub"))
     monkeypatch.chdir("sub")
     assert replay(runpy.run_path("../test_it.py")["TRACE"]).finding
@@ -100,7 +103,7 @@ def test_imports_by_path(run, save):
     assert_refused(run("check", "wide.py"), "save the file as UTF-8")
 
 
-def test_unclear_files_are_refused(run, save):
+def test_ambiguous_or_missing_files_are_rejected(run, save):
     two = save("two.py", f"{MODEL}\n@scenario\ndef other(): return System(lamp=Lamp())")
     assert_refused(run("check", two), "choose one of two.py:lamp, two.py:other")
     assert_refused(run("check", save("empty.py", "")), "has no scenario")
@@ -130,7 +133,7 @@ def test_quantities(parse, value, spellings):
 
 
 @pytest.mark.parametrize(
-    ("words", "value"),
+    ("arguments", "value"),
     [
         ("ongaro --restarts", 1),
         ("--restarts ongaro", 1),
@@ -141,8 +144,8 @@ def test_quantities(parse, value, spellings):
         ("ongaro --restarts=False", 0),
     ],
 )
-def test_switches(run, words, value):
-    report = run("check", *words.split(), "--max-states", "1e1", "--format", "json").json
+def test_switches(run, arguments, value):
+    report = run("check", *arguments.split(), "--max-states", "1e1", "--format", "json").json
     assert report["parameters"]["restarts"] == value
 
 
@@ -156,13 +159,13 @@ def test_encodings_of_a_trace(run, encoding):
 def test_legacy_code_pages(run, encoding):
     usage = started("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
     assert ">= 0" in usage.decode(encoding)
-    words = ("show", VOTES["id"], "--format", "html")
-    page = started(*words, PYTHONIOENCODING=encoding).communicate()[0]
-    assert page.decode("utf-8").splitlines() == run(*words).out.splitlines()
+    arguments = ("show", VOTES["id"], "--format", "html")
+    page = started(*arguments, PYTHONIOENCODING=encoding).communicate()[0]
+    assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
 @pytest.mark.parametrize("command", ["show", "replay", "cite", "prove raft --trace"])
-def test_a_cited_id_stands_for_its_file(run, command):
+def test_an_id_is_accepted_in_place_of_a_path(run, command):
     by_file = run(*command.split(), write(Path("t.json"), VOTES))
     assert by_file.out
     assert by_file == run(*command.split(), VOTES["id"].lower())
@@ -177,7 +180,7 @@ def test_ids_of_fuzzed_and_unknown_traces(run):
     assert_refused(run("show", VOTES["id"][:-1]), f"did you mean {VOTES['id']}?")
 
 
-def test_a_later_format_asks_for_an_upgrade(run):
+def test_a_newer_format_suggests_an_upgrade(run):
     assert_refused(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
 
 
@@ -194,8 +197,8 @@ def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     check(f"a/{name}.py")
 
 
-@pytest.mark.parametrize("typed", ["light", "light:lamp"])
-def test_a_module_name_means_the_current_directory(save, typed):
+@pytest.mark.parametrize("argument", ["light", "light:lamp"])
+def test_a_module_name_means_the_current_directory(save, argument):
     save("light.py")
     check(save("a/light.py", MODEL.replace("not lamp.on", "True")))
-    assert check(typed, violates="dark").verdict == "violated"
+    assert check(argument, violates="dark").verdict == "violated"

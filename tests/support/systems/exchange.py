@@ -1,4 +1,4 @@
-"""A library as it is: h11, HTTP/1.1 without I/O. Its bytes come in pieces, in order."""
+"""A model around an unmodified library: h11, a sans-I/O HTTP/1.1 implementation. Bytes arrive in chunks."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""A client says two words, and servers hear them: small enough to count by hand, with any fault."""
+"""A client broadcasts two words to servers. The state space is small enough to count under any fault."""
 
 from collections.abc import Mapping
 from typing import Literal
@@ -29,7 +29,7 @@ class Client(Process):
 
 
 class Tired(Client):
-    """A client that stops talking once nothing can arrive any more."""
+    """A client that stops sending once no message can be delivered."""
 
     @timeout
     def fall_silent(self) -> None:
@@ -39,10 +39,10 @@ class Tired(Client):
 def hearsay(
     client: type[Client] = Client, servers: int = 1, limits: Mapping[str, int] | None = None, **faults: int
 ) -> Scenario:
-    """Return a scenario with some faults."""
+    """Return the scenario with the given fault budgets."""
 
     def said() -> System:
-        there = [Server() for _ in range(servers)]
-        return System(client=client(), servers=there, limits=limits, **faults)
+        processes = [Server() for _ in range(servers)]
+        return System(client=client(), servers=processes, limits=limits, **faults)
 
     return Scenario(said)

@@ -1,6 +1,6 @@
-"""The jugs of "Die Hard 3": get 4 gallons with a jug of 3, a jug of 5, and a tap. Lamport's first example.
+"""The "Die Hard 3" puzzle, Lamport's first example: measure 4 gallons with a 3- and a 5-gallon jug.
 
-Both jugs must agree on how much is poured from one into the other: a joint action for each amount.
+Both jugs must agree on the amount poured, so there is one joint action per amount.
 """
 
 from attrs import evolve, frozen
@@ -32,7 +32,7 @@ class Empty:
 
 @frozen(cache_hash=True)
 class Give:
-    """Pour so much into the other jug: all that there is, or less."""
+    """Pour `gallons` into the other jug: the entire contents if `everything`, otherwise strictly less."""
 
     gallons: int
     everything: bool
@@ -40,7 +40,7 @@ class Give:
 
 @frozen(cache_hash=True)
 class Get:
-    """Take so much from the other jug: as much as there is room for, or not more than that."""
+    """Receive `gallons` from the other jug. They must fit, and fill the jug exactly if `to_the_brim`."""
 
     gallons: int
     to_the_brim: bool
@@ -61,14 +61,14 @@ def react(process: ProcessId, jug: Local, event: Event) -> Outcome | None:
         case Give(gallons, everything) if jug.holds == gallons if everything else jug.holds > gallons:
             return Outcome(evolve(jug, holds=jug.holds - gallons))
         case Get(gallons, to_the_brim):
-            room = jug.size - jug.holds
-            if room == gallons if to_the_brim else room >= gallons:
+            free = jug.size - jug.holds
+            if free == gallons if to_the_brim else free >= gallons:
                 return Outcome(evolve(jug, holds=jug.holds + gallons))
     return None
 
 
 def jugs() -> System:
-    """Return the two jugs; each of the six actions of the TLA+ is enabled in every state, exactly once."""
+    """Return the system. Each of the six TLA+ actions is enabled exactly once in every state."""
 
     def pour(source: ProcessId, destination: ProcessId, gallons: int, *, everything: bool) -> Action:
         return Action(

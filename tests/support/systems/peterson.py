@@ -1,7 +1,7 @@
 """Peterson's algorithm for mutual exclusion ("Myths about the mutual exclusion problem", 1981).
 
-In six steps, as the module Peterson of the TLA+ examples has them: rest, ask, give way, wait, enter, leave.
-A process tells by where it is whether it asks. Whose turn it is, is a process of its own.
+It has the six steps of the module Peterson in the TLA+ examples: rest, ask, give way, wait, enter, leave.
+A process's flag is derived from its program counter. The turn variable is a separate process.
 """
 
 from attrs import evolve, frozen
@@ -18,7 +18,7 @@ ASKING = ("give way", "wait", "enter", "leave")
 
 @frozen(cache_hash=True)
 class Process:
-    """Where a process is: the step that it takes next."""
+    """A process and its program counter: the step that it takes next."""
 
     id: ProcessId
     at: str = "rest"
@@ -38,7 +38,7 @@ class Take:
 
 @frozen(cache_hash=True)
 class Asks:
-    """Be asking, or not; nothing changes."""
+    """A guard: enabled only if the process's flag equals `asking`."""
 
     asking: bool
 
@@ -50,7 +50,7 @@ class Give:
 
 @frozen(cache_hash=True)
 class BeOf:
-    """It is the turn of this process; nothing changes."""
+    """A guard: enabled only if it is this process's turn."""
 
     process: ProcessId
 

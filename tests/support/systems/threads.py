@@ -1,4 +1,4 @@
-"""The locks of the examples with a method for each step, where those have a `yield`."""
+"""The example locks, rewritten with one method per step instead of `yield`."""
 
 from seatrial import Process, System, may, require, scenario, will
 from seatrial.examples import peterson, ticket_lock

@@ -1,7 +1,7 @@
-"""Transaction commit itself, as in Gray and Lamport (2004), module TCommit: no messages, no manager.
+"""Abstract transaction commit, as in Gray and Lamport (2004), module TCommit: no messages, no manager.
 
-A resource manager looks at all the others at once: committing and aborting are joint actions, in which
-the others take an event that is enabled in the states that allow it, and changes nothing.
+A resource manager reads the states of all the others atomically. Committing and aborting are therefore joint
+actions, in which the other resource managers take part only as guards.
 """
 
 from attrs import evolve, frozen
@@ -15,7 +15,7 @@ __all__ = ["PROPERTIES", "transaction_commit"]
 
 @frozen(cache_hash=True)
 class Become:
-    """Take a state, if in one of these before."""
+    """Move to `state`. Enabled only in the states in `before`."""
 
     state: str
     before: frozenset[str]
@@ -23,7 +23,7 @@ class Become:
 
 @frozen(cache_hash=True)
 class Be:
-    """Be in one of these states."""
+    """A guard: enabled only in these states."""
 
     states: frozenset[str]
 
@@ -42,11 +42,11 @@ CHANGES = {
     "committed": ({"prepared"}, {"prepared", "committed"}),
     "aborted": ({"working", "prepared"}, {"working", "prepared", "aborted"}),
 }
-"""Into which state, from which, and while the others are in which."""
+"""For each target state: the allowed source states, and the allowed states of the other managers."""
 
 
 def transaction_commit(count: int) -> System:
-    """Return a transaction among so many resource managers."""
+    """Return a transaction among `count` resource managers."""
     resources = tuple(ResourceId(f"r{number}") for number in range(1, count + 1))
 
     def change(resource: ResourceId, state: str) -> Action:

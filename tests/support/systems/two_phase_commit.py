@@ -1,8 +1,8 @@
 """Two-phase commit, as in Gray and Lamport, "Consensus on Transaction Commit" (2004), module TwoPhase.
 
-A resource manager prepares, and says so, or aborts for itself, and says nothing. The transaction manager
-commits when all have prepared, or aborts when it likes. Messages are a set, and stay in flight
-when they are received: TLA+'s ``msgs`` only grows.
+A resource manager either prepares and notifies the transaction manager, or aborts silently. The transaction
+manager commits once all have prepared, and may abort at any time. Messages form a set and stay in flight
+after delivery, because ``msgs`` only grows in the TLA+ specification.
 """
 
 from attrs import evolve, frozen
@@ -30,7 +30,7 @@ class Resource:
 
 @frozen(cache_hash=True)
 class Manager:
-    """The transaction manager: waiting, committed or aborted; and who told it to have prepared."""
+    """The transaction manager: waiting, committed or aborted, and the resources known to be prepared."""
 
     resources: frozenset[ResourceId]
     state: str = "waiting"
@@ -54,7 +54,7 @@ def consistent(a: Resource, b: Resource) -> Finding:
 @sometimes(Shape.ALL, Resource)
 def all_committed(resources: tuple[Resource, ...]) -> Finding:
     """All resource managers commit."""
-    return "all have committed" if {one.state for one in resources} == {"committed"} else None
+    return "all have committed" if {resource.state for resource in resources} == {"committed"} else None
 
 
 PROPERTIES = (consistent, all_committed)
@@ -72,9 +72,9 @@ def _manage(manager: Manager, event: Event) -> Outcome | None:
             return Outcome(evolve(manager, prepared=manager.prepared | {message.source}))
         case Decide("committed") if manager.prepared != manager.resources:
             return None
-        case Decide(what):
-            orders = tuple(Message(MANAGER, resource, what) for resource in sorted(manager.resources))
-            return Outcome(evolve(manager, state=what), orders)
+        case Decide(decision):
+            orders = tuple(Message(MANAGER, resource, decision) for resource in sorted(manager.resources))
+            return Outcome(evolve(manager, state=decision), orders)
     return None
 
 
@@ -90,7 +90,7 @@ def _work(resource: Resource, event: Event) -> Outcome | None:
 
 
 def two_phase_commit(count: int) -> System:
-    """Return a transaction among so many resource managers."""
+    """Return a transaction among `count` resource managers."""
     resources = tuple(ResourceId(f"r{number}") for number in range(1, count + 1))
 
     def deliver(message: Message) -> Action:
@@ -99,7 +99,8 @@ def two_phase_commit(count: int) -> System:
 
     def decisions(process: ProcessId, *choices: str) -> tuple[Action, ...]:
         return tuple(
-            Action("decide", ((process, Decide(what)),), sentence=f"{process}: {what}") for what in choices
+            Action("decide", ((process, Decide(choice)),), sentence=f"{process}: {choice}")
+            for choice in choices
         )
 
     decide = decisions(MANAGER, "committed", "aborted")
