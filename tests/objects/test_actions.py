@@ -19,23 +19,26 @@ def model(options=None, **classes):
 
     @scenario
     def example():
-        made = {name: [c() for c in cls] if isinstance(cls, list) else cls() for name, cls in classes.items()}
-        return System(**made, **(options or {}))
+        processes = {
+            name: [c() for c in cls] if isinstance(cls, list) else cls() for name, cls in classes.items()
+        }
+        return System(**processes, **(options or {}))
 
     return example
 
 
-def checked(example, *given, **options):
-    """Return the report on which both engines agree."""
+def check_on_both_engines(example, *args, **options):
+    """Assert that both engines agree, and return the report."""
     first, second = (
-        check(example, *given, engine=engine, **options) for engine in (Engine(), Engine(REFERENCE))
+        check(example, *args, engine=engine, **options) for engine in (Engine(), Engine(REFERENCE))
     )
     assert (first.verdict, first.result.states) == (second.verdict, second.result.states)
     assert first.result.violation == second.result.violation
     return first
 
 
-def finishing(**classes):
+def eventually_done(**classes):
+    """Return a scenario with the liveness property that process `p` finishes."""
     example = model(**classes)
 
     @example.eventually
@@ -71,18 +74,18 @@ class Retired(Worker):
         ({"p": Retired, "q": Worker}, "violated"),
     ],
 )
-def test_fairness_follows_the_class(classes, verdict):
-    """A subclass changes only its own fairness, and keeps the name of the kind."""
-    report = checked(finishing(**classes))
+def test_fairness_is_per_class(classes, verdict):
+    """A subclass changes only its own fairness, and the action keeps its name."""
+    report = check_on_both_engines(eventually_done(**classes))
     assert (verdict, ["finish"]) == (report.verdict, list(report.result.taken))
 
 
-lone_worker = finishing(p=Worker)
+lone_worker = eventually_done(p=Worker)
 
 
 def test_a_mutant_can_drop_fairness():
     """Fairness comes from the mutated system."""
-    assert 13 == checked(lone_worker, mutant=Lazy).exit_code
+    assert 13 == check_on_both_engines(lone_worker, mutant=Lazy).exit_code
 
 
 @pytest.mark.parametrize(
@@ -91,7 +94,7 @@ def test_a_mutant_can_drop_fairness():
 def test_timeouts_in_classes_of_the_same_name(first, second, verdict):
     """Only the class that has the timeout waits for messages."""
 
-    def node(mark):
+    def node(decorator):
         class Node(Process):
             state = "new"
 
@@ -107,7 +110,7 @@ def test_timeouts_in_classes_of_the_same_name(first, second, verdict):
             def pong(self):
                 self.state = "answered"
 
-            @mark
+            @decorator
             def expire(self):
                 self.state = "early" if self.state in {"waiting", "early"} else "late"
 
@@ -119,7 +122,7 @@ def test_timeouts_in_classes_of_the_same_name(first, second, verdict):
     def waits(p):
         return p.state != "early"
 
-    assert verdict == checked(example).verdict
+    assert verdict == check_on_both_engines(example).verdict
 
 
 def opaque(function):
@@ -140,7 +143,7 @@ def positional(function):
 @pytest.mark.parametrize("decorator", [opaque, transparent, positional])
 @pytest.mark.parametrize("order", [1, -1])
 def test_decorated_actions(decorator, order):
-    """The mark and the parameters are found on either side of a wrapper."""
+    """`@may` and the parameters are found whether the wrapper is inside or outside."""
     outer, inner = [may, decorator][::order]
 
     class Cell(Process):
@@ -151,7 +154,7 @@ def test_decorated_actions(decorator, order):
         def put(self, value: Literal[1, 2]):
             self.value = value
 
-    report = checked(model(p=Cell))
+    report = check_on_both_engines(model(p=Cell))
     assert ("holds", 3) == (report.verdict, report.result.states)
 
 
@@ -187,7 +190,7 @@ class Partial(Disk):
 )
 def test_signatures(cls, values):
     """The parameters are those of the method that is called."""
-    report = checked(model(p=cls))
+    report = check_on_both_engines(model(p=cls))
     assert ("holds", 1 + values) == (report.verdict, report.result.states)
 
 
@@ -219,13 +222,13 @@ def test_parameter_types(hint, values):
             require(isinstance(self.value, str))
             self.value = [value]
 
-    report = checked(model(p=Cell, q=Retired))
+    report = check_on_both_engines(model(p=Cell, q=Retired))
     assert ("holds" if values else "vacuous", values) == (report.verdict, report.result.transitions)
 
 
 @pytest.mark.parametrize("hint", [int, "Missing", bool | str])
 def test_unsupported_parameter_types(hint):
-    """The refusal names the action, the parameter and the line."""
+    """The error names the action, the parameter and the line."""
 
     class Cell(Process):
         @may
@@ -249,8 +252,8 @@ class Flipper(Process):
 
 
 @pytest.mark.parametrize(("may_idle", "code"), [(True, 13), (False, 0)])
-def test_a_choice_without_effect_satisfies_fairness(may_idle, code):
-    """It need only be possible in one state of the loop. A disabled choice does not count."""
+def test_no_op_choice_satisfies_fairness(may_idle, code):
+    """Being enabled in one state of the loop is enough. A disabled choice does not count."""
 
     class Trier(Process):
         memory: Memory
@@ -261,12 +264,12 @@ def test_a_choice_without_effect_satisfies_fairness(may_idle, code):
             require(succeeds or (may_idle and self.memory.bit))
             self.done |= succeeds
 
-    assert code == checked(finishing(p=Trier, memory=Memory, flipper=Flipper)).exit_code
+    assert code == check_on_both_engines(eventually_done(p=Trier, memory=Memory, flipper=Flipper)).exit_code
 
 
-@pytest.mark.parametrize(("mark", "code"), [(will, 0), (timeout, 0), (may, 13)])
-def test_fairness_of_an_inherited_thread(mark, code):
-    """The subclass's mark applies to every step of the thread."""
+@pytest.mark.parametrize(("decorator", "code"), [(will, 0), (timeout, 0), (may, 13)])
+def test_fairness_of_an_inherited_thread(decorator, code):
+    """The subclass's decorator applies to every step of the thread."""
 
     class Thread(Worker):
         def finish(self):
@@ -274,10 +277,15 @@ def test_fairness_of_an_inherited_thread(mark, code):
             yield
             self.done = True
 
-    class Remarked(Thread):
-        finish = mark(Thread.finish)
+    class Redecorated(Thread):
+        finish = decorator(Thread.finish)
 
-    assert code == checked(finishing(p=Remarked, q=Thread, memory=Memory, flipper=Flipper)).exit_code
+    assert (
+        code
+        == check_on_both_engines(
+            eventually_done(p=Redecorated, q=Thread, memory=Memory, flipper=Flipper)
+        ).exit_code
+    )
 
 
 FAULTS = ("crashes", "stops", "losses", "duplicates", "cuts", "partitions")
@@ -304,7 +312,7 @@ def callers(fault=0):
 @pytest.mark.parametrize("fault", FAULTS)
 def test_faults_are_not_progress(fault):
     """The deadlock is as short as without faults, and replays."""
-    report = checked(callers, {"fault": FAULTS.index(fault)}, limits=Limits(deadlock=True))
+    report = check_on_both_engines(callers, {"fault": FAULTS.index(fault)}, limits=Limits(deadlock=True))
     assert ("deadlock", 2) == (report.verdict, replay(report.trace).seen_after)
 
 
@@ -319,19 +327,19 @@ class Counter(Process):
 def test_a_limit_is_not_a_deadlock():
     """A step beyond a limit is enabled."""
     example = model({"limits": {"p.count": 1}, "crashes": 1}, p=Counter)
-    assert "holds" == checked(example, limits=Limits(deadlock=True)).verdict
+    assert "holds" == check_on_both_engines(example, limits=Limits(deadlock=True)).verdict
 
 
 @pytest.mark.parametrize("fault", ["crashes", "cuts", "partitions"])
 @pytest.mark.parametrize(("cls", "code"), [(Worker, 0), (Lazy, 13)])
-def test_a_spent_budget_does_not_affect_liveness(fault, cls, code):
-    """A fault beyond its budget is never owed."""
-    assert code == checked(finishing(options={fault: 1}, p=cls, q=Worker)).exit_code
+def test_exhausted_fault_budget_does_not_affect_liveness(fault, cls, code):
+    """A fault that exceeds its budget is not a fairness obligation."""
+    assert code == check_on_both_engines(eventually_done(options={fault: 1}, p=cls, q=Worker)).exit_code
 
 
 @pytest.mark.parametrize(("limits", "verdict"), [({}, "holds"), ({"p.done": 0}, "undetermined")])
 def test_a_delivery_beyond_a_limit(limits, verdict):
-    """The delivery stays owed, and the report names the limit."""
+    """The delivery remains a fairness obligation, and the report names the limit."""
 
     class Receiver(Process):
         done = False
@@ -343,7 +351,7 @@ def test_a_delivery_beyond_a_limit(limits, verdict):
         def call(self, other: Receiver):
             super().call(other)
 
-    report = checked(finishing(options={"limits": limits}, p=Receiver, q=Sender))
+    report = check_on_both_engines(eventually_done(options={"limits": limits}, p=Receiver, q=Sender))
     assert (verdict, tuple(limits)) == (report.verdict, report.result.bounds_reached)
 
 
@@ -361,7 +369,7 @@ class Highest(FirstPeer):
         self.choice = all(peer < self for peer in self.peers)
 
 
-def watching_the_last():
+def model_with_asymmetric_property():
     example = model(nodes=[Worker] * 3, memory=Memory)
 
     @example.always
@@ -378,16 +386,16 @@ def watching_the_last():
         model(nodes=[FirstPeer] * 3),
         model(nodes=[Highest] * 4),
         model({"limits": {"node1.count": 1, "node2.count": 2}}, nodes=[Counter] * 2),
-        watching_the_last(),
+        model_with_asymmetric_property(),
     ],
 )
-def test_false_symmetry_is_refused(example):
+def test_symmetry_is_rejected_for_asymmetric_models(example):
     """Classes, positions, order, limits and properties can all distinguish processes."""
-    with pytest.raises(WrongUsage, match="invalid --symmetry"):
+    with pytest.raises(WrongUsage, match=r"invalid --symmetry|--symmetry does not apply"):
         check(example, engine=Engine(symmetric=True))
 
 
-def test_symmetry_keeps_states_and_failures():
+def test_symmetry_preserves_state_count_and_failures():
     """A failure names its process, which is not an asymmetry."""
 
     class Failing(Counter):

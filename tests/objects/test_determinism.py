@@ -1,4 +1,4 @@
-"""The determinism guard refuses impure models and accepts pure ones."""
+"""The determinism guard rejects impure models and accepts pure ones."""
 
 import cProfile
 import sys
@@ -35,12 +35,12 @@ class P(Process):
 def s():
     return System(p=P(x={initial}))
 @s.always
-def fine(p):
+def invariant(p):
     return {invariant}
 """
-NUMBERS = count()
+MODULE_IDS = count()
 ENTRY = "@dataclass(frozen=True)\nclass E:\n    v: object"
-BORROWED = r"object in p\.\w+ that is also a global"
+ALIASED_GLOBAL = r"object in p\.\w+ that is also a global"
 CACHED = "class C:\n def __init__(self, k): self.k, self.v = k, 0\n @lru_cache\n def get(self): return self.k + self.v"
 ORDER = "iteration order of a set"
 
@@ -48,7 +48,7 @@ ORDER = "iteration order of a set"
 @pytest.fixture
 def model(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(tmp_path)
-    name = f"guarded{next(NUMBERS)}"
+    name = f"guarded{next(MODULE_IDS)}"
 
     def load(setup="", step="", initial="None", invariant="p.n < 3"):
         source = MODEL.format(setup=setup, step=indent(step, " " * 8), initial=initial, invariant=invariant)
@@ -116,12 +116,12 @@ IMPURE = {
     "environment": ("import os", "os.environ['GUARDED'] = '1'", "it calls os"),
     "enum attribute": ("F = enum.Enum('F', 'A')", "F.A.seen = True", "F.A"),
     "alias of hash": ("h = partial(hash, 'a')", "h()", "hash"),
-    "stored global": ("L = []", "if self.n == 1: self.x = L\nelse: self.x.append(1)", BORROWED),
-    "stored and dropped": ("S = set()", "if self.n == 1: self.x = S\nelse: self.x.add(1); self.x = 0", BORROWED),
-    "shallow copy": ("D = {1: []}", "if self.n == 1: self.x = dict(D)\nelse: self.x[1] += [1]", BORROWED),
-    "stored cache": ("@cache\ndef f(): return {}", "if self.n == 1: self.x = f()\nelse: self.x[1] = 1", BORROWED),
-    "shared __dict__": ("class B:\n D = {}\n def __init__(self): self.__dict__ = self.D", "if self.x: self.x.v = 1\nelse: self.x = B()", BORROWED),
-    "thread variable": ("L = []", "v = L\nyield\nv.append(1)", BORROWED),
+    "stored global": ("L = []", "if self.n == 1: self.x = L\nelse: self.x.append(1)", ALIASED_GLOBAL),
+    "stored and dropped": ("S = set()", "if self.n == 1: self.x = S\nelse: self.x.add(1); self.x = 0", ALIASED_GLOBAL),
+    "shallow copy": ("D = {1: []}", "if self.n == 1: self.x = dict(D)\nelse: self.x[1] += [1]", ALIASED_GLOBAL),
+    "stored cache": ("@cache\ndef f(): return {}", "if self.n == 1: self.x = f()\nelse: self.x[1] = 1", ALIASED_GLOBAL),
+    "shared __dict__": ("class B:\n D = {}\n def __init__(self): self.__dict__ = self.D", "if self.x: self.x.v = 1\nelse: self.x = B()", ALIASED_GLOBAL),
+    "thread variable": ("L = []", "v = L\nyield\nv.append(1)", ALIASED_GLOBAL),
     "cached helper": (CACHED, "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
     "cached by hash": (CACHED + "\n def __hash__(self): return 1", "self.x = self.x or C(0); self.x.v += 1; self.x.get()", "cache of get"),
     "global defaultdict": ("D = defaultdict(int)", "D[1]", "with .get"),
@@ -177,7 +177,7 @@ PURE = {
 
 
 @pytest.mark.parametrize(("setup", "step", "message"), IMPURE.values(), ids=IMPURE)
-def test_impure_steps_are_refused_every_time(model, setup, step, message):
+def test_impure_steps_are_rejected_every_time(model, setup, step, message):
     scenario = model(setup, step)
     for _ in range(2):
         with pytest.raises(WrongUsage, match=rf"{message}.*guarded\d+.py, line \d+"):
@@ -196,7 +196,7 @@ def test_pure_steps_hold(model, setup, step):
     ("initial", "message"),
     [("random.random() < 2", "random"), ("next(C)", "different system"), ("list(set('ab'))", ORDER)],
 )
-def test_nondeterministic_scenarios_are_refused(model, initial, message):
+def test_nondeterministic_scenarios_are_rejected(model, initial, message):
     with pytest.raises(WrongUsage, match=message):
         check(model("C = itertools.count()", initial=initial))
 
@@ -214,8 +214,8 @@ def test_deterministic_scenarios_hold(model, initial):
         ("class B:\n def __init__(self, v=[]): self.v = v", "self.x.v.append(len(B().v))", "B()", "True"),
     ],
 )
-def test_changing_an_initial_alias_is_refused(model, setup, step, initial, invariant):
-    with pytest.raises(WrongUsage, match=BORROWED):
+def test_mutating_an_initial_alias_is_rejected(model, setup, step, initial, invariant):
+    with pytest.raises(WrongUsage, match=ALIASED_GLOBAL):
         check(model(setup, step, initial, invariant))
 
 
@@ -246,7 +246,7 @@ def test_a_timeout_does_not_outlast_its_check(model, monkeypatch):
     scenario = model()
     with monkeypatch.context() as patch:
         patch.setattr("seatrial.objects.watch.LONGEST", 0)
-        check(scenario, violates="fine")
+        check(scenario, violates="invariant")
     assert check(scenario).result.states == 3
 
 
@@ -261,7 +261,7 @@ def test_a_mutant_may_override_only_a_special_method(model):
     class Same(base):
         pass
 
-    check(scenario, mutant=Late, violates="fine")
+    check(scenario, mutant=Late, violates="invariant")
     with pytest.raises(WrongUsage, match="overrides nothing"):
         check(scenario, mutant=Same)
 
@@ -301,7 +301,7 @@ def test_guard_works_under_a_profiler(model):
         (lambda s: len(list(s)), 6),
     ],
 )
-def test_orders_are_tried_only_where_they_can_matter(function, runs):
+def test_set_orders_are_enumerated_only_when_observable(function, runs):
     results = []
     evaluate(lambda call: results.append(call(function, InOrder("abc"))))
     assert results == [function(set("abc"))] * runs

@@ -1,4 +1,4 @@
-"""The examples: each holds, each mutant violates what is named for it, and no state is missed."""
+"""The bundled examples hold, their mutants violate the listed properties, and state counts are pinned."""
 
 import pkgutil
 from importlib import import_module
@@ -24,31 +24,30 @@ EXAMPLES = {
     "two_phase_commit": ({}, (378, 1049), 378),
     "work_queue": ({}, (406, 1987), 406),
 }
-"""Small parameters of each, its states and transitions then, and its states by default."""
+"""Per example: small parameters, (states, transitions) with them, and states with the defaults."""
 
 
-def scenario_of(name: str) -> Any:
+def load_scenario(name: str) -> Any:
     return getattr(import_module(f"seatrial.examples.{name}"), name)
 
 
-def test_all_are_here() -> None:
-    """A new example is tested, too."""
-    assert list(EXAMPLES) == [one.name for one in pkgutil.iter_modules(examples.__path__)]
+def test_every_example_is_listed() -> None:
+    assert list(EXAMPLES) == [module.name for module in pkgutil.iter_modules(examples.__path__)]
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_it_holds(name: str) -> None:
-    """Every property holds in every state, and every witness is seen."""
-    assert EXAMPLES[name][2] == check(scenario_of(name)).result.states
+def test_example_holds(name: str) -> None:
+    """Every property holds and every witness is reached."""
+    assert EXAMPLES[name][2] == check(load_scenario(name)).result.states
 
 
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_no_state_is_missed(name: str) -> None:
-    """Both engines find the states and transitions that tests/oracle confirms."""
-    small, counted, _ = EXAMPLES[name]
+def test_state_and_transition_counts(name: str) -> None:
+    """Both engines find the counts that tests/oracle confirms independently."""
+    parameters, counts, _ = EXAMPLES[name]
     for engine in (Engine(), Engine(REFERENCE)):
-        result = search(scenario_of(name), small, engine=engine).result
-        assert counted == (result.states, result.transitions)
+        result = search(load_scenario(name), parameters, engine=engine).result
+        assert counts == (result.states, result.transitions)
 
 
 MUTANTS = [
@@ -59,18 +58,19 @@ MUTANTS = [
 
 
 @pytest.mark.parametrize(("name", "mutant", "violated"), MUTANTS)
-def test_what_is_said_can_fail(name: str, mutant: type, violated: Any) -> None:
-    """A mutant overrides one method, or one field, and violates the property; `check` tells the run."""
-    report = check(scenario_of(name), mutant=mutant, violates=violated)
-    with pytest.raises(AssertionError) as told:
-        check(scenario_of(name), mutant=mutant)
+def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
+    """The failure raised by `check` names the mutant and lists the counterexample's steps."""
+    report = check(load_scenario(name), mutant=mutant, violates=violated)
+    with pytest.raises(AssertionError) as excinfo:
+        check(load_scenario(name), mutant=mutant)
     assert report.trace is not None
-    assert mutant.__name__ in str(told.value)
-    assert f"\n {len(report.trace.actions):2}. " in str(told.value)
+    assert mutant.__name__ in str(excinfo.value)
+    assert f"\n {len(report.trace.actions):2}. " in str(excinfo.value)
 
 
-def test_every_property_can_fail() -> None:
-    """Each property of each example is violated by one of its mutants."""
+def test_every_property_is_violated_by_a_mutant() -> None:
     for name in EXAMPLES:
-        stated = {one.says for one in scenario_of(name).statements if one.when is not Kind.SOMETIMES}
-        assert stated == set(import_module(f"seatrial.examples.{name}").MUTANTS.values()), name
+        predicates = {
+            prop.function for prop in load_scenario(name).definitions if prop.when is not Kind.SOMETIMES
+        }
+        assert predicates == set(import_module(f"seatrial.examples.{name}").MUTANTS.values()), name

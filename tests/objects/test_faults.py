@@ -1,4 +1,4 @@
-"""Each fault on a system that can be counted by hand."""
+"""State counts under each kind of fault, on a system small enough to count by hand."""
 
 from typing import Any
 
@@ -13,21 +13,21 @@ from seatrial.core.errors import WrongUsage
 ORDERED = {"ordered": True, "limits": {"messages": 2}}
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
-"""Some systems here say nothing of themselves, which `check` warns of: their states are counted."""
+"""`check` warns about scenarios without properties, but these tests only count states."""
 
 
-def test_counted_by_hand() -> None:
-    """Two words, each a or b, to one server: 16 states, and 20 steps between them.
+def test_counts_without_faults() -> None:
+    """A client sends two words, each a or b, to one server: 16 states and 20 transitions.
 
-    Nothing said: 1. One said: on its way or heard, 2 x 2. Two said: both on their way, in any order, 3; one
-    heard and the other on its way, 2 x 2; both heard, in the order in which they arrived, 2 x 2.
+    Nothing sent: 1. One sent, in flight or received: 2 x 2. Both in flight, unordered: 3. One received and
+    one in flight: 2 x 2. Both received, in order of arrival: 2 x 2.
     """
     result = check(hearsay()).result
     assert (1 + 4 + 3 + 4 + 4, 2 + 2 + 4 + 4 + 4 + 4) == (result.states, result.transitions)
 
 
 @pytest.mark.parametrize(
-    ("given", "counted"),
+    ("options", "counts"),
     [
         ({}, (16, 20)),
         ({"losses": 1}, (21, 34)),
@@ -38,32 +38,31 @@ def test_counted_by_hand() -> None:
         ({"servers": 2, "cuts": 1}, (260, 690)),
         ({"servers": 2, "partitions": 1}, (260, 618)),
         ({"servers": 2, "cuts": 1, "partitions": 1, "limits": {"messages": 2}}, (500, 1933)),
-        ({"merge_messages": True}, (18, 20)),  # more: to say it twice is not to say it once
-        (ORDERED, (17, 20)),  # more: a then b is not b then a, even on their way
+        ({"merge_messages": True}, (18, 20)),  # more: sending a word twice differs from sending it once
+        (ORDERED, (17, 20)),  # more: (a, b) and (b, a) differ while in flight
         ({**ORDERED, "losses": 1}, (22, 34)),
         ({**ORDERED, "duplicates": 1}, (37, 50)),
         ({**ORDERED, "servers": 2, "limits": {"messages": 3}, "crashes": 1}, (490, 855)),
         ({"limits": {"copies": 1}, "duplicates": 1}, (36, 44)),
-        ({**ORDERED, "limits": {"messages": 1}}, (13, 12)),  # the numbers of messages begin again
-        ({"client": Tired}, (19, 23)),  # only where nothing is on its way: at first, or after one word
-        ({"client": Tired, "cuts": 1}, (61, 103)),  # what cannot arrive is not waited for
+        ({**ORDERED, "limits": {"messages": 1}}, (13, 12)),  # sequence numbers wrap around
+        ({"client": Tired}, (19, 23)),  # the timeout fires only when no message is in flight
+        ({"client": Tired, "cuts": 1}, (61, 103)),  # undeliverable messages do not block it
         ({"client": Tired, "stops": 1}, (59, 86)),
         ({"client": Tired, "losses": 1, "duplicates": 1, "crashes": 1}, (776, 1855)),
     ],
     ids=str,
 )
-def test_faults_are_counted(given: dict[str, Any], counted: tuple[int, int]) -> None:
-    """Both engines find the expected numbers of states and transitions."""
+def test_counts_with_faults(options: dict[str, Any], counts: tuple[int, int]) -> None:
     for engine in (Engine(), Engine(REFERENCE)):
-        result = search(hearsay(**given), engine=engine).result
-        assert counted == (result.states, result.transitions)
+        result = search(hearsay(**options), engine=engine).result
+        assert counts == (result.states, result.transitions)
 
 
-def forgotten(server1: Server) -> bool:
+def lost_volatile_state(server1: Server) -> bool:
     return len(server1.written) == 2 and len(server1.heard) == 1
 
 
-def heard_too_often(server1: Server) -> bool:
+def received_duplicate(server1: Server) -> bool:
     return len(server1.heard) == 3
 
 
@@ -72,19 +71,19 @@ def is_down(server1: Server) -> bool:
 
 
 @pytest.mark.parametrize(
-    ("said", "fault"), [(forgotten, "crashes"), (heard_too_often, "duplicates"), (is_down, "stops")]
+    ("predicate", "fault"),
+    [(lost_volatile_state, "crashes"), (received_duplicate, "duplicates"), (is_down, "stops")],
 )
-def test_what_a_fault_makes_possible(said: Any, fault: str) -> None:
-    """A state that needs a fault is reachable with it, and not without."""
+def test_state_is_reachable_only_with_fault(predicate: Any, fault: str) -> None:
     verdicts = []
     for faults in ({}, {fault: 1}):
         scenario = hearsay(**faults)
-        scenario.sometimes(said)
+        scenario.sometimes(predicate)
         verdicts.append(search(scenario).verdict)
     assert ["vacuous", "holds"] == verdicts
 
 
 def test_ordered_links_need_a_limit() -> None:
-    """Without a limit on messages there would be no end to their numbers."""
+    """Sequence numbers would be unbounded without a limit on messages."""
     with pytest.raises(WrongUsage, match=r"ordered links need a limit on messages, such as limits="):
         check(hearsay(ordered=True))

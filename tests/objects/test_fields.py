@@ -1,4 +1,6 @@
-"""The fields of a process, however written: what is state, what outlives a crash, what is refused."""
+"""Process fields: which attributes are state, which survive a crash, and which names are reserved."""
+
+# ruff: noqa: RUF012  # each process gets its own copy of a default
 
 from collections import defaultdict
 from typing import Any, ClassVar
@@ -12,19 +14,19 @@ from seatrial.objects.crash import durable_fields
 from seatrial.objects.scenario import Scenario
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
-"""Some systems here say nothing of themselves, which `check` warns of: their states are counted."""
+"""`check` warns about scenarios without properties, but these tests only count states."""
 
 
 class Counter(Process):
-    """Has a name such as Python's own words need, a constant, and something that is worked out."""
+    """Has a field with a trailing underscore, a class constant and a computed property."""
 
     id_ = 0
     turns = 0
-    most: ClassVar[list[int]] = [300]
+    maximum: ClassVar[list[int]] = [300]
 
     @property
     def is_full(self) -> bool:
-        return self.id_ == self.most[0]
+        return self.id_ == self.maximum[0]
 
     @may
     def count(self) -> None:
@@ -37,13 +39,13 @@ class Counter(Process):
         self.turns = (self.turns + 1) % 3
 
 
-def counting(counter: type[Process] = Counter) -> Scenario:
+def counter_scenario(counter: type[Process] = Counter) -> Scenario:
     return Scenario(lambda: System(counter=counter()))
 
 
-def test_every_field_is_looked_at() -> None:
-    """What a method or a property reads decides, whatever its name, and however often it was asked before."""
-    scenario = counting()
+def test_memoization_tracks_every_field_read() -> None:
+    """Cached steps and properties are keyed on all the fields they read, whatever their names."""
+    scenario = counter_scenario()
     result = check(scenario).result
     assert (result.states, result.transitions) == (403, 403)
 
@@ -51,27 +53,27 @@ def test_every_field_is_looked_at() -> None:
     def below(counter: Counter) -> bool:
         return counter.id_ < 290
 
-    found = check(scenario, violates=below).trace
-    assert found is not None
-    assert "counter.id_ is 290" == found.finding
+    trace = check(scenario, violates=below).trace
+    assert trace is not None
+    assert "counter.id_ is 290" == trace.finding
 
 
 class Log(Process):
-    entries: Durable[list[int]] = []  # noqa: RUF012  # it is safe in a process
+    entries: Durable[list[int]] = []
     others: "seatrial.Durable[int]" = 0
     cache = 0
 
 
 class Filled(Log):
-    entries = [1]  # noqa: RUF012  # as above
+    entries = [1]
 
 
 class Forgetful(Log):
-    entries: list[int] = []  # noqa: RUF012  # as above
+    entries: list[int] = []
 
 
-def test_what_outlives_a_crash() -> None:
-    """A field is durable however its type is written; another default changes nothing, another type does."""
+def test_durable_fields() -> None:
+    """String annotations count. Overriding the default keeps durability; overriding the type drops it."""
     assert {"entries", "others"} == durable_fields(Log) == durable_fields(Filled)
     assert {"others"} == durable_fields(Forgetful)
 
@@ -89,15 +91,15 @@ class Speaker(Process):
 
 
 class Listener(Process):
-    heard: list[str] = []  # noqa: RUF012  # as above
+    heard: list[str] = []
 
     def hear(self, words: list[str], again: list[str]) -> None:
         words.append("two")
         self.heard = again
 
 
-def test_one_object_in_two_arguments() -> None:
-    """What is one object where it is sent is one where it arrives, and for a property that looks on."""
+def test_aliased_message_arguments() -> None:
+    """Two arguments that alias at the sender also alias in the handler. Properties see both."""
     scenario = Scenario(lambda: System(speaker=Speaker(), listener=Listener()))
 
     @scenario.always
@@ -113,8 +115,8 @@ def test_one_object_in_two_arguments() -> None:
 
 class Voter(Process):
     peers: list["Voter"]
-    votes: dict["Voter", int] = {}  # noqa: RUF012  # as above
-    heard: defaultdict["Voter", int] = defaultdict(int)  # noqa: RUF012  # as above
+    votes: dict["Voter", int] = {}
+    heard: defaultdict["Voter", int] = defaultdict(int)
 
     @may
     def ask(self) -> None:
@@ -131,8 +133,8 @@ class Voter(Process):
         self.votes[other] = 1
 
 
-def test_processes_as_keys() -> None:
-    """Processes that are keys of a dict, which has an order, are interchangeable all the same."""
+def test_symmetry_with_processes_as_dict_keys() -> None:
+    """Symmetry reduction applies even though dicts are ordered."""
     scenario = Scenario(lambda: System(voters=[Voter(), Voter(), Voter()], limits={"messages": 2}))
     result = check(scenario, symmetry=True).result
     assert check(scenario).result.states == result.stands_for
@@ -140,8 +142,8 @@ def test_processes_as_keys() -> None:
 
 
 class Box(Process):
-    numbers: dict[int, int] = {}  # noqa: RUF012  # as above
-    names: set[str] = set()  # noqa: RUF012  # as above
+    numbers: dict[int, int] = {}
+    names: set[str] = set()
     text = ""
 
     @may
@@ -152,14 +154,12 @@ class Box(Process):
 
 
 @pytest.mark.parametrize("name", ["box.numbers", "Box.names", "box.text"])
-def test_a_limit_is_on_a_size(name: str) -> None:
-    """A limit counts what is in a field, from nothing on."""
+def test_limit_on_a_collection_bounds_its_length(name: str) -> None:
     assert 4 == check(Scenario(lambda: System(box=Box(), limits={name: 3}))).result.states
 
 
 @pytest.mark.parametrize("name", ["is_stopped", "place_", "name_"])
-def test_names_that_are_taken(name: str) -> None:
-    """A field cannot have a name that every process has."""
-    mine: Any = type("Mine", (Counter,), {name: 0, "__module__": __name__})
-    with pytest.raises(WrongUsage, match=f"Mine.{name} is a reserved name"):
-        check(counting(mine))
+def test_reserved_field_names(name: str) -> None:
+    cls: Any = type("Custom", (Counter,), {name: 0, "__module__": __name__})
+    with pytest.raises(WrongUsage, match=f"Custom.{name} is a reserved name"):
+        check(counter_scenario(cls))

@@ -8,15 +8,15 @@ import pytest
 
 from seatrial import Process, Shared, System, check, may, require, scenario, will
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*No property is stated")
+pytestmark = pytest.mark.filterwarnings("ignore:.*The scenario has no properties")
 
 
-def alone(cls):
+def single_process_scenario(cls):
     return scenario(lambda: System(p=cls()))
 
 
 @pytest.mark.parametrize("name", ["go", "put"])
-def test_a_patch_applies_while_it_lasts(name):
+def test_patch_applies_only_while_active(name):
     class Peer(Process):
         peers: list["Peer"]
         is_done = False
@@ -61,7 +61,9 @@ def test_a_sentinel_of_one_model_is_a_default_in_another():
         def go(self):
             self.box.count = 1
 
-    assert [2, 2, 2] == [check(alone(cls)).result.states for cls in (Writer, Reader, Writer)]
+    assert [2, 2, 2] == [
+        check(single_process_scenario(cls)).result.states for cls in (Writer, Reader, Writer)
+    ]
     assert 0 == start.count
 
 
@@ -118,5 +120,5 @@ def test_a_subclass_inherits_the_special_methods_of_a_mutant():
             return True
 
     for mutant in (Small, Reflexive):
-        check(alone(Sub))
-        check(alone(Sub), mutant=mutant, violates="no-failure")
+        check(single_process_scenario(Sub))
+        check(single_process_scenario(Sub), mutant=mutant, violates="no-failure")

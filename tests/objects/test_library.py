@@ -1,4 +1,4 @@
-"""A library that knows nothing of this checker: h11, as it is installed, searched state by state."""
+"""Model checking an unmodified third-party library: the HTTP parser h11."""
 
 import h11
 import pytest
@@ -7,23 +7,22 @@ from systems.exchange import exchange
 from seatrial import check
 
 
-def test_bytes_are_cut_in_every_way() -> None:
-    """However a request is cut into pieces, it is heard in order, and answered in the end."""
+def test_every_fragmentation_of_a_request() -> None:
+    """However a request is split, it is received in order and eventually answered."""
     report = check(exchange)
     assert {"heard-in-order": "holds", "answered": "holds"} == report.standing()
     assert (189, 363) == (report.result.states, report.result.transitions)
 
 
-def test_its_parser_needs_an_order() -> None:
-    """Where a later piece overtakes an earlier one, the parser of h11 refuses it."""
+def test_parser_rejects_reordered_fragments() -> None:
     with pytest.raises(
         AssertionError, match=rf"in data:\s+{h11.RemoteProtocolError.__name__}: illegal"
-    ) as told:
+    ) as excinfo:
         check(exchange, ordered=False)
-    assert ", 5 steps:" in str(told.value)
+    assert ", 5 steps:" in str(excinfo.value)
 
 
-def test_a_short_link_decides_nothing() -> None:
-    """Where pieces wait for a place on the link, the bound is named, and nothing is said to hold."""
+def test_small_link_capacity_is_undetermined() -> None:
+    """When the capacity blocks a send, liveness is reported as undetermined rather than as holding."""
     with pytest.raises(AssertionError, match="UNDETERMINED at the bound: answered"):
         check(exchange, in_flight=3)

@@ -8,7 +8,7 @@ from seatrial import Process, System, WrongUsage, check, may, scenario
 
 
 @pytest.mark.parametrize("make_mock", [Mock, MagicMock])
-def test_a_mock_in_a_field_is_refused(make_mock):
+def test_a_mock_in_a_field_is_rejected(make_mock):
     class Node(Process):
         transport: object
 

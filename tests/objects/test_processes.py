@@ -1,4 +1,4 @@
-"""Fields, references, messages and crashes behave as in plain Python, or are refused with a line."""
+"""Fields, references, messages and crashes behave as in plain Python, or are rejected with a location."""
 
 import linecache
 from itertools import count
@@ -105,13 +105,12 @@ def test_each_process_has_its_own_field(head):
     ],
 )
 def test_references(hint, condition):
-    """Wired fields hold real instances."""
+    """Fields that `System` fills in hold real instances."""
     source = f"class P(Once):\n x: {hint}\n SIZE = 3\n def _run(self):\n  x = self.x\n  assert {condition}"
     assert states(source, PAIR) == 4
 
 
-def test_changing_wired_fields():
-    """A list of peers that a method changes is state."""
+def test_mutated_peer_list_is_state():
     source = """
     class P(Once):
         peers: list["P"]
@@ -175,7 +174,7 @@ def test_callback_in_a_message():
 
 
 @pytest.mark.parametrize(("target", "expected"), [("self", 2), ("remote(self)", 3)])
-def test_calling_oneself(target, expected):
+def test_self_call(target, expected):
     """Only `remote` makes the call a message."""
     source = f"class P(Once):\n def _run(self): {target}.put()\n def put(self): pass"
     assert run(source).result.states == expected
@@ -199,9 +198,9 @@ STATEMENT = "class P(Once):\n other: 'P'\n N = 0\n def get(self): return 1\n def
 )
 def test_exceptions_are_violations(statement, error):
     """Plain Python raises these too."""
-    finding = run(STATEMENT.format(statement), PAIR).trace.finding
-    assert error in finding
-    assert "(cell" in finding
+    violation = run(STATEMENT.format(statement), PAIR).trace.finding
+    assert error in violation
+    assert "(cell" in violation
 
 
 @pytest.mark.parametrize(
@@ -221,8 +220,8 @@ def test_exceptions_are_violations(statement, error):
         ("yield", "plain def"),
     ],
 )
-def test_refusals(statement, reason):
-    """Each refusal names the file and line."""
+def test_unsupported_statements_are_rejected(statement, reason):
+    """Each error gives the file and line."""
     with pytest.raises(WrongUsage, match=rf"{reason}.*cell\d+\.py, line \d+"):
         run(STATEMENT.format(statement), PAIR)
 
@@ -271,7 +270,7 @@ def test_aliases_survive_a_crash(disk, path):
     ],
 )
 def test_invalid_classes(source, reason):
-    """These are refused before the search."""
+    """These are rejected before the search starts."""
     with pytest.raises(WrongUsage, match=reason):
         run(source, "p=P(), crashes=1")
 
@@ -336,7 +335,7 @@ def test_shared_methods_are_not_messages():
 
 
 def test_durable_is_never_ignored():
-    """Spellings that leave no trace at run time are refused."""
+    """Uses of `Durable` that cannot be detected at run time are rejected."""
 
     class Called(Process):
         term = Durable[int](0)

@@ -35,12 +35,12 @@ class Client(Counting, Process):
         self.server.put(self)
 
 
-def typed(function, **annotations):
+def annotate(function, **annotations):
     function.__annotations__ = annotations
     return function
 
 
-def service(most=1):
+def service(limit=1):
     return System(server=Server(), clients=[Client(), Client()])
 
 
@@ -52,34 +52,34 @@ def verdict(kind, function, make=service, **options):
 
 @pytest.mark.parametrize("hint", [Counting, Process, Client | Server, "Server | None", Annotated[Server, 1]])
 def test_annotation(hint):
-    assert "holds" == verdict("always", typed(lambda p: p.count <= 2, p=hint))
-    assert "violated" == verdict("always", typed(lambda p: p.count <= 1, p=hint))
+    assert "holds" == verdict("always", annotate(lambda p: p.count <= 2, p=hint))
+    assert "violated" == verdict("always", annotate(lambda p: p.count <= 1, p=hint))
 
 
 @pytest.mark.parametrize(
     "hint", [list[Counting], Sequence["Counting"], tuple[Client | Server, ...], set[Process]]
 )
 def test_collection(hint):
-    assert "holds" == verdict("sometimes", typed(lambda ps: sum(p.count for p in ps) == 4, ps=hint))
+    assert "holds" == verdict("sometimes", annotate(lambda ps: sum(p.count for p in ps) == 4, ps=hint))
 
 
 @pytest.mark.parametrize(
     ("kind", "function", "expected"),
     [
-        ("always", lambda *, server, most: server.count <= most, "violated"),
-        ("always", lambda server, /, limit=2: server.count <= limit, "holds"),
-        ("always", partial(lambda most, server: server.count <= most, most=2), "holds"),
-        ("always", typed(lambda c, clients: c in clients, c=Client), "holds"),
-        ("always", typed(lambda clients, c: c is clients[0], c=Client), "violated"),
-        ("always", typed(lambda c: c.server.count <= c.count + 1, c=Client), "holds"),
-        ("always", typed(lambda c: c.server.count <= 1, c=Client), "violated"),
+        ("always", lambda *, server, limit: server.count <= limit, "violated"),
+        ("always", lambda server, /, bound=2: server.count <= bound, "holds"),
+        ("always", partial(lambda limit, server: server.count <= limit, limit=2), "holds"),
+        ("always", annotate(lambda c, clients: c in clients, c=Client), "holds"),
+        ("always", annotate(lambda clients, c: c is clients[0], c=Client), "violated"),
+        ("always", annotate(lambda c: c.server.count <= c.count + 1, c=Client), "holds"),
+        ("always", annotate(lambda c: c.server.count <= 1, c=Client), "violated"),
         ("always", lambda server: server.last is None or server.last.count == 1, "holds"),
-        ("always", typed(lambda m, most: len(m.arguments) == most, m=InFlight), "holds"),
-        ("always", typed(lambda m: m.arguments["sender"] == m.source, m=InFlight), "holds"),
-        ("always", typed(lambda m: not isinstance(m.arguments["sender"], Client), m=InFlight), "violated"),
-        ("each_step", lambda old, new, most: new.count - old.count == most, "holds"),
-        ("each_step", typed(lambda old, new: old.count == 0, **{"return": bool}), "violated"),
-        ("each_step", typed(lambda most, old, new: new.count == most, old=Client), "holds"),
+        ("always", annotate(lambda m, limit: len(m.arguments) == limit, m=InFlight), "holds"),
+        ("always", annotate(lambda m: m.arguments["sender"] == m.source, m=InFlight), "holds"),
+        ("always", annotate(lambda m: not isinstance(m.arguments["sender"], Client), m=InFlight), "violated"),
+        ("each_step", lambda old, new, limit: new.count - old.count == limit, "holds"),
+        ("each_step", annotate(lambda old, new: old.count == 0, **{"return": bool}), "violated"),
+        ("each_step", annotate(lambda limit, old, new: new.count == limit, old=Client), "holds"),
     ],
 )
 def test_parameters(kind, function, expected):
@@ -91,9 +91,9 @@ def test_parameters(kind, function, expected):
     [
         (lambda server: server.count > 0, None, "violated"),
         (lambda server: server.count > 0, lambda client2: client2.count, "holds"),
-        (lambda server: server.count > 0, typed(lambda c: c.count, c=Client), "holds"),
-        (lambda client1: client1.count > 0, typed(lambda c: c.count, c=Client), "violated"),
-        (typed(lambda c: c.count > 0, c=Client), lambda c, most: c.count == most, "holds"),
+        (lambda server: server.count > 0, annotate(lambda c: c.count, c=Client), "holds"),
+        (lambda client1: client1.count > 0, annotate(lambda c: c.count, c=Client), "violated"),
+        (annotate(lambda c: c.count > 0, c=Client), lambda c, limit: c.count == limit, "holds"),
         (lambda server: server.count == 0, lambda server: server.count, "violated"),
     ],
 )
@@ -107,24 +107,24 @@ def test_trigger(goal, after, expected):
     ("kind", "function", "message"),
     [
         ("always", lambda sever: True, "did you mean server"),
-        ("always", lambda most: True, "takes no process"),
+        ("always", lambda limit: True, "takes no process"),
         ("always", lambda *args: True, "functools.wraps"),
         ("always", True, "pass a function"),
-        ("always", typed(lambda server: True, server="Missing"), "cannot evaluate the annotation"),
-        ("always", typed(lambda a, b: True, a=Server, b=Server), "more distinct processes"),
-        ("always", typed(lambda m, server: True, m=InFlight), "without process parameters"),
-        ("always", typed(lambda m, n: True, m=InFlight, n=InFlight), "several messages"),
-        ("always", typed(lambda ms: True, ms=list[InFlight]), "collection of messages"),
-        ("always", typed(lambda m: m.source.server, m=InFlight), "only the names"),
-        ("always", typed(lambda m: bool(m.arguments.pop("sender")), m=InFlight), "changes the message"),
+        ("always", annotate(lambda server: True, server="Missing"), "cannot evaluate the annotation"),
+        ("always", annotate(lambda a, b: True, a=Server, b=Server), "more distinct processes"),
+        ("always", annotate(lambda m, server: True, m=InFlight), "without process parameters"),
+        ("always", annotate(lambda m, n: True, m=InFlight, n=InFlight), "several messages"),
+        ("always", annotate(lambda ms: True, ms=list[InFlight]), "collection of messages"),
+        ("always", annotate(lambda m: m.source.server, m=InFlight), "only the names"),
+        ("always", annotate(lambda m: bool(m.arguments.pop("sender")), m=InFlight), "changes the message"),
         ("always", lambda client1: not client1.server.put(client1), "changes server"),
-        ("eventually", typed(lambda m: True, m=InFlight), "only in always and sometimes"),
+        ("eventually", annotate(lambda m: True, m=InFlight), "only in always and sometimes"),
         ("each_step", lambda server: True, "one process before and after"),
         ("each_step", lambda old, new, server: True, "one process before and after"),
-        ("each_step", typed(lambda old, new: True, old=list[Client]), "one process before and after"),
+        ("each_step", annotate(lambda old, new: True, old=list[Client]), "one process before and after"),
     ],
 )
-def test_refusal(kind, function, message):
+def test_invalid_signature_is_rejected(kind, function, message):
     with pytest.raises(WrongUsage, match=message):
         verdict(kind, function)
 
@@ -146,7 +146,7 @@ def test_name_and_annotation_disagree(names, function, expected, message):
 
     with pytest.warns(ModelWarning, match=message) as caught:
         assert expected == verdict(
-            "always", typed(function, **dict.fromkeys(names.split()[:2], "Node")), make
+            "always", annotate(function, **dict.fromkeys(names.split()[:2], "Node")), make
         )
     assert 1 == len(caught)
 

@@ -1,4 +1,4 @@
-"""What the result of a property means. Functions are compiled from text, so pytest does not rewrite them."""
+"""How property results are interpreted. Functions are compiled from text to avoid pytest's rewriting."""
 
 import subprocess
 import sys
@@ -135,7 +135,7 @@ def test_witness(body):
         ("always", "p.x = 0\nreturn True", "changes p"),
     ],
 )
-def test_refusal(kind, body, message):
+def test_invalid_property_is_rejected(kind, body, message):
     with pytest.raises(WrongUsage, match=rf"property prop \(<string>, line \d+\): .*{message}"):
         verdict(kind, body)
 
@@ -153,7 +153,7 @@ def test_a_decorator_keeps_the_meaning_of_none():
         verdict("always", "p.x < 3", decorator)
 
 
-def test_assertions_removed_by_python_are_refused(tmp_path):
+def test_assertions_removed_by_python_are_rejected(tmp_path):
     script = tmp_path / "optimized.py"
     script.write_text(
         "from seatrial import Process, Scenario, System\n"

@@ -128,9 +128,9 @@ def test_several_lambdas():
     assert "<lambda>-2" == check(model, violates=second).trace.property
 
 
-def test_the_zoo_matches_whole_names(monkeypatch):
+def test_mutation_tests_match_whole_property_names(monkeypatch):
     module = ModuleType("cell")
     module.counters, over, lazy = local_model()
     module.MUTANTS = {over: "bounded", lazy: "done"}
     monkeypatch.setitem(sys.modules, "cell", module)
-    assert ["violated", "violated"] == [hunt(exhibit).verdict for exhibit in exhibits("cell:counters")]
+    assert ["violated", "violated"] == [hunt(entry).verdict for entry in exhibits("cell:counters")]

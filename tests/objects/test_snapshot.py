@@ -1,4 +1,4 @@
-"""Snapshots: there and back is equal, equal means equal, and what was one object stays one."""
+"""Snapshots round-trip, are equal exactly when their values are, and preserve aliasing."""
 
 import sys
 from collections import Counter, OrderedDict, defaultdict, deque, namedtuple
@@ -56,74 +56,70 @@ class Word(StrEnum):
     A = "a"
 
 
-def frozen(value: Any) -> Any:
+def freeze(value: Any) -> Any:
     return Freezer().freeze(value)
 
 
-def thawed(snapshot: Any) -> Any:
+def thaw(snapshot: Any) -> Any:
     return Thawer(lambda name: name).thaw(snapshot)
 
 
-def exactly(value: Any) -> Any:
-    """Return what two values share if and only if they are equal and of the same types, all the way down."""
+def typed_key(value: Any) -> Any:
+    """Return a key that is equal for two values iff their contents and types are, recursively."""
     if isinstance(value, dict):
-        return dict, frozenset((exactly(key), exactly(one)) for key, one in value.items())
+        return dict, frozenset((typed_key(key), typed_key(item)) for key, item in value.items())
     if isinstance(value, set | frozenset):
-        return set if isinstance(value, set) else frozenset, frozenset(map(exactly, value))
+        return set if isinstance(value, set) else frozenset, frozenset(map(typed_key, value))
     if isinstance(value, list | tuple | deque):
-        return type(value), tuple(map(exactly, value))
+        return type(value), tuple(map(typed_key, value))
     return type(value), repr(value)
 
 
 @settings(max_examples=200)
 @given(VALUES)
-def test_there_and_back(value: Any) -> None:
-    """What is made of a snapshot is the value again, types and all, and has the same snapshot."""
-    snapshot = frozen(value)
+def test_round_trip(value: Any) -> None:
+    snapshot = freeze(value)
     hash(snapshot)
-    back = thawed(snapshot)
-    assert exactly(value) == exactly(back)
-    assert snapshot == frozen(back)
+    restored = thaw(snapshot)
+    assert typed_key(value) == typed_key(restored)
+    assert snapshot == freeze(restored)
 
 
 @settings(max_examples=200)
 @given(VALUES, VALUES)
-def test_equal_snapshots_are_of_equal_values(one: Any, other: Any) -> None:
-    """Two snapshots are equal exactly if the values are, types and all."""
-    assert (frozen(one) == frozen(other)) == (exactly(one) == exactly(other))
+def test_snapshots_are_equal_iff_values_and_types_are(left: Any, right: Any) -> None:
+    assert (freeze(left) == freeze(right)) == (typed_key(left) == typed_key(right))
 
 
 @pytest.mark.parametrize(
-    ("one", "other"),
+    ("left", "right"),
     [
         (True, 1), (1, 1.0), (0.0, -0.0), ("a", b"a"), ([], ()), (set(), frozenset()), ([1], [True]),
         (Level.LOW, 0), (Level.LOW, Depth.LOW), (Word.A, "a"),
         ({1: 2}, {1: 2.0}), ({(1,)}, {(True,)}), ({}, set()), (OrderedDict(a=1), {"a": 1}),
     ],
 )  # fmt: skip
-def test_what_python_takes_for_equal_is_told_apart(one: Any, other: Any) -> None:
-    """Two values that behave differently are two, even where Python says that they are equal."""
-    assert frozen(one) != frozen(other)
+def test_similar_values_have_distinct_snapshots(left: Any, right: Any) -> None:
+    """Values that behave differently are distinct states, even if they compare equal."""
+    assert freeze(left) != freeze(right)
 
 
 @given(st.lists(KEYS, max_size=6), st.randoms(use_true_random=False))
-def test_the_order_of_filling_does_not_matter(keys: list[Any], chance: Random) -> None:
-    """A set has one snapshot, in whatever order it was filled; a dict keeps its order, as in Python."""
-    keys = list({exactly(key): key for key in keys}.values())
-    keys = [key for number, key in enumerate(keys) if key not in keys[:number]]
-    mixed = chance.sample(keys, len(keys))
-    assert frozen(set(keys)) == frozen(set(mixed))
-    is_same = frozen(dict.fromkeys(keys, 0)) == frozen(dict.fromkeys(mixed, 0))
-    assert is_same is (list(map(exactly, keys)) == list(map(exactly, mixed)))
-    others = (frozen(defaultdict(list, dict.fromkeys(some, 0))) for some in (keys, mixed))
-    assert is_same is (next(others) == next(others))
+def test_insertion_order_matters_for_dicts_but_not_sets(keys: list[Any], rng: Random) -> None:
+    keys = list({typed_key(key): key for key in keys}.values())
+    keys = [key for index, key in enumerate(keys) if key not in keys[:index]]
+    shuffled = rng.sample(keys, len(keys))
+    assert freeze(set(keys)) == freeze(set(shuffled))
+    is_same = freeze(dict.fromkeys(keys, 0)) == freeze(dict.fromkeys(shuffled, 0))
+    assert is_same is (list(map(typed_key, keys)) == list(map(typed_key, shuffled)))
+    defaultdicts = (freeze(defaultdict(list, dict.fromkeys(order, 0))) for order in (keys, shuffled))
+    assert is_same is (next(defaultdicts) == next(defaultdicts))
 
 
-def test_what_was_emptied_is_as_if_it_had_never_been_filled() -> None:
-    """What a dict had before is no part of its snapshot."""
+def test_deleted_keys_do_not_affect_the_snapshot() -> None:
     used = {1: "one", 2: "two"}
     del used[1]
-    assert frozen({2: "two"}) == frozen(used)
+    assert freeze({2: "two"}) == freeze(used)
 
 
 # Other objects
@@ -166,17 +162,17 @@ class Ballot:
     number: int
 
 
-Point = namedtuple("Point", "x y")  # noqa: PYI024  # it is the plain one that is tried
+Point = namedtuple("Point", "x y")  # noqa: PYI024  # the untyped form is under test
 
 
 class Stack(list[int]):
     """A subclass of a list, with an attribute."""
 
 
-def filled(empty: Any, **attributes: Any) -> Any:
+def with_attributes(instance: Any, **attributes: Any) -> Any:
     for name, value in attributes.items():
-        setattr(empty, name, value)
-    return empty
+        setattr(instance, name, value)
+    return instance
 
 
 OBJECTS: dict[str, Callable[[], Any]] = {
@@ -198,39 +194,36 @@ OBJECTS: dict[str, Callable[[], Any]] = {
     "path": lambda: PurePosixPath("a/b"),
     "complex, range and Ellipsis": lambda: (1j, range(3), ...),
     "subclass of list": lambda: Stack([1, 2]),
-    "class and functions": lambda: [Entry, exactly, len],
+    "class and functions": lambda: [Entry, typed_key, len],
 }
 
 
 @pytest.mark.parametrize("make", OBJECTS.values(), ids=OBJECTS)
-def test_an_object(make: Callable[[], Any]) -> None:
-    """An object comes back as one of its class that is equal; two equal ones have one snapshot."""
+def test_object_round_trip(make: Callable[[], Any]) -> None:
     value = make()
-    back = thawed(frozen(value))
-    assert type(value) is type(back)
-    assert value == back
-    assert repr(value) == repr(back)
-    assert frozen(make()) == frozen(value) == frozen(back)
+    restored = thaw(freeze(value))
+    assert type(value) is type(restored)
+    assert value == restored
+    assert repr(value) == repr(restored)
+    assert freeze(make()) == freeze(value) == freeze(restored)
 
 
 def test_slots() -> None:
-    """A slot comes back, and an empty one stays empty; so does what is in a dict beside them."""
-    back = thawed(frozen(filled(Slot([1]), c=2)))
-    assert ([1], 2, False) == (back.a, back.c, hasattr(back, "b"))
-    assert frozen(Slotted([1])) != frozen(Slotted([2]))
-    assert frozen(Slotted(1)) != frozen(filled(Slotted(1), b=1))
+    """Set slots, unset slots and the instance dict are all restored."""
+    restored = thaw(freeze(with_attributes(Slot([1]), c=2)))
+    assert ([1], 2, False) == (restored.a, restored.c, hasattr(restored, "b"))
+    assert freeze(Slotted([1])) != freeze(Slotted([2]))
+    assert freeze(Slotted(1)) != freeze(with_attributes(Slotted(1), b=1))
 
 
-def test_an_ordered_dict_has_an_order() -> None:
-    """Of an OrderedDict the order matters, as it does when two are compared."""
-    assert frozen(OrderedDict(a=1, b=2)) != frozen(OrderedDict(b=2, a=1))
+def test_ordered_dict_order_matters() -> None:
+    assert freeze(OrderedDict(a=1, b=2)) != freeze(OrderedDict(b=2, a=1))
 
 
-def test_the_end_of_a_deque() -> None:
-    """A deque that is full drops what is at its other end, after a snapshot, too."""
-    back = thawed(frozen(deque([1, 2], maxlen=2)))
-    back.append(3)
-    assert deque([2, 3], maxlen=2) == back
+def test_deque_keeps_maxlen() -> None:
+    restored = thaw(freeze(deque([1, 2], maxlen=2)))
+    restored.append(3)
+    assert deque([2, 3], maxlen=2) == restored
 
 
 # Aliases
@@ -243,74 +236,74 @@ MUTABLE: dict[str, Callable[[], Any]] = {
 
 
 @pytest.mark.parametrize("make", MUTABLE.values(), ids=MUTABLE)
-def test_an_alias_stays_one(make: Callable[[], Any]) -> None:
-    """An object that is in two places is one object afterwards; two equal ones stay two."""
-    one = make()
-    for value, is_one in (([one, one], True), ([make(), make()], False), ({1: one, 2: [one]}, True)):
-        back = thawed(frozen(value))
-        first, second = back if isinstance(back, list) else (back[1], back[2][0])
-        assert is_one == (first is second)
-        assert frozen(value) == frozen(back)
-    assert frozen([one, one]) != frozen([make(), make()])
+def test_aliasing_is_preserved(make: Callable[[], Any]) -> None:
+    """Aliases remain one object, and equal objects remain distinct."""
+    shared = make()
+    for value, is_aliased in (
+        ([shared, shared], True),
+        ([make(), make()], False),
+        ({1: shared, 2: [shared]}, True),
+    ):
+        restored = thaw(freeze(value))
+        first, second = restored if isinstance(restored, list) else (restored[1], restored[2][0])
+        assert is_aliased == (first is second)
+        assert freeze(value) == freeze(restored)
+    assert freeze([shared, shared]) != freeze([make(), make()])
 
 
-def test_what_cannot_change_has_no_aliases() -> None:
-    """Whether two equal values are one object does not matter if nobody can change them."""
+def test_aliasing_of_immutable_values_is_ignored() -> None:
     for make in (lambda: Term(1), lambda: Ballot(1), lambda: datetime(2026, 1, 1, tzinfo=UTC), lambda: (1,)):
-        one = make()
-        assert frozen([one, one]) == frozen([make(), make()])
+        shared = make()
+        assert freeze([shared, shared]) == freeze([make(), make()])
 
 
 def test_cycles() -> None:
-    """What contains itself does so afterwards: a list, an object, two of them."""
     loop: list[Any] = []
     loop.append(loop)
-    back = thawed(frozen(loop))
-    assert back is back[0]
-    assert frozen(loop) == frozen(back)
+    restored = thaw(freeze(loop))
+    assert restored is restored[0]
+    assert freeze(loop) == freeze(restored)
 
     entry: Any = Entry(1)
     other = Entry(2, [entry])
     entry.log.append(other)
-    back = thawed(frozen(entry))
-    assert back is back.log[0].log[0]
-    assert 2 == back.log[0].term
+    restored = thaw(freeze(entry))
+    assert restored is restored.log[0].log[0]
+    assert 2 == restored.log[0].term
 
 
-# What has no snapshot
+# Unsupported values
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "message"),
     [
         (memoryview(b""), "it is a memoryview"),
         ((number for number in ()), "it is a generator"),
         ([{"a": memoryview(b"")}], "it is a memoryview"),
-        (Entry(1, memoryview(b"")), "it.log is a memoryview"),  # type: ignore[arg-type]  # that is the mistake
+        (Entry(1, memoryview(b"")), "it.log is a memoryview"),  # type: ignore[arg-type]  # deliberately invalid
     ],
 )
-def test_what_has_no_snapshot(value: Any, said: str) -> None:
-    """What cannot be copied is refused, by the name of its type."""
-    with pytest.raises(Mistake, match=f"^{said}.*no snapshot can be taken; use numbers"):
-        frozen(value)
+def test_unsupported_type_is_named_in_the_error(value: Any, message: str) -> None:
+    with pytest.raises(Mistake, match=f"^{message}.*no snapshot can be taken; use numbers"):
+        freeze(value)
 
 
-def test_indistinguishable_members_are_refused() -> None:
+def test_indistinguishable_set_members_are_rejected() -> None:
     """They have no canonical order."""
     with pytest.raises(Mistake, match="differ only in identity"):
-        frozen({Slotted(1), Slotted(1)})
+        freeze({Slotted(1), Slotted(1)})
 
 
-def test_a_process_is_not_its_name() -> None:
-    """A field may hold now a process, now a text with its name: these are two states."""
-    someone = Process()
-    System(a=someone)
-    assert Freezer().freeze(someone) != Freezer().freeze("a")
+def test_process_and_its_name_have_distinct_snapshots() -> None:
+    process = Process()
+    System(a=process)
+    assert Freezer().freeze(process) != Freezer().freeze("a")
 
 
-def test_a_class_that_is_defined_anew(monkeypatch: pytest.MonkeyPatch) -> None:
-    """In a notebook a cell is run again: objects of the new class have snapshots, too."""
-    frozen(Entry(1))
-    anew = type("Entry", (Entry,), {"__module__": __name__, "__qualname__": "Entry"})
-    monkeypatch.setattr(sys.modules[__name__], "Entry", anew)
-    assert anew is type(thawed(frozen(anew(1))))
+def test_redefined_class(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Re-running a notebook cell redefines a class; its instances must thaw to the new class."""
+    freeze(Entry(1))
+    redefined = type("Entry", (Entry,), {"__module__": __name__, "__qualname__": "Entry"})
+    monkeypatch.setattr(sys.modules[__name__], "Entry", redefined)
+    assert redefined is type(thaw(freeze(redefined(1))))

@@ -18,16 +18,16 @@ def final_logs(**processes):
     """Return the log of the process `thread` in each state in which it has returned."""
     system = System(**processes)
     core = compiled(system)
-    worlds, logs = [core.initial()], set()
-    for world in worlds:
-        errors = [local.error for local in world.locals if hasattr(local, "error")]
+    states, logs = [core.initial()], set()
+    for state in states:
+        errors = [local.error for local in state.locals if hasattr(local, "error")]
         if errors:
             logs.update(errors)
             continue
-        thread = system.thaw([world.locals[0]])["thread"]
+        thread = system.thaw([state.locals[0]])["thread"]
         if thread.at == "done":
             logs.add(tuple(thread.log))
-        worlds.extend(after for _, after, _ in core.actions(world) if after not in worlds)
+        states.extend(after for _, after, _ in core.actions(state) if after not in states)
     return logs
 
 
@@ -129,14 +129,14 @@ def race(data, iterate, change):
 )
 def test_a_loop_sees_changes_to_a_shared_container(data, iterate, change):
     expected = set()
-    for moment in range(5):
+    for change_at in range(5):
         live, log = data.copy(), []
-        if not moment:
+        if not change_at:
             change(live)
         try:
             for item in iterate(live):
                 log.append(item)
-                if len(log) == moment:
+                if len(log) == change_at:
                     change(live)
             expected.add(tuple(log))
         except RuntimeError:
@@ -144,7 +144,7 @@ def test_a_loop_sees_changes_to_a_shared_container(data, iterate, change):
     assert expected == {"error" if "RuntimeError" in log else log for log in race(data, iterate, change)}
 
 
-def test_a_reference_to_a_reassigned_field_is_refused():
+def test_a_reference_to_a_reassigned_field_is_rejected():
     class Table(Shared):
         rows = deque()
 
@@ -201,7 +201,7 @@ def test_a_lock_made_of_helpers(is_atomic):
 
 
 @pytest.mark.filterwarnings("error::pytest.PytestUnraisableExceptionWarning")
-def test_a_generator_context_manager_is_refused_with_a_remedy():
+def test_a_generator_context_manager_is_rejected_with_a_remedy():
     class Thread(Process):
         is_held = False
 
@@ -223,7 +223,7 @@ def test_a_generator_context_manager_is_refused_with_a_remedy():
 
 def test_a_threading_lock_is_held_across_a_yield():
     class Guarded(Shared):
-        def __init__(this):  # noqa: N805  # any name marks the attribute as its own
+        def __init__(this):  # noqa: N805  # the first parameter need not be called self
             this.lock, this.users = threading.Lock(), 0
 
     class Thread(Process):

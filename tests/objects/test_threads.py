@@ -1,4 +1,4 @@
-"""Threads: a method with `yield` between its atomic steps does what Python's own generator does."""
+"""Threads: a method that yields between atomic steps behaves like the equivalent Python generator."""
 
 import linecache
 from itertools import count
@@ -20,53 +20,55 @@ from seatrial.objects.values import Unset
 
 
 @pytest.mark.parametrize(
-    ("thread", "hand"), [(peterson.peterson, threads.flags), (ticket_lock.ticket_lock, threads.tickets)]
+    ("threaded", "explicit"), [(peterson.peterson, threads.flags), (ticket_lock.ticket_lock, threads.tickets)]
 )
-def test_it_has_the_states_of_the_same_lock_by_hand(thread: Any, hand: Any) -> None:
-    """As many states and steps as a method for each step gives; so a variable is forgotten in time."""
-    report = check(thread)
-    counted = report.result.states, report.result.transitions
-    by_hand = search(hand).result
-    assert counted == (by_hand.states, by_hand.transitions)
+def test_counts_match_a_hand_written_state_machine(threaded: Any, explicit: Any) -> None:
+    """Equal counts show that local variables are cleared as soon as they are dead."""
+    report = check(threaded)
+    counts = report.result.states, report.result.transitions
+    expected = search(explicit).result
+    assert counts == (expected.states, expected.transitions)
 
 
-def test_a_run_says_what_each_step_does() -> None:
-    """A step is told by its first line, a place by its name or number, a variable as a field."""
-    with pytest.raises(AssertionError) as told:
+def test_trace_describes_thread_steps() -> None:
+    """A trace shows each step's first line, the label or number of the yield, and changed variables."""
+    with pytest.raises(AssertionError) as excinfo:
         check(ticket_lock.ticket_lock, mutant=ticket_lock.Careless)
-    assert "thread1 goes on: mine = self.memory.next" in str(told.value)
-    assert "thread1: at outside → yield 2; mine unset → 0" in str(told.value)
+    assert "thread1 continues: mine = self.memory.next" in str(excinfo.value)
+    assert "thread1: at outside → yield 2; mine unset → 0" in str(excinfo.value)
 
 
-# What Python's generators do
+# Equivalence with Python generators
 
 
-def made(method: str, fields: str = "log = []") -> Any:
-    """Return a class of process with a method, whose source is in no file but in Python's cache of lines."""
-    text = f"class Made(Process):\n    {fields}\n" + "".join(f"    {line}\n" for line in method.splitlines())
-    file = f"made{next(numbers)}.py"
+def make_class(method: str, fields: str = "log = []") -> Any:
+    """Compile a process class with `method`, registering its source in `linecache`."""
+    text = f"class Generated(Process):\n    {fields}\n" + "".join(
+        f"    {line}\n" for line in method.splitlines()
+    )
+    file = f"generated{next(FILE_IDS)}.py"
     linecache.cache[file] = (len(text), None, text.splitlines(keepends=True), file)
     names = {"__name__": __name__, "Process": Process, "will": will, "may": may}
     names |= {"Manager": Manager, "helper": helper}
-    exec(compile(text, file, "exec"), names)  # noqa: S102  # a class is made of a text to be read again
-    return names["Made"]
+    exec(compile(text, file, "exec"), names)  # noqa: S102  # generated test code
+    return names["Generated"]
 
 
-numbers = count()
+FILE_IDS = count()
 
 
-def logs_of(process: Process) -> list[list[Any]]:
-    """Return the log of a process that is alone, in each state of its only run."""
-    system = System(one=process)
+def logs_along_run(process: Process) -> list[list[Any]]:
+    """Run a single deterministic process and return its log in each state."""
+    system = System(thread=process)
     core = compiled(system)
-    world, found = core.initial(), []
+    state, logs = core.initial(), []
     while True:
-        assert not hasattr(world.locals[0], "error"), world.locals[0]
-        found.append(system.thaw([world.locals[0]])["one"].log)
-        after = [world for _, world, _ in core.actions(world)]
-        if not after:
-            return found
-        (world,) = after
+        assert not hasattr(state.locals[0], "error"), state.locals[0]
+        logs.append(system.thaw([state.locals[0]])["thread"].log)
+        successors = [state for _, state, _ in core.actions(state)]
+        if not successors:
+            return logs
+        (state,) = successors
 
 
 def indented(lines: list[str]) -> list[str]:
@@ -79,7 +81,7 @@ LOOPS = {
     "for": ["for {i}, x in enumerate([x, 3]):"],
     "range": ["for {i} in range(x % 4):"],
 }
-"""Loops that end, as each counts in a variable of its own."""
+"""Terminating loops. Each nesting level has its own counter `i`."""
 
 CLAUSES = {
     "try": [
@@ -131,7 +133,7 @@ SIMPLE = (
 
 @st.composite
 def blocks(draw: Any, depth: int = 0, *, in_loop: bool = False) -> list[str]:
-    """Return the lines of a little program that ends."""
+    """Draw the lines of a small terminating program."""
     lines: list[str] = []
     for _ in range(draw(st.integers(1, 3))):
         kind = draw(
@@ -180,83 +182,86 @@ for i in range(3):
 @example(["f = lambda: x", "yield", "x += 1", "yield", "y = f() + len([x for x in range(x)])"])
 @example(LEFT_BY_BREAK.splitlines())
 @example(LEFT_BY_CONTINUE.splitlines())
-def test_it_does_what_a_generator_does(block: list[str]) -> None:
-    """After each step the log is the same; the variables are in it, too."""
+def test_thread_matches_a_real_generator(block: list[str]) -> None:
+    """The logs, which also record the local variables, agree after every step."""
     block = ["try:", *indented(block), "except KeyError as caught:", "    self.log.append(caught.args)"]
     lines = ["x = y = 0", "f = int", "self.log.append(x)", *block, "self.log.append((x, y))", "yield"]
-    kind = made("\n".join(["@will", "def run(self):", *indented(lines)]))
+    cls = make_class("\n".join(["@will", "def run(self):", *indented(lines)]))
     plain, expected = SimpleNamespace(log=[]), list[list[Any]]([[]])
-    for _ in kind.run.__wrapped__(plain):
+    for _ in cls.run.__wrapped__(plain):
         expected.append(list(plain.log))
     expected.append(list(plain.log))
-    assert expected == logs_of(kind())
+    assert expected == logs_along_run(cls())
 
 
-def test_a_variable_that_is_not_set_stays_so() -> None:
-    """To read it after a `yield` raises what Python raises, with the line of the user's file."""
-    kind = made("@will\ndef run(self):\n    if self.log:\n        x = 1\n    yield\n    self.log.append(x)")
+def test_unbound_variable_stays_unbound_after_yield() -> None:
+    """Reading it raises UnboundLocalError at the line in the user's file."""
+    cls = make_class(
+        "@will\ndef run(self):\n    if self.log:\n        x = 1\n    yield\n    self.log.append(x)"
+    )
 
     @scenario
     def unset() -> System:
-        return System(one=kind())
+        return System(thread=cls())
 
-    with pytest.raises(AssertionError, match=r"UnboundLocalError: [^(]* \(made\d+.py,\s+line 8, in run\)"):
+    with pytest.raises(
+        AssertionError, match=r"UnboundLocalError: [^(]* \(generated\d+.py,\s+line 8, in run\)"
+    ):
         check(unset)
 
 
 class Base(Process):
-    def _worth(self) -> int:
+    def _value(self) -> int:
         return 1
 
 
-def kind_with(worth: int) -> type:
-    """Return a class whose method needs what is around it."""
+def class_with_closure(offset: int) -> type:
+    """Return a class whose thread uses a closure variable, `super()` and a private name."""
 
     class Inner(Base):
         log: list[int] = []  # noqa: RUF012  # each object gets its own
-        __mine = 2
+        __private = 2
 
-        def _worth(self) -> int:
+        def _value(self) -> int:
             return 100
 
         @may
         def run(self) -> Any:
-            """Add what is around."""
-            self.log.append(super()._worth() + self.__mine + worth)
+            """A docstring must not count as a step."""
+            self.log.append(super()._value() + self.__private + offset)
             yield "there"
             self.log.append(0)
 
     return Inner
 
 
-def test_it_knows_what_is_around_it() -> None:
-    """The method has its closure, `super` and private names, as before."""
-    assert [[], [6], [6, 0]] == logs_of(kind_with(3)())
+def test_thread_keeps_closure_super_and_private_names() -> None:
+    assert [[], [6], [6, 0]] == logs_along_run(class_with_closure(3)())
 
 
-def test_a_crash_starts_a_thread_anew() -> None:
-    """It is at its first `yield` again, and its variables are not set."""
+def test_crash_restarts_a_thread() -> None:
+    """The thread returns to its first `yield` with its variables unset."""
 
     @scenario
     def crashing() -> System:
-        return System(memory=ticket_lock.Memory(), one=ticket_lock.Thread(), crashes=1)
+        return System(memory=ticket_lock.Memory(), thread=ticket_lock.Thread(), crashes=1)
 
     @crashing.each_step
-    def starts_anew(before: ticket_lock.Thread, after: ticket_lock.Thread) -> bool:
+    def restarts(before: ticket_lock.Thread, after: ticket_lock.Thread) -> bool:
         return (before.at, after.at) != ("waiting", "outside") or after.mine is Unset.UNSET
 
     @crashing.sometimes
-    def waits_in_vain(one: ticket_lock.Thread, memory: ticket_lock.Memory) -> bool:
-        return one.at == "waiting" and one.mine != memory.serving
+    def waits_for_another_ticket(thread: ticket_lock.Thread, memory: ticket_lock.Memory) -> bool:
+        return thread.at == "waiting" and thread.mine != memory.serving
 
     check(crashing)
 
 
-# What is refused
+# Unsupported threads
 
 
 @pytest.mark.parametrize(
-    ("body", "said"),
+    ("body", "message"),
     [
         ("x = yield", "line 5): `yield` cannot be resumed here; write"),
         ("while (yield):\n  pass", "line 5): `yield` cannot"),
@@ -267,34 +272,33 @@ def test_a_crash_starts_a_thread_anew() -> None:
         ("yield 'done'", "line 5): the label 'done' is already in use"),
     ],
 )
-def test_what_cannot_be_rewritten_is_refused(body: str, said: str) -> None:
-    """One sentence, with the line and what was expected."""
-    with pytest.raises(WrongUsage) as refused:
-        made("\n".join(["@will", "def run(self):", *indented(body.splitlines())]))
-    assert said in str(refused.value)
+def test_unsupported_yield_is_rejected(body: str, message: str) -> None:
+    with pytest.raises(WrongUsage) as excinfo:
+        make_class("\n".join(["@will", "def run(self):", *indented(body.splitlines())]))
+    assert message in str(excinfo.value)
 
 
-def test_one_thread_a_class() -> None:
-    """Nor can it take arguments, or have its place in a field that the class has."""
+def test_invalid_thread_declarations() -> None:
+    """A class has at most one thread, which takes no arguments and reserves the attribute `at`."""
     with pytest.raises(WrongUsage, match="has `yield` in run and walk"):
-        made("@will\ndef run(self):\n    yield\n@may\ndef walk(self):\n    yield")
+        make_class("@will\ndef run(self):\n    yield\n@may\ndef walk(self):\n    yield")
     with pytest.raises(WrongUsage, match="takes only self"):
-        made("@will\ndef run(self, other):\n    yield")
-    with pytest.raises(WrongUsage, match="rename the attribute Made"):
-        made("@will\ndef run(self):\n    yield", "at = 3")
+        make_class("@will\ndef run(self, other):\n    yield")
+    with pytest.raises(WrongUsage, match="rename the attribute Generated"):
+        make_class("@will\ndef run(self):\n    yield", "at = 3")
 
 
-@pytest.mark.parametrize("when", ["always", "each_step", "eventually"])
-def test_a_place_where_no_thread_is(when: str) -> None:
-    """A property that compares `at` with the name of no `yield` is wrong: it would hold for ever."""
-    locked = Scenario(peterson.peterson.make)
+@pytest.mark.parametrize("kind", ["always", "each_step", "eventually"])
+def test_unknown_label_in_a_property_is_rejected(kind: str) -> None:
+    """Otherwise a misspelled label would make the property hold trivially."""
+    model = Scenario(peterson.peterson.make)
 
     def nobody_inside(threads: list[peterson.Thread]) -> bool:
-        return all(one.at != "insid" for one in threads)
+        return all(thread.at != "insid" for thread in threads)
 
     def stays_out(before: peterson.Thread, after: peterson.Thread) -> bool:
         return before.at == after.at or after.at != "insid"
 
-    getattr(locked, when)(stays_out if when == "each_step" else nobody_inside)
+    getattr(model, kind)(stays_out if kind == "each_step" else nobody_inside)
     with pytest.raises(WrongUsage, match="no thread of that class is ever at 'insid'"):
-        check(locked)
+        check(model)

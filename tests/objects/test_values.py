@@ -25,10 +25,10 @@ from seatrial.core.errors import Mistake, WrongUsage
 from seatrial.core.network import order_of
 from seatrial.objects.snapshot import Freezer, Thawer
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*No property is stated")
+pytestmark = pytest.mark.filterwarnings("ignore:.*The scenario has no properties")
 
 
-def copied(value, *, message=False):
+def round_trip(value, *, message=False):
     snapshot = Freezer(message=message).freeze(value)
     copy = Thawer(str).thaw(snapshot)
     assert snapshot == Freezer(message=message).freeze(copy)
@@ -96,7 +96,7 @@ def test_class_level_sentinels_and_mutable_defaults():
     assert 4 == states(lambda: System(caches=[Cache(), Cache()]))
 
 
-def test_modifying_a_sentinel_is_refused():
+def test_modifying_a_sentinel_is_rejected():
     nil = Node(0)
 
     class Walker(Process):
@@ -111,7 +111,7 @@ def test_modifying_a_sentinel_is_refused():
         states(lambda: System(walker=Walker()))
 
 
-def test_is_between_equal_immutable_values_is_refused():
+def test_is_between_equal_immutable_values_is_rejected():
     class Swapper(Process):
         old = new = Id(1)
 
@@ -123,7 +123,7 @@ def test_is_between_equal_immutable_values_is_refused():
         states(lambda: System(swapper=Swapper()))
 
 
-def test_is_with_a_copy_of_an_outside_object_is_refused():
+def test_is_with_a_copy_of_an_outside_object_is_rejected():
     table = {"rows": [[1]]}
 
     class Reader(Process):
@@ -185,7 +185,7 @@ def test_subclasses_are_rebuilt_without_running_their_code(base, message):
     cls = type(f"Sub{base.__name__}{message}", (base,), {"__init__": construct})
     value = cls(1, 2)
     cls.append = cls.add = cls.__setitem__ = None
-    copy = copied(value, message=message)
+    copy = round_trip(value, message=message)
     assert (cls, repr(value), [2]) == (type(copy), repr(copy), copy.extra)
 
 
@@ -199,9 +199,9 @@ class Forgetful(Node):
 
 def test_getstate_loses_nothing():
     value = Forgetful(3)
-    assert 3 == copied(value).label == copied(value, message=True).label
+    assert 3 == round_trip(value).label == round_trip(value, message=True).label
     value.buffer = memoryview(b"")
-    assert 3 == copied(value).label
+    assert 3 == round_trip(value).label
 
 
 @pytest.mark.parametrize(
@@ -214,7 +214,7 @@ def test_getstate_loses_nothing():
     ids=lambda value: type(value).__name__,
 )  # fmt: skip
 def test_library_values(value):
-    assert value == copied(value) == copied(value, message=True)
+    assert value == round_trip(value) == round_trip(value, message=True)
 
 
 def test_pydantic_models():
@@ -225,14 +225,14 @@ def test_pydantic_models():
         candidate: str = "a"
 
     vote = Vote(term=1)
-    assert repr(vote) == repr(copied(vote))
-    assert {vote} == copied({vote}) == copied({vote}, message=True)
+    assert repr(vote) == repr(round_trip(vote))
+    assert {vote} == round_trip({vote}) == round_trip({vote}, message=True)
     assert Freezer().freeze([vote, vote]) == Freezer().freeze([vote, Vote(term=1)])
 
 
 def test_keys_and_views_stay_attached():
     node, table = Node(1), {"a": 1}
-    members, keys, node, view, iterator, table = copied(
+    members, keys, node, view, iterator, table = round_trip(
         [{node, Node(2)}, {node: 0}, node, table.values(), iter(table.values()), table]
     )
     table["a"] = 2
@@ -241,10 +241,10 @@ def test_keys_and_views_stay_attached():
     assert [2] == list(view) == list(iterator)
 
 
-def test_overlapping_arrays_are_refused():
+def test_overlapping_arrays_are_rejected():
     array = np.zeros(2)
     with pytest.raises(Mistake, match="shares memory"):
-        copied([array, array[:1]])
+        round_trip([array, array[:1]])
 
 
 def test_unequal_values_have_different_sort_keys():
@@ -283,7 +283,7 @@ def test_a_limit_measures_the_value(name, value, increment, limit, count):
         ({"p.alias": "3"}, "at least 0"), ({"p.alias": -1}, "at least 0"), ({"copies": 0}, "at least 1"),
     ],
 )  # fmt: skip
-def test_an_invalid_limit_is_refused(limits, error):
+def test_an_invalid_limit_is_rejected(limits, error):
     with pytest.raises(WrongUsage, match=error):
         states(lambda: System(p=Grower(0, 1), limits=limits))
 
@@ -303,7 +303,7 @@ def test_aliases_of_an_instance_dict(message):
     table, first, second = AttributeDict(), Node(0), Node(0)
     table.__dict__, second.__dict__ = table, vars(first)
     for order in (1, -1):
-        values = copied([table, first, second, vars(first)][::order], message=message)[::order]
+        values = round_trip([table, first, second, vars(first)][::order], message=message)[::order]
         values[0].label = values[1].label = 1
         assert 1 == values[0]["label"] == values[2].label == values[3]["label"]
 
@@ -313,16 +313,16 @@ def test_an_exception_keeps_its_chain(cls):
     error = cls()
     error.__cause__ = KeyError(1)
     error.__cause__.__context__ = ValueError(2)
-    copy = copied(error)
+    copy = round_trip(error)
     assert (2,) == copy.__cause__.__context__.args
     assert (True, False) == (copy.__suppress_context__, copy.__cause__.__suppress_context__)
 
 
 def test_locks_and_queues_never_wait():
-    lock, queue, event, _ = copied([Lock(), Queue(), Event(), Condition()])
+    lock, queue, event, _ = round_trip([Lock(), Queue(), Event(), Condition()])
     assert lock.acquire()
     queue.put(1)
-    lock, queue = copied([lock, queue])
+    lock, queue = round_trip([lock, queue])
     assert (False, 1) == (lock.acquire(blocking=False), queue.get())
     for wait in (lock.acquire, queue.get, event.wait):
         with pytest.raises(Mistake, match="require"):
@@ -331,7 +331,7 @@ def test_locks_and_queues_never_wait():
 
 def test_weak_references():
     node = Node(1)
-    alive, node, dead = copied([ref(node), node, ref(Node(2))])
+    alive, node, dead = round_trip([ref(node), node, ref(Node(2))])
     assert (node, None) == (alive(), dead())
 
 
@@ -372,7 +372,7 @@ def test_a_slotted_message_shows_its_fields(value, text):
 
 
 @pytest.mark.parametrize("use", [require, lambda count: 1 / count])
-def test_a_change_to_a_global_is_refused_even_if_the_step_does_not_complete(use):
+def test_a_change_to_a_global_is_rejected_even_if_the_step_does_not_complete(use):
     common = {"count": 0}
 
     class Borg:

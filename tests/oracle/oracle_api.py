@@ -71,11 +71,11 @@ def member_class(hint):
 class Member:
     """A process or shared object. A reference to it is the object itself."""
 
-    __slots__ = ("__dict__", "_name", "_world")
+    __slots__ = ("__dict__", "_execution", "_name")
 
     def __new__(cls, *args, **kwargs):
         self = super().__new__(cls)
-        self._name = self._world = None
+        self._name = self._execution = None
         vars(self).update(clone(defaults(cls)))
         return self
 
@@ -96,18 +96,18 @@ class Shared(Member):
 
 class Process(Member):
     def __getattribute__(self, name):
-        if name[0] != "_" and self._world and self._world.running not in {None, self}:
+        if name[0] != "_" and self._execution and self._execution.running not in {None, self}:
             if not isinstance(getattr(type(self), name, None), FunctionType):
                 raise Refused(f"access to the field {name} of another process")
-            return partial(self._world.post, self, name)
+            return partial(self._execution.post, self, name)
         return object.__getattribute__(self, name)
 
     def send(self, to, value):
-        self._world.post(self._world.members.get(to, to), "receive", value, self)
+        self._execution.post(self._execution.members.get(to, to), "receive", value, self)
 
     @property
     def at(self):
-        return self._world.threads[self._name].label
+        return self._execution.threads[self._name].label
 
 
 class System:

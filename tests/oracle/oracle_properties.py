@@ -6,10 +6,10 @@ from typing import get_origin
 from oracle_api import InFlight, hints, member_class, signature
 
 
-def bindings(world, *functions):
+def bindings(execution, *functions):
     """Yield each assignment of distinct processes, by name, to the parameters annotated with a class."""
     domains = {
-        name: [member._name for member in world.instances(hint)]
+        name: [member._name for member in execution.instances(hint)]
         for function in functions
         for name, hint in hints(function).items()
         if member_class(hint) is hint
@@ -20,20 +20,20 @@ def bindings(world, *functions):
             yield dict(zip(domains, names, strict=True))
 
 
-def results(function, world, binding, **given):
+def results(function, execution, binding, **given):
     """Yield whether a property is satisfied: once, or for each message if it has an `InFlight` parameter."""
     domains = []
     for name in signature(function).parameters:
         hint = hints(function).get(name)
         if name in given or name in binding:
-            domains.append([given.get(name) or world.members[binding[name]]])
+            domains.append([given.get(name) or execution.members[binding[name]]])
         elif hint is InFlight:
-            domains.append(world.messages)
-        elif name in world.named:
-            domains.append([world.named[name]])
+            domains.append(execution.messages)
+        elif name in execution.named:
+            domains.append([execution.named[name]])
         else:
             assert get_origin(hint) is list
-            domains.append([world.instances(member_class(hint))])
+            domains.append([execution.instances(member_class(hint))])
     for arguments in product(*domains):
         try:
             result = function(*arguments)
@@ -42,8 +42,12 @@ def results(function, world, binding, **given):
         yield result is True or result is None
 
 
-def in_state(function, world):
-    return [result for binding in bindings(world, function) for result in results(function, world, binding)]
+def in_state(function, execution):
+    return [
+        result
+        for binding in bindings(execution, function)
+        for result in results(function, execution, binding)
+    ]
 
 
 def in_step(function, before, after):
@@ -57,10 +61,10 @@ def in_step(function, before, after):
 def liveness(nodes, kind, goal, trigger):
     """Return "violated", "undetermined", "holds" or "untriggered". `nodes` starts with the initial state."""
     verdicts = {"untriggered"}
-    for binding in bindings(nodes[0].world, goal, trigger or goal):
-        bad = {node for node in nodes if not all(results(goal, node.world, binding))}
+    for binding in bindings(nodes[0].execution, goal, trigger or goal):
+        bad = {node for node in nodes if not all(results(goal, node.execution, binding))}
         if trigger:
-            starts = [node for node in nodes if all(results(trigger, node.world, binding))]
+            starts = [node for node in nodes if all(results(trigger, node.execution, binding))]
         else:
             starts = nodes[:1] if kind == "eventually" else nodes
         region = set(nodes) if kind == "eventually_always" else _reachable(starts, bad)
@@ -87,6 +91,6 @@ def _components(region):
 
 
 def _is_fair(component):
-    """Return whether a run that tours a component for ever takes every obligation that stays enabled."""
+    """Return whether a run that tours a component forever takes every obligation that stays enabled."""
     taken = {obligation for node in component for obligation, target in node.edges if target in component}
     return set.intersection(*(node.obligations for node in component)) <= taken

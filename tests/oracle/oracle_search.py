@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 
 from oracle_api import FAULTS, Disabled, Refused
+from oracle_execution import Execution, actions, describe
 from oracle_properties import in_state, in_step, liveness
-from oracle_world import World, actions, describe
 
 
 @dataclass(frozen=True)
@@ -21,11 +21,11 @@ class Outcome:
 
 @dataclass(eq=False)
 class Node:
-    world: World
+    execution: Execution
     path: tuple
     edges: list = field(default_factory=list)
     obligations: set = field(default_factory=set)
-    """What is enabled here and subject to fairness."""
+    """The enabled steps that are subject to fairness."""
     is_cut_short: bool = False
     """Whether a limit forbids a step that is subject to fairness."""
 
@@ -39,7 +39,7 @@ class Search:
 
     def run(self, *, deadlock=False, max_states=float("inf")):
         """Return the outcome. It is incomplete if a level, number `self.depth`, exceeds `max_states`."""
-        level = [self._visit(World(self.scenario), ())]
+        level = [self._visit(Execution(self.scenario), ())]
         while level and not self.violated:
             if len(self.nodes) > max_states:
                 return self._outcome("incomplete")
@@ -61,14 +61,14 @@ class Search:
     def _properties(self, *kinds):
         return [prop for prop in self.scenario.properties if prop[0] in kinds]
 
-    def _visit(self, world, path):
-        state = world.state()
+    def _visit(self, execution, path):
+        state = execution.state()
         if state not in self.nodes:
-            self.nodes[state] = Node(world, path)
+            self.nodes[state] = Node(execution, path)
             for _, function, _ in self._properties("always"):
-                self._record(function, in_state(function, world))
+                self._record(function, in_state(function, execution))
             for _, function, _ in self._properties("sometimes"):
-                if any(in_state(function, world)):
+                if any(in_state(function, execution)):
                     self.witnesses.add(function.__name__)
         return self.nodes[state]
 
@@ -79,9 +79,9 @@ class Search:
             self.violated.add(function.__name__)
 
     def _execute(self, path):
-        """Return the world after a path, or None if its last step raises an exception."""
+        """Return the execution of a path, or None if its last step raises an exception."""
         try:
-            return World(self.scenario, path)
+            return Execution(self.scenario, path)
         except (Exception, SystemExit):  # noqa: BLE001  # whatever the model raises
             return None
         finally:
@@ -90,29 +90,29 @@ class Search:
 
     def _expand(self, node):
         """Try every step, and return whether any but a fault is enabled."""
-        enabled, state = set(), node.world.state()
-        for step in node.world.candidates():
+        enabled, state = set(), node.execution.state()
+        for step in node.execution.candidates():
             kind, path = step[0], (*node.path, step)
-            mode, obligation = _classify(node.world, step)
+            mode, obligation = _classify(node.execution, step)
             if mode == "timeout" and "deliver" in enabled:
                 continue
             try:
-                world = self._execute(path)
+                execution = self._execute(path)
             except Disabled:
                 continue
-            if world and kind == "act" and not world.has_sent and world.state() == state:
+            if execution and kind == "act" and not execution.has_sent and execution.state() == state:
                 node.edges.append((obligation, node))  # not a step, but it satisfies fairness
                 continue
             enabled.add(kind)
             node.obligations |= {obligation} - {None}
-            if world is None:
+            if execution is None:
                 self.violated.add("no_failure")
-            elif world.is_within_limits():
+            elif execution.is_within_limits():
                 self.transitions += 1
                 self.occurred.add((step[2], mode == "timeout") if kind == "act" else kind)
-                node.edges.append((obligation, self._visit(world, path)))
+                node.edges.append((obligation, self._visit(execution, path)))
                 for _, function, _ in self._properties("each_step"):
-                    self._record(function, in_step(function, node.world, world))
+                    self._record(function, in_step(function, node.execution, execution))
             elif obligation:
                 node.is_cut_short = True
         return bool(enabled - set(FAULTS))
@@ -131,11 +131,11 @@ class Search:
             return self._outcome("liveness violated")
         if "undetermined" in verdicts.values():
             return self._outcome("undetermined")
-        world = nodes[0].world
+        execution = nodes[0].execution
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
-        for member in world.members.values():
+        for member in execution.members.values():
             expected |= {(name, mode == "timeout") for name, mode in actions(type(member)).items()}
-        expected |= {fault for fault in FAULTS if world.budgets[fault]}
+        expected |= {fault for fault in FAULTS if execution.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)
         return self._outcome("vacuous" if missing else "holds", detail=str(missing))
 
@@ -145,12 +145,12 @@ class Search:
         return Outcome(verdict, states, length, violated, tuple(sorted(self.witnesses)), detail)
 
 
-def _classify(world, step):
+def _classify(execution, step):
     """Return the decorator of a step and the fairness obligation that it discharges. Either may be None."""
     match step:
         case "deliver", index:
-            return None, describe(world.messages[index], {})
+            return None, describe(execution.messages[index], {})
         case "act", name, action, processes, _:
-            mode = actions(type(world.members[name]))[action]
+            mode = actions(type(execution.members[name]))[action]
             return mode, None if mode == "may" else (name, action, processes)
     return None, None

@@ -1,4 +1,4 @@
-"""How a cluster is told: what is stored, who may not do what, and no sentence that one stumbles over."""
+"""The text of Kubernetes traces: stored objects, denied requests, and why events are disabled."""
 
 import re
 from functools import cache
@@ -37,7 +37,7 @@ ZOO = Path(__file__).parents[2] / "traces" / "zoo"
 W1, W2 = NodeName("w1"), NodeName("w2")
 API, KUBELET = ProcessId("apiserver-cp1"), ProcessId("kubelet-w1")
 
-STUMBLES = (
+BAD_TEXT = (
     r"\b(node|pod|lease|member|etcd|request) \1\b",
     r"\bin the state that it is in\b",
     r"\b(True|False|None)\b",
@@ -45,40 +45,39 @@ STUMBLES = (
     r": ,",
     r", ,",
 )
-"""What no sentence has in it: a word twice, a program's own words, a plural of one, an empty place."""
+"""Patterns for repeated words, filler, Python literals, wrong plurals and empty placeholders."""
 
 
 @cache
-def told(mutant: str) -> str:
-    """Return the committed trace of a mutant as text, its line breaks gone."""
-    again = replay(load(ZOO / f"{mutant}.json"))
-    return " ".join(render_trace(again.trace, again.scenario, narrate(again)).split())
+def rendered_trace(mutant: str) -> str:
+    """Render a mutant's committed trace as a single line."""
+    replayed = replay(load(ZOO / f"{mutant}.json"))
+    return " ".join(render_trace(replayed.trace, replayed.scenario, narrate(replayed)).split())
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)
-def test_nobody_stumbles(mutant: str) -> None:
-    """The trace of each mutant of the cluster reads well; what its rule was asked is said as in Python."""
-    text = re.sub(r"the mutated rule .*?; the correct rule returns \w+", "", told(mutant))
-    for stumble in STUMBLES:
-        assert re.findall(stumble, text) == [], stumble
+def test_trace_has_no_malformed_text(mutant: str) -> None:
+    """The mutated rule's call is excluded, because it is deliberately shown in Python syntax."""
+    text = re.sub(r"the mutated rule .*?; the correct rule returns \w+", "", rendered_trace(mutant))
+    for pattern in BAD_TEXT:
+        assert re.findall(pattern, text) == [], pattern
 
 
-def test_the_address_that_is_rewritten() -> None:
-    """Where a kubelet rewrites another node's pod, the address is shown, and who may not do what is said."""
-    text = told("no-authoriser")
+def test_unauthorized_status_update() -> None:
+    """If a kubelet updates another node's pod, the trace shows the address and the missing permission."""
+    text = rendered_trace("no-authoriser")
     assert "{pod b on w2 @2} → {pod b on w2 at w1/2 @3}" in text
-    assert (
-        "apiserver-cp1 refuses it, as kubelet-w1 may not update the status of pod b, which is on w2." in text
-    )
+    reason = "kubelet-w1 may not update the status of pod b, which is on w2."
+    assert f"apiserver-cp1 rejects the request because {reason}" in text
 
 
-def asking(request: Request) -> Message:
-    """Return a request of the kubelet of w1 on its way to an apiserver."""
+def request_message(request: Request) -> Message:
+    """Return a request in flight from the kubelet of w1 to an apiserver."""
     return Message(KUBELET, API, Ask(request, KUBELET))
 
 
 @pytest.mark.parametrize(
-    ("request_", "deed"),
+    ("request_", "operation"),
     [
         (Create(Thing("a")), "create thing a"),
         (Update(Lease("scheduler", API), 1), "update lease scheduler"),
@@ -89,39 +88,36 @@ def asking(request: Request) -> Message:
         (Heartbeat(W2), "renew the lease of node w2"),
         (Taint(W2, tainted=True), "taint node w2"),
     ],
-    ids=lambda given: given if isinstance(given, str) else type(given).__name__,
+    ids=lambda value: value if isinstance(value, str) else type(value).__name__,
 )
-def test_who_may_not_do_what(request_: Request, deed: str) -> None:
-    """A request that is not let through is told by who asked, the verb and the object."""
-    refused = f"apiserver-cp1 refuses it, as kubelet-w1 may not {deed}"
-    assert refused == refusal_of(API, Apiserver(API), Admit(asking(request_)))
-    allowed = f"apiserver-cp1 lets it through, as kubelet-w1 may {deed}"
-    assert allowed == refusal_of(API, Apiserver(API), TurnAway(asking(request_)))
+def test_authorization_reason_names_subject_verb_and_object(request_: Request, operation: str) -> None:
+    denied = f"apiserver-cp1 rejects the request because kubelet-w1 may not {operation}"
+    assert denied == refusal_of(API, Apiserver(API), Admit(request_message(request_)))
+    allowed = f"apiserver-cp1 authorizes the request because kubelet-w1 may {operation}"
+    assert allowed == refusal_of(API, Apiserver(API), TurnAway(request_message(request_)))
 
 
-def test_one_that_is_down_refuses_nothing() -> None:
-    """That an apiserver is down is not told as if somebody were not allowed."""
+def test_down_apiserver_is_not_described_as_denying() -> None:
     down = Apiserver(API, is_up=False)
-    assert refusal_of(API, down, Admit(asking(Heartbeat(W1)))) == "apiserver-cp1 answers nobody"
+    assert refusal_of(API, down, Admit(request_message(Heartbeat(W1)))) == "apiserver-cp1 is unresponsive"
 
 
 @pytest.mark.parametrize(
-    ("apiserver", "said"),
+    ("apiserver", "expected"),
     [
-        (Apiserver(API), "apiserver-cp1 answers, and its check says so"),
-        (Apiserver(API, is_hung=True), "apiserver-cp1 answers nobody, and its check says so"),
-        (Apiserver(API, is_up=False), "apiserver-cp1 answers nobody, and its check says so"),
+        (Apiserver(API), "apiserver-cp1 is responsive, so it passes its health check"),
+        (Apiserver(API, is_hung=True), "apiserver-cp1 is unresponsive, so it fails its health check"),
+        (Apiserver(API, is_up=False), "apiserver-cp1 is unresponsive, so it fails its health check"),
     ],
     ids=["up", "hung", "down"],
 )
-def test_what_a_check_says(apiserver: Apiserver, said: str) -> None:
-    """A check that would say otherwise than the truth is refused by saying the truth."""
-    lie = Probe(API, passed=not apiserver.answers, answers=apiserver.answers)
-    assert said == refusal_of(API, apiserver, lie)
+def test_wrong_probe_result_is_explained_by_the_real_health(apiserver: Apiserver, expected: str) -> None:
+    wrong_probe = Probe(API, passed=not apiserver.answers, answers=apiserver.answers)
+    assert expected == refusal_of(API, apiserver, wrong_probe)
 
 
-def group(*logs: int, dead: str = "") -> Store:
-    """Return a store of members db1, db2, … whose disks have so many writes each, without a leader."""
+def leaderless_store(*logs: int, dead: str = "") -> Store:
+    """Return a leaderless store whose members db1, db2, … have logs of the given lengths."""
     names = tuple(f"db{number}" for number in range(1, len(logs) + 1))
     store = store_of(names, data_of(()), frozenset({dead}))
     for name, log in zip(names, logs, strict=True):
@@ -134,52 +130,54 @@ def group(*logs: int, dead: str = "") -> Store:
     return Store(store.id, store.members)
 
 
-def cut_off(name: str) -> Store:
-    """Return a store of three members, one of which lives and is cut off from the others."""
-    store = group(0, 0, 0)
+def store_with_isolated_member(name: str) -> Store:
+    """Return a three-member store in which `name` is up but partitioned from the others."""
+    store = leaderless_store(0, 0, 0)
     member = store.member(name)
     assert member is not None
     return store.with_member(evolve(member, is_cut=True))
 
 
 @pytest.mark.parametrize(
-    ("store", "said"),
+    ("store", "expected"),
     [
         (
-            group(0, 1, 0, dead="db3"),
-            "the member on db1 gets 1 of 3 votes: the log of the member on db2 goes further",
+            leaderless_store(0, 1, 0, dead="db3"),
+            "the member on db1 gets 1 of 3 votes: the log of the member on db2 is more up to date",
         ),
-        (group(0, 0, dead="db2"), "the member on db1 gets 1 of 2 votes"),
-        (group(0, 0, dead="db1"), "the member on db1 is dead"),
+        (leaderless_store(0, 0, dead="db2"), "the member on db1 gets 1 of 2 votes"),
+        (leaderless_store(0, 0, dead="db1"), "the member on db1 is dead"),
         (store_of(("db1", "db2"), data_of(())), "the member on db1 leads"),
-        (cut_off("db1"), "the member on db1 is cut off"),
+        (store_with_isolated_member("db1"), "the member on db1 is cut off"),
     ],
-    ids=["behind", "alone", "dead", "led", "cut off"],
+    ids=["behind", "no quorum", "dead", "already leader", "cut off"],
 )
-def test_why_a_member_is_not_elected(store: Store, said: str) -> None:
-    """A member that is not elected lacks votes, or life, or an empty throne."""
-    assert said == refusal_of(ETCD, store, Elect("db1"))
+def test_reason_a_member_cannot_be_elected(store: Store, expected: str) -> None:
+    assert expected == refusal_of(ETCD, store, Elect("db1"))
 
 
-def test_why_nothing_is_read() -> None:
-    """A quorum read waits for a leader, and for what the leader does not know to be committed."""
-    show = Show(ProcessId("user"), None, None, API)  # type: ignore[arg-type]  # who reads is of no interest
-    assert refusal_of(ETCD, group(0, 0), show) == "the store has no leader"
-    led = store_of(("db1", "db2"), data_of(()))
-    first = led.members[0]
-    busy = led.with_member(type(first)("db1", tail=Tail(("thing", "a"), Thing("a"), None)))
-    waits = "the leader on db1 does not know yet that this is committed: thing a"
-    assert waits == refusal_of(ETCD, busy, show)
-    assert refusal_of(ETCD, group(0, 0), Transact(asking(Heartbeat(W1)))) == "the store has no leader"
+def test_reason_a_quorum_read_is_blocked() -> None:
+    """A quorum read needs a leader with no write whose commit is still pending."""
+    show = Show(ProcessId("user"), None, None, API)  # type: ignore[arg-type]  # the reader is irrelevant
+    assert refusal_of(ETCD, leaderless_store(0, 0), show) == "etcd has no leader"
+    with_leader = store_of(("db1", "db2"), data_of(()))
+    first = with_leader.members[0]
+    busy = with_leader.with_member(type(first)("db1", tail=Tail(("thing", "a"), Thing("a"), None)))
+    expected = "the leader on db1 has an uncommitted write: thing a"
+    assert expected == refusal_of(ETCD, busy, show)
+    assert (
+        refusal_of(ETCD, leaderless_store(0, 0), Transact(request_message(Heartbeat(W1))))
+        == "etcd has no leader"
+    )
 
 
-def test_where_there_is_nothing_better_to_say() -> None:
-    """What has no words of its own is left to whoever tells it."""
-    assert refusal_of(ETCD, store_of(("db1",), data_of(())), Transact(asking(Heartbeat(W1)))) is None
+def test_no_specific_reason() -> None:
+    """None tells the caller to use its generic explanation."""
+    assert refusal_of(ETCD, store_of(("db1",), data_of(())), Transact(request_message(Heartbeat(W1)))) is None
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "expected"),
     [
         (Pod("a"), "pod a"),
         (Pod("a", 1, W1, Address("w1/1"), deleting=True), "pod a on w1 at w1/1 (deleting)"),
@@ -190,6 +188,5 @@ def test_where_there_is_nothing_better_to_say() -> None:
     ],
     ids=str,
 )
-def test_values_in_words(value: object, said: str) -> None:
-    """What is stored is said with what matters of it."""
-    assert said == str(value)
+def test_str_of_stored_values(value: object, expected: str) -> None:
+    assert expected == str(value)

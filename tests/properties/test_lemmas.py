@@ -1,4 +1,4 @@
-"""The lemmas: each comes out as it should, and each depends on the model's own arithmetic."""
+"""Each lemma has its expected outcome and depends on the model's own quorum arithmetic."""
 
 from collections.abc import Callable
 from fractions import Fraction
@@ -24,76 +24,73 @@ BY_NAME = {lemma.name: lemma for lemma in LEMMAS}
 each_lemma = pytest.mark.parametrize("lemma", LEMMAS, ids=lambda lemma: lemma.name)
 
 
-def value_of(expression: object, **values: int) -> int:
-    """Return what a symbolic expression is for these values."""
+def evaluate(expression: object, **values: int) -> int:
+    """Evaluate a symbolic expression with the given variable values."""
     pairs = [(z3.Int(name), z3.IntVal(value)) for name, value in values.items()]
     return int(z3.simplify(z3.substitute(expression, *pairs)).as_long())
 
 
 def failing() -> set[str]:
-    """Name the lemmas that do not come out as they should."""
+    """Return the names of the lemmas with an unexpected outcome."""
     return {lemma.name for lemma in LEMMAS if not prove(lemma).as_expected}
 
 
-# What comes out
+# Outcomes
 
 
 @each_lemma
 def test_outcome(lemma: Lemma) -> None:
-    """Every lemma is proved, or refuted where its counterexample is the point."""
+    """Every lemma is proved, except those that exist to show a counterexample."""
     assert lemma.expected == prove(lemma).outcome.value
 
 
 @each_lemma
-def test_is_stated(lemma: Lemma) -> None:
-    """Every lemma has a sentence, and says where it comes from."""
+def test_lemma_has_description_and_citation(lemma: Lemma) -> None:
     assert lemma.sentence.endswith(".")
     assert lemma.cites
 
 
-def test_names() -> None:
-    """No two lemmas have the same name."""
+def test_names_are_unique() -> None:
     assert len(LEMMAS) == len(BY_NAME)
 
 
 @pytest.mark.parametrize(
-    ("name", "told"),
+    ("name", "counterexample"),
     [
-        ("halves-intersect", "of 2 members, {n1} and {n2} have none in common"),
+        ("halves-intersect", "of 2 members, {n1} and {n2} are disjoint"),
         (
             "two-added-keep-intersection",
-            "from {n1} to {n1, n2, n3}, {n1} and {n2, n3} have none in common",
+            "from {n1} to {n1, n2, n3}, {n1} and {n2, n3} are disjoint",
         ),
         (
             "one-replaced-keeps-intersection",
-            "from {n1, n2, n3} to {n1, n2, n4}, {n1, n3} and {n2, n4} have none in common",
+            "from {n1, n2, n3} to {n1, n2, n4}, {n1, n3} and {n2, n4} are disjoint",
         ),
         (
             "majority-of-union-meets-old",
-            "from {n1} to {n1, n2, n3}, {n2, n3} and {n1} have none in common",
+            "from {n1} to {n1, n2, n3}, {n2, n3} and {n1} are disjoint",
         ),
     ],
 )
-def test_counterexamples(name: str, told: str) -> None:
-    """The counterexample of a lemma that is stated to be refuted is the smallest, in words."""
-    assert told == prove(BY_NAME[name]).told
+def test_refuted_lemma_gives_smallest_counterexample(name: str, counterexample: str) -> None:
+    assert counterexample == prove(BY_NAME[name]).told
 
 
-# What they depend on: a wrong function in the model
+# Sensitivity to bugs in the model
 
 
 @pytest.mark.parametrize(
-    ("wrong", "name", "told"),
+    ("wrong", "name", "counterexample"),
     [
         (
             lambda members: (members + 1) // 2,
             "majorities-intersect",
-            "of 2 members, {n1} and {n2} have none in common",
+            "of 2 members, {n1} and {n2} are disjoint",
         ),
         (
             lambda members: (members + 1) // 2,
             "single-change-keeps-intersection",
-            "from {n1, n2} to {n1}, {n2} and {n1} have none in common",
+            "from {n1, n2} to {n1}, {n2} and {n1} are disjoint",
         ),
         (
             lambda members: members // 2,
@@ -103,21 +100,21 @@ def test_counterexamples(name: str, told: str) -> None:
         (
             lambda members: members // 2 + 2,
             "majority-is-least",
-            "of 1 member, two sets of 1 always have one in common, and the quorum is 2",
+            "of 1 member, two sets of 1 always intersect, and the quorum is 2",
         ),
     ],
 )
 def test_wrong_majority(
-    monkeypatch: pytest.MonkeyPatch, wrong: Callable[[int], int], name: str, told: str
+    monkeypatch: pytest.MonkeyPatch, wrong: Callable[[int], int], name: str, counterexample: str
 ) -> None:
-    """A lemma is about the function that the model calls: a wrong one is refuted, by the smallest case."""
+    """Lemmas call the model's `majority`, so a wrong one is refuted with the smallest counterexample."""
     monkeypatch.setattr(quorum, "majority", wrong)
-    assert told == prove(BY_NAME[name]).told
+    assert counterexample == prove(BY_NAME[name]).told
 
 
 @pytest.mark.deep
-def test_no_lemma_is_idle(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Some wrong function in the model changes the outcome of every lemma that speaks of the model's."""
+def test_every_lemma_depends_on_the_model(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Some wrong quorum function changes the outcome of every lemma that uses the model's arithmetic."""
     killed = set()
     for wrong in (
         lambda members: members // 2,
@@ -134,18 +131,17 @@ def test_no_lemma_is_idle(monkeypatch: pytest.MonkeyPatch) -> None:
     assert set(BY_NAME) - {"halves-intersect"} == killed
 
 
-# What they take for granted
+# Assumptions of the encoding
 
 
 @pytest.mark.parametrize("members", range(1, 51))
 def test_symbolic_agrees_with_concrete(members: int) -> None:
-    """On a number without a value, the model's functions are what they are on the numbers 1 to 50."""
     n, count = whole("N"), whole("count")
-    assert quorum.majority(members) == value_of(quorum.majority(n), N=members)
-    assert quorum.tolerated(members) == value_of(quorum.tolerated(n), N=members)
+    assert quorum.majority(members) == evaluate(quorum.majority(n), N=members)
+    assert quorum.tolerated(members) == evaluate(quorum.tolerated(n), N=members)
     for voters in range(members + 1):
         formula = z3.If(quorum.is_quorum(count, n), z3.IntVal(1), z3.IntVal(0))
-        assert quorum.is_quorum(voters, members) == value_of(formula, N=members, count=voters)
+        assert quorum.is_quorum(voters, members) == evaluate(formula, N=members, count=voters)
 
 
 @pytest.mark.parametrize(
@@ -158,11 +154,10 @@ def test_symbolic_agrees_with_concrete(members: int) -> None:
         lambda number: 3 * number - 5 + (2 + number),
     ],
 )
-def test_arithmetic_is_pythons(calculate: Callable[[int], int]) -> None:
-    """The operators mean what Python means by them, for negative numbers, too."""
+def test_symbolic_arithmetic_matches_python(calculate: Callable[[int], int]) -> None:
     numbers = range(-10, 11)
     assert [calculate(number) for number in numbers] == [
-        value_of(calculate(whole("x")), x=number) for number in numbers
+        evaluate(calculate(whole("x")), x=number) for number in numbers
     ]
 
 
@@ -178,9 +173,8 @@ def test_arithmetic_is_pythons(calculate: Callable[[int], int]) -> None:
         lambda number: number in (1, 2, 3),
     ],
 )
-def test_is_no_condition(decide: Callable[[Whole], object]) -> None:
-    """A number without a value, or a comparison of it, is never silently taken for true or false."""
-    with pytest.raises(TypeError, match="cannot be taken for true or false"):
+def test_symbolic_integer_has_no_truth_value(decide: Callable[[Whole], object]) -> None:
+    with pytest.raises(TypeError, match="is symbolic and has no truth value"):
         decide(whole("x"))
 
 
@@ -198,41 +192,43 @@ def test_is_no_condition(decide: Callable[[Whole], object]) -> None:
         abs,
     ],
 )
-def test_refused_arithmetic(calculate: Callable[[Whole], object]) -> None:
-    """Where Z3's operator differs from Python's, it is refused."""
+def test_unsupported_operators_raise(calculate: Callable[[Whole], object]) -> None:
+    """Operators whose meaning differs between Z3 and Python are rejected."""
     with pytest.raises(TypeError, match="a symbolic integer"):
         calculate(whole("x"))
 
 
 def test_venn_counts_sets() -> None:
-    """The numbers of a Venn diagram count what any two sets of up to four members have."""
+    """Region sizes give the right cardinalities for all pairs of subsets of up to four members."""
     sets = Venn(("A", "B"))
-    for everyone in ("", "x", "xy", "xyz", "wxyz"):
-        subsets = [set(some) for size in range(len(everyone) + 1) for some in combinations(everyone, size)]
+    for universe in ("", "x", "xy", "xyz", "wxyz"):
+        subsets = [
+            set(subset) for size in range(len(universe) + 1) for subset in combinations(universe, size)
+        ]
         for a in subsets:
             for b in subsets:
                 regions = {
                     "A&B": len(a & b),
                     "A": len(a - b),
                     "B": len(b - a),
-                    "none": len(set(everyone) - a - b),
+                    "none": len(set(universe) - a - b),
                 }
-                assert len(everyone) == value_of(sets.size(), **regions)
-                assert len(a) == value_of(sets.size("A"), **regions)
-                assert len(a & b) == value_of(sets.size("A", "B"), **regions)
-                assert len(a - b) == value_of(sets.size_outside("A", "B"), **regions)
+                assert len(universe) == evaluate(sets.size(), **regions)
+                assert len(a) == evaluate(sets.size("A"), **regions)
+                assert len(a & b) == evaluate(sets.size("A", "B"), **regions)
+                assert len(a - b) == evaluate(sets.size_outside("A", "B"), **regions)
 
 
 def test_venn_names_members() -> None:
-    """A counterexample in numbers is spelt out as sets of so many members."""
-    found = {"A&B": 1, "A": 2, "B": 0, "none": 3}
-    assert Venn(("A", "B")).named(found) == {"A": "{n1, n2, n3}", "B": "{n1}"}
+    """Region sizes in a counterexample are turned into concrete sets."""
+    regions = {"A&B": 1, "A": 2, "B": 0, "none": 3}
+    assert Venn(("A", "B")).named(regions) == {"A": "{n1, n2, n3}", "B": "{n1}"}
 
 
 @pytest.mark.parametrize("members", [1, 3, 5, 7, 9])
 @pytest.mark.parametrize("p", [Fraction(1, 10), Fraction(1, 2), Fraction(99, 100)])
-def test_facts_of_probability(members: int, p: Fraction) -> None:
-    """The three facts that `even_member_lowers_availability` is given are true of independent members."""
+def test_probability_assumptions(members: int, p: Fraction) -> None:
+    """The three assumptions of `even_member_lowers_availability` hold for independent failures."""
 
     def exactly(n: int, j: int) -> Fraction:
         return comb(n, j) * p**j * (1 - p) ** (n - j)
@@ -240,8 +236,8 @@ def test_facts_of_probability(members: int, p: Fraction) -> None:
     def at_least(n: int, j: int) -> Fraction:
         return sum((exactly(n, up) for up in range(j, n + 1)), start=Fraction(0))
 
-    enough = quorum.majority(members)
-    assert exactly(members, enough) > 0
-    assert at_least(members, enough) == at_least(members, enough + 1) + exactly(members, enough)
-    assert at_least(members + 1, enough + 1) == at_least(members, enough + 1) + p * exactly(members, enough)
-    assert at_least(members, enough) == availability.available(members, p)
+    needed = quorum.majority(members)
+    assert exactly(members, needed) > 0
+    assert at_least(members, needed) == at_least(members, needed + 1) + exactly(members, needed)
+    assert at_least(members + 1, needed + 1) == at_least(members, needed + 1) + p * exactly(members, needed)
+    assert at_least(members, needed) == availability.available(members, p)

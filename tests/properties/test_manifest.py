@@ -1,9 +1,8 @@
-"""Each scenario, and each mutant's hunt, searched once and held against the manifest.
+"""Search every scenario and mutant, and compare the results with tests/support/manifest.json.
 
-The manifest (`manifest.json` in tests/support) has what each search came to: verdict, counts, depth, what
-was violated, the bounds and witnesses that were reached, and the id of the trace. Only a change of a model
-may change it. What takes more than three seconds of a processor is left to `make deep`, and so are most
-controls: the correct protocol under the parameters of a hunt.
+The manifest records each search's verdict, counts, depth, violated properties, reached bounds and witnesses,
+and trace id. Only a change to a model may change it. Searches that take over three CPU seconds run in
+`make deep`, as do most controls (the correct protocol checked with a mutation test's parameters).
 """
 
 from pathlib import Path
@@ -32,21 +31,21 @@ SECONDS = {
     "raft-single-change": 4,
     "raft-single-change-of-four": 8,
 }
-"""The searches that `make deep` has, and how long each takes."""
+"""The searches left to `make deep`, with their durations."""
 
 QUICK_CONTROLS = {
     *("first-endpoint-only", "keep-what-is-marked", "leader-grants-prevote", "no-admission"),
     *("no-log-check-in-vote", "no-stepdown-on-higher-term", "quorum-half", "stale-term-vote-counted"),
     *("untaint-at-first-sight", "vote-not-persisted"),
 }
-"""The mutants whose controls take less than a third of a second; `make deep` has the others."""
+"""The mutants whose controls take less than a third of a second; `make deep` runs the others."""
 
 NOT_REACHED = {
     "kubernetes-no-control-plane": {"pod-bound", "pod-replaced"},
     "kubernetes-stateful-set-dead": {"evicted-pod-removed", "pod-replaced"},
     "kubernetes-balancer-unchecked": {"retry-succeeds"},
 }
-"""The witnesses that a cluster does not reach: that is what these scenarios are about."""
+"""Witnesses that are unreachable by design in these scenarios."""
 
 VIOLATED_ELSEWHERE = {
     *("leader-append-only", "one-vote-per-term", "term-never-goes-back"),  # test_properties
@@ -55,36 +54,36 @@ VIOLATED_ELSEWHERE = {
     # test_scenarios
     *("acknowledged-on-majority-of-disks", "created-once", "nothing-is-deleted", "unbound-never-runs"),
 }
-"""The properties that no hunt of the manifest is for: a mutant violates each in another test."""
+"""Properties that no search in the manifest violates. Other tests have a mutant for each."""
 
 SEARCHES = [
     pytest.param(*key, id=name, marks=[pytest.mark.deep] * (name in SECONDS))
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
 ]
-EXHAUSTED = [one for one in exhibits() if one.is_exhausted]
-"""The mutants that a search finds; tests/cli/test_zoo.py has the others."""
+EXHAUSTED = [entry for entry in exhibits() if entry.is_exhausted]
+"""The mutants killed by exhaustive search; tests/cli/test_zoo.py covers the others."""
 
-CHANGED = [one for one in EXHAUSTED if one.parameters != one.scenario.complete({})]
+CUSTOM_PARAMETERS = [entry for entry in EXHAUSTED if entry.parameters != entry.scenario.complete({})]
 CONTROLS = [
-    pytest.param(one, id=one.name, marks=[pytest.mark.deep] * (one.name not in QUICK_CONTROLS))
-    for one in CHANGED
+    pytest.param(entry, id=entry.name, marks=[pytest.mark.deep] * (entry.name not in QUICK_CONTROLS))
+    for entry in CUSTOM_PARAMETERS
 ]
-each_scenario = pytest.mark.parametrize("scenario", scenarios(), ids=lambda one: one.name)
+each_scenario = pytest.mark.parametrize("scenario", scenarios(), ids=lambda scenario: scenario.name)
 
 
 @pytest.fixture(scope="module")
 def controls() -> Controls:
-    """Return the controls that were searched already: many mutants share one."""
+    """Return a cache of control searches, since many mutants share one."""
     return Controls()
 
 
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
-def test_search(scenario: str, mutant: str | None, killed_by: str | None) -> None:
-    """A search comes to what the manifest says; a mutant's trace is the committed one."""
+def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: str | None) -> None:
+    """A mutant's trace must also match the committed trace file."""
     report = manifest.search(scenario, mutant, killed_by)
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)
-    assert report.result.uncalled == (), "a liveness property holds only because nothing calls for it"
+    assert report.result.uncalled == (), "a liveness property holds only because it is never triggered"
     if mutant is not None:
         committed = load(ROOT / "traces" / "zoo" / f"{mutant}.json")
         assert report.trace is not None
@@ -93,61 +92,62 @@ def test_search(scenario: str, mutant: str | None, killed_by: str | None) -> Non
         )
 
 
-@pytest.mark.parametrize("exhibit", CONTROLS)
-def test_correct_protocol_survives_the_hunt(exhibit: Exhibit, controls: Controls) -> None:
-    """Under the parameters that kill a mutant, the correct protocol keeps all its properties.
+@pytest.mark.parametrize("entry", CONTROLS)
+def test_control_holds(entry: Exhibit, controls: Controls) -> None:
+    """The correct protocol holds with the parameters that kill the mutant.
 
-    Where a mutant is hunted with the defaults, the scenario is its own control.
+    For mutants that use the default parameters, the scenario's own search is the control.
     """
-    control = controls.of(exhibit)
+    control = controls.of(entry)
     assert control.verdict is Verdict.HOLDS
-    if "changes" in exhibit.parameters:
+    if "changes" in entry.parameters:
         assert "configuration-changed" in control.witnesses
 
 
-# What the manifest says
+# Contents of the manifest
 
 
-def test_it_has_every_search() -> None:
-    """Each scenario and each mutant has an entry, and there are no others."""
+def test_manifest_lists_exactly_the_known_searches() -> None:
     assert [manifest.key_of(*key[:2]) for key in manifest.searches()] == list(OUTCOMES)
     assert set(SECONDS) < set(OUTCOMES)
 
 
 @each_scenario
 def test_expected_verdict(scenario: Scenario) -> None:
-    """Each scenario has the verdict that it says it has."""
     assert scenario.expected == OUTCOMES[scenario.name]["verdict"]
 
 
-@pytest.mark.parametrize("exhibit", EXHAUSTED, ids=lambda one: one.name)
-def test_hunt_ends_with_its_mutant(exhibit: Exhibit) -> None:
-    """Each mutant is killed by the property that its hunt names; its control holds."""
-    outcome = OUTCOMES[manifest.key_of(exhibit.found_as, exhibit.name)]
-    assert (outcome["verdict"], outcome["violated"]) == ("violated", [exhibit.hunt.killed_by])
-    if exhibit not in CHANGED:
-        assert OUTCOMES[exhibit.found_as]["verdict"] == "holds"
+@pytest.mark.parametrize("entry", EXHAUSTED, ids=lambda entry: entry.name)
+def test_mutant_is_killed_by_its_declared_property(entry: Exhibit) -> None:
+    outcome = OUTCOMES[manifest.key_of(entry.found_as, entry.name)]
+    assert (outcome["verdict"], outcome["violated"]) == ("violated", [entry.hunt.killed_by])
+    if entry not in CUSTOM_PARAMETERS:
+        assert OUTCOMES[entry.found_as]["verdict"] == "holds"
 
 
 def test_every_property_can_be_violated() -> None:
-    """Each property is violated by something: none holds because it says nothing."""
-    stated = {
-        one.name
+    """No property is trivially true."""
+    declared = {
+        prop.name
         for scenario in scenarios()
-        for one in scenario.statements
-        if one not in scenario.properties or not one.is_witness
+        for prop in scenario.statements
+        if prop not in scenario.properties or not prop.is_witness
     }
     violated = {name for outcome in OUTCOMES.values() for name in outcome["violated"]}
-    assert stated - violated - {"no-failure"} == VIOLATED_ELSEWHERE, "failures: tests/core/test_mistakes.py"
+    assert declared - violated - {"no-failure"} == VIOLATED_ELSEWHERE, "failures: tests/core/test_mistakes.py"
 
 
 def test_every_witness_is_reached() -> None:
-    """Each witness is reached somewhere, but for one that needs larger bounds; a cluster reaches all."""
+    """Every witness is reached in some scenario, except one that needs larger bounds.
+
+    Each Kubernetes scenario reaches all of its witnesses, except those in NOT_REACHED.
+    """
     witnesses = {
-        scenario.name: {one.name for one in scenario.properties if one.is_witness} for scenario in scenarios()
+        scenario.name: {prop.name for prop in scenario.properties if prop.is_witness}
+        for scenario in scenarios()
     }
-    missed = {name: some - set(OUTCOMES[name]["witnesses"]) for name, some in witnesses.items()}
+    missed = {name: names - set(OUTCOMES[name]["witnesses"]) for name, names in witnesses.items()}
     assert set.intersection(*missed.values()) == set()
     reached = {name for outcome in OUTCOMES.values() for name in outcome["witnesses"]}
     assert set().union(*witnesses.values()) - reached == {"entry-removed"}
-    assert {name: some for name, some in missed.items() if some and "kubernetes" in name} == NOT_REACHED
+    assert {name: names for name, names in missed.items() if names and "kubernetes" in name} == NOT_REACHED

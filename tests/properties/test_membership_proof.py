@@ -1,4 +1,4 @@
-"""Raft stays safe when members change one at a time: the proof holds, not by accident, and of the model."""
+"""The inductive proof of Raft with single-server membership changes: validity, non-vacuity, conformance."""
 
 from pathlib import Path
 
@@ -16,54 +16,59 @@ from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as P
 ZOO = Path(__file__).parents[2] / "traces" / "zoo"
 
 
-def test_first_state_and_what_changes_rest_on() -> None:
-    """The invariant holds in the first state; that a change rests on a commit, every step keeps."""
+def test_initiation_and_commit_before_change() -> None:
+    """The invariant holds initially, and every step preserves `changes-rest-on-a-commit`."""
     state = Unknown(PROOF)
-    held = {part.name: part.holds(state) for part in (*PROOF.invariant, *PROOF.conclusions)}
-    asked = [
-        question
-        for question in questions(PROOF, state)
-        if question.after == FIRST or question.what == "changes-rest-on-a-commit"
+    assumptions = {
+        conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
+    }
+    obligations = [
+        obligation
+        for obligation in questions(PROOF, state)
+        if obligation.after == FIRST or obligation.what == "changes-rest-on-a-commit"
     ]
-    assert [] == [one.what for one in asked if ask(one, held, 10) is not Answer.PROVED]
+    assert [] == [
+        obligation.what for obligation in obligations if ask(obligation, assumptions, 10) is not Answer.PROVED
+    ]
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize("seed", [1, 2])
 def test_proved(seed: int) -> None:
-    """Every question is answered: the proof does not depend on luck."""
+    """Every proof obligation is discharged, regardless of the solver's seed."""
     assert () == prove_induction(PROOF, seed=seed).open
 
 
 @pytest.mark.deep
-def test_each_step_can_be_taken() -> None:
-    """For each step there is a state in which the invariant holds and the step is possible."""
-    small = SmallStates(PROOF)
-    changes = {step.name: changed_by(step, small.state) for step in PROOF.steps}
-    assert [] == [name for name, change in changes.items() if not small.allow(change.conditions.values())]
+def test_each_step_is_enabled_in_some_invariant_state() -> None:
+    finite_model = SmallStates(PROOF)
+    changes = {step.name: changed_by(step, finite_model.state) for step in PROOF.steps}
+    assert [] == [
+        name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
+    ]
 
 
 @pytest.mark.deep
-def test_model_takes_only_steps_of_the_proof() -> None:
-    """Each reaction in a small group consists of steps of the proof, and every step is among them."""
-    found = find_scenario("raft-single-change")
-    system = found.build(found.complete({"terms": 1, "learners": 0}), None)
+def test_model_refines_the_proof() -> None:
+    """Every transition of a small cluster maps to steps of the proof, and every step is used."""
+    scenario = find_scenario("raft-single-change")
+    system = scenario.build(scenario.complete({"terms": 1, "learners": 0}), None)
     assert PROOF.reading is not None
-    conformance, taken, departed = Conformance(PROOF, system), set(), []
+    conformance, taken, mismatches = Conformance(PROOF, system), set(), []
     for reaction in reactions(system):
         if PROOF.reading.claims(Unknown(PROOF), reaction.local):
             taken |= {
                 name for name, _ in PROOF.reading.steps(reaction.local, reaction.event, reaction.outcome)
             }
-            if (departure := conformance.departure(reaction)) is not None:
-                departed.append(f"{departure}: {reaction}")
-    assert ([], {step.name for step in PROOF.steps}) == (departed, taken)
+            if (mismatch := conformance.departure(reaction)) is not None:
+                mismatches.append(f"{mismatch}: {reaction}")
+    assert ([], {step.name for step in PROOF.steps}) == (mismatches, taken)
 
 
 @pytest.mark.deep
-def test_known_mistake_leaves_the_proof() -> None:
+def test_known_bug_does_not_refine_the_proof() -> None:
     """The first published algorithm let a leader change members before it had committed in its term."""
-    judged = judge_run(PROOF, replay(ZOO / "reconfig-before-own-term-commit.json"))
-    assert (8, "the entry at 1 is of term 2") == (judged.at, str(judged.departure))
-    assert judged.broken is not None
-    assert judged.broken.part.name == "changes-rest-on-a-commit"
+    result = judge_run(PROOF, replay(ZOO / "reconfig-before-own-term-commit.json"))
+    assert (8, "the entry at 1 is of term 2") == (result.at, str(result.departure))
+    assert result.broken is not None
+    assert result.broken.part.name == "changes-rest-on-a-commit"

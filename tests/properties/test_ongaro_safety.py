@@ -1,4 +1,4 @@
-"""The properties of Ongaro's specification: what each objects to, what not, and a mistake for three."""
+"""The properties of Ongaro's specification: violating and satisfying states, and bugs that they detect."""
 
 from collections.abc import Callable
 
@@ -48,7 +48,7 @@ def leader(name: ServerId, *log: Entry, term: int = 3, commit: int = 0) -> Serve
 
 
 @pytest.mark.parametrize(
-    ("stated", "those", "objection"),
+    ("prop", "servers", "message"),
     [
         (election_safety, (leader(N1), leader(N2)), "n1 and n2 both lead term 3"),
         (
@@ -91,13 +91,12 @@ def leader(name: ServerId, *log: Entry, term: int = 3, commit: int = 0) -> Serve
     ],
     ids=lambda value: value.name if isinstance(value, Property) else "",
 )
-def test_findings(stated: Property, those: tuple[Server, ...], objection: str) -> None:
-    """A property says what is wrong, or what was seen, in a sentence."""
-    assert stated(*those) == objection
+def test_violation_and_witness_messages(prop: Property, servers: tuple[Server, ...], message: str) -> None:
+    assert prop(*servers) == message
 
 
 @pytest.mark.parametrize(
-    ("stated", "those"),
+    ("prop", "servers"),
     [
         (election_safety, (leader(N1), leader(N1))),
         (election_safety, (leader(N1), leader(N2, term=2))),
@@ -117,19 +116,18 @@ def test_findings(stated: Property, those: tuple[Server, ...], objection: str) -
     ],
     ids=lambda value: value.name if isinstance(value, Property) else "",
 )
-def test_no_findings(stated: Property, those: tuple[Server, ...]) -> None:
-    """What is allowed, or nothing to see, is not found."""
-    assert stated(*those) is None
+def test_no_violation_or_witness(prop: Property, servers: tuple[Server, ...]) -> None:
+    assert prop(*servers) is None
 
 
 def grants_to_anyone(server: Server, event: Receive) -> Outcome | None:
-    """Vote for whoever asks in the current term."""
+    """Grant every vote request of the current term."""
     request = event.message.payload
     if isinstance(request, RequestVote) and request.term == server.durable.current_term:
-        answer = Message(
+        response = Message(
             server.id, ServerId(event.message.source), RequestVoteResponse(request.term, vote_granted=True)
         )
-        return Outcome(server, (answer,))
+        return Outcome(server, (response,))
     return REACTIONS[Receive](server, event)
 
 
@@ -140,7 +138,7 @@ def commits_alone(server: Server, event: AdvanceCommitIndex) -> Outcome | None: 
 
 
 def commits_ahead(server: Server, event: Receive) -> Outcome | None:
-    """Take a commit index beyond what the message shows to match."""
+    """Advance the commit index beyond the entries that the message has matched."""
     outcome = REACTIONS[Receive](server, event)
     if outcome is None or not isinstance(event.message.payload, AppendEntries):
         return outcome
@@ -155,25 +153,24 @@ REPLICATION = OngaroBounds(servers=3, terms=3, entries=1, restarts=0)
 
 
 @pytest.mark.parametrize(
-    ("violated", "event", "mistake", "initial", "bounds"),
+    ("violated", "event", "buggy_handler", "initial", "bounds"),
     [
         ("election-safety", Receive, grants_to_anyone, STARTED, ELECTION),
         ("leader-completeness", AdvanceCommitIndex, commits_alone, WITH_LEADER, REPLICATION),
         ("commit-index-within-log", Receive, commits_ahead, WITH_LEADER, REPLICATION),
     ],
 )
-def test_mistakes_are_found(
+def test_bug_in_a_handler_violates_the_expected_property(
     violated: str,
     event: type,
-    mistake: Callable[[Server, Event], Outcome | None],
+    buggy_handler: Callable[[Server, Event], Outcome | None],
     initial: tuple[Server, ...],
     bounds: OngaroBounds,
 ) -> None:
-    """A mistake in one reaction is found by the property that it breaks."""
 
-    def react(process: ProcessId, local: Local, happens: Event) -> Outcome | None:
-        reaction = mistake if isinstance(happens, event) else REACTIONS[type(happens)]
-        return reaction(local, happens)
+    def react(process: ProcessId, local: Local, occurred: Event) -> Outcome | None:
+        handler = buggy_handler if isinstance(occurred, event) else REACTIONS[type(occurred)]
+        return handler(local, occurred)
 
     system = evolve(ongaro_group(bounds), react=react, initial_locals=initial)
     result = search(system, ONGARO.properties)
@@ -181,10 +178,10 @@ def test_mistakes_are_found(
 
 
 def test_every_property_is_in_the_scenario() -> None:
-    """The scenario keeps what the module states, and the five that Raft is known for are among it."""
+    """The scenario checks all the module's properties, including the five of the paper's Figure 3."""
     assert ONGARO.properties == properties_in(ongaro_safety)
-    kept = {stated.name for stated in ONGARO.properties if stated.kind is not Kind.SOMETIMES}
-    assert kept == {
+    required = {prop.name for prop in ONGARO.properties if prop.kind is not Kind.SOMETIMES}
+    assert required == {
         "election-safety",
         "log-matching",
         "leader-append-only",

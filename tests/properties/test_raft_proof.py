@@ -1,4 +1,4 @@
-"""Raft is safe: the proof holds with any seed, in time, not by accident, and of the model that users run."""
+"""The inductive proof of Raft's safety: validity, solver time, non-vacuity and conformance of the model."""
 
 from pathlib import Path
 from time import thread_time
@@ -29,103 +29,110 @@ STEPS = {step.name: step for step in PROOF.steps}
 @pytest.mark.deep
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_proved(seed: int) -> None:
-    """Every question is answered, and none takes long: the proof does not depend on luck.
+    """Every proof obligation is discharged quickly, regardless of the solver's seed.
 
-    With the seed 0, tests/cli/test_cli.py proves it.
+    tests/cli/test_cli.py covers seed 0.
     """
     state = Unknown(PROOF)
-    held = {part.name: part.holds(state) for part in (*PROOF.invariant, *PROOF.conclusions)}
-    for question in questions(PROOF, state):
-        began = thread_time()
-        assert ask(question, held, 20, seed) is Answer.PROVED, f"{question.what} after {question.after}"
-        assert thread_time() - began < 2, f"{question.what} after {question.after}"
+    assumptions = {
+        conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
+    }
+    for obligation in questions(PROOF, state):
+        start = thread_time()
+        assert ask(obligation, assumptions, 20, seed) is Answer.PROVED, (
+            f"{obligation.what} after {obligation.after}"
+        )
+        assert thread_time() - start < 2, f"{obligation.what} after {obligation.after}"
 
 
-# Not by accident
+# Non-vacuity and minimality
 
 
-def test_each_step_can_be_taken() -> None:
-    """For each step there is a state in which the invariant holds and the step is possible."""
-    small = SmallStates(PROOF)
-    changes = {step.name: changed_by(step, small.state) for step in PROOF.steps}
-    assert [] == [name for name, change in changes.items() if not small.allow(change.conditions.values())]
+def test_each_step_is_enabled_in_some_invariant_state() -> None:
+    finite_model = SmallStates(PROOF)
+    changes = {step.name: changed_by(step, finite_model.state) for step in PROOF.steps}
+    assert [] == [
+        name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
+    ]
 
 
 NOT_NEEDED = {
     ("adopt", "{n} has not reached term {t}"),
     ("stand", "the log of {n} ends at {i}"),
-    ("lead", "{n} was not elected in it before"),
+    ("lead", "{n} has not already won this term"),
     ("append", "the leader has an entry at {i}"),
     ("commit", "{n} leads term {t}"),
     ("apply", "{n} is in term {t}"),
 }
-"""Conditions without which nothing breaks in a small state: they are there as the paper has them."""
+"""Guards whose removal breaks nothing in a small finite model. They are kept to match the paper."""
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize("name", STEPS)
 def test_each_condition_is_needed(name: str) -> None:
-    """A step that does not ask for one of its conditions breaks a part of the invariant."""
+    """Dropping any guard of a step, except those in NOT_NEEDED, breaks the invariant."""
     state = Unknown(PROOF)
     conditions = changed_by(STEPS[name], state).conditions
-    idle = {(name, words) for words in conditions if broken_without(PROOF, STEPS[name], words) is None}
-    assert {one for one in NOT_NEEDED if one[0] == name} == idle
+    redundant = {
+        (name, condition) for condition in conditions if broken_without(PROOF, STEPS[name], condition) is None
+    }
+    assert {pair for pair in NOT_NEEDED if pair[0] == name} == redundant
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("part", PROOF.invariant, ids=lambda part: part.name)
-def test_each_part_is_needed(part: Part) -> None:
-    """Without one part of the invariant, another, or what was to be proved, is no longer proved."""
-    weaker = evolve(PROOF, invariant=tuple(one for one in PROOF.invariant if one is not part))
-    small = SmallStates(weaker)
-    using = {what for what, parts in PROOF.hints.items() if part.name in parts}
+@pytest.mark.parametrize("conjunct", PROOF.invariant, ids=lambda conjunct: conjunct.name)
+def test_each_conjunct_is_needed(conjunct: Part) -> None:
+    """Without any one conjunct, another conjunct or a conclusion is no longer provable."""
+    weaker = evolve(PROOF, invariant=tuple(other for other in PROOF.invariant if other is not conjunct))
+    finite_model = SmallStates(weaker)
+    dependents = {goal for goal, conjuncts in PROOF.hints.items() if conjunct.name in conjuncts}
     assert any(
-        small.allow([*question.known, ~question.goal])
-        for question in questions(weaker, small.state)
-        if question.what in using and question.after != FIRST
+        finite_model.allow([*obligation.known, ~obligation.goal])
+        for obligation in questions(weaker, finite_model.state)
+        if obligation.what in dependents and obligation.after != FIRST
     ), "everything is proved without it"
 
 
-# Of the model that users run
+# Conformance of the executable model
 
 
-def departures(
+def check_refinement(
     scenario: str = "raft", protocol: type[Raft] | None = None, **parameters: int
 ) -> tuple[list[str], set[str]]:
-    """Return how a system departs from the proof, and the steps of the proof that its reactions take."""
-    found = find_scenario(scenario)
-    system = found.build(
-        found.complete({name.replace("_", "-"): at for name, at in parameters.items()}), protocol
+    """Return the transitions that the proof does not allow, and the proof steps that are used."""
+    definition = find_scenario(scenario)
+    system = definition.build(
+        definition.complete({name.replace("_", "-"): value for name, value in parameters.items()}), protocol
     )
     assert PROOF.reading is not None
-    conformance, taken, departed = Conformance(PROOF, system), set(), []
+    conformance, taken, mismatches = Conformance(PROOF, system), set(), []
     for reaction in reactions(system):
         if PROOF.reading.claims(Unknown(PROOF), reaction.local):
             taken |= {
                 name for name, _ in PROOF.reading.steps(reaction.local, reaction.event, reaction.outcome)
             }
-            if (departure := conformance.departure(reaction)) is not None:
-                departed.append(f"{departure} ({departure.step and departure.step.name}): {reaction}")
-    return departed, taken
+            if (mismatch := conformance.departure(reaction)) is not None:
+                mismatches.append(f"{mismatch} ({mismatch.step and mismatch.step.name}): {reaction}")
+    return mismatches, taken
 
 
-def test_model_takes_only_steps_of_the_proof() -> None:
-    """Each reaction in a small group consists of steps of the proof, and every step is among them."""
-    assert ([], set(STEPS)) == departures(servers=2, terms=1, requests=1)
+def test_model_refines_the_proof() -> None:
+    """Every transition of a small cluster maps to steps of the proof, and every step is used."""
+    assert ([], set(STEPS)) == check_refinement(servers=2, terms=1, requests=1)
 
 
 @pytest.mark.deep
-def test_what_is_said_stays_so() -> None:
-    """The model begins as the proof does, and what a server or a message says, no step of others changes."""
-    found = find_scenario("raft")
-    system = found.build(found.complete({"servers": 2, "terms": 1, "requests": 1}), None)
+def test_initial_states_match_and_local_facts_are_stable() -> None:
+    """The facts implied by a server's state or by a message are preserved by other servers' steps."""
+    definition = find_scenario("raft")
+    system = definition.build(definition.complete({"servers": 2, "terms": 1, "requests": 1}), None)
     conformance = Conformance(PROOF, system)
     assert [None] * len(system.processes) == [*map(conformance.wrong_at_first, system.initial_locals)]
-    outcomes = [(one.process, one.outcome) for one in reactions(system) if one.outcome]
-    said = {(outcome.local, process) for process, outcome in outcomes}
-    said |= {(message, None) for _, outcome in outcomes for message in outcome.sends}
-    assert len(said) > 20, "there is something to ask about"
-    changed = {conformance.changed_by_others(*one) for one in said}
+    outcomes = [(item.process, item.outcome) for item in reactions(system) if item.outcome]
+    facts = {(outcome.local, process) for process, outcome in outcomes}
+    facts |= {(message, None) for _, outcome in outcomes for message in outcome.sends}
+    assert len(facts) > 20, "too few facts for a meaningful test"
+    changed = {conformance.changed_by_others(*item) for item in facts}
     assert {None} == changed
 
 
@@ -145,54 +152,54 @@ def test_what_is_said_stays_so() -> None:
     ],
     ids=str,
 )
-def test_larger_groups_and_variants(scenario: str, parameters: dict[str, int]) -> None:
-    """So it is in the default group, with faults, with longer logs, and for variants of the protocol."""
-    assert [] == departures(scenario, **parameters)[0]
+def test_larger_clusters_and_variants_refine_the_proof(scenario: str, parameters: dict[str, int]) -> None:
+    assert [] == check_refinement(scenario, **parameters)[0]
 
 
 @pytest.mark.deep
-def test_as_etcd_runs_it() -> None:
-    """So it is with all rules of etcd's library, as `seatrial.real` holds the real code against them."""
-    assert [] == departures("raft-prevote", EtcdPreVote, servers=2, terms=1, entries=2, requests=1)[0]
+def test_etcd_rules_refine_the_proof() -> None:
+    """These are the rules that `seatrial.real` compares with etcd's implementation."""
+    assert [] == check_refinement("raft-prevote", EtcdPreVote, servers=2, terms=1, entries=2, requests=1)[0]
 
 
-# With a mistake
+# Mutants
 
 
 @pytest.mark.parametrize(
-    ("name", "at", "what", "breaks"),
+    ("name", "step", "condition", "broken_conjunct"),
     [
         ("vote-twice", 5, "n1 voted for nobody else in term 1", "one-vote"),
         pytest.param("vote-not-persisted", 5, "its vote", None, marks=pytest.mark.deep),
     ],
 )
-def test_run_leaves_the_proof(name: str, at: int, what: str, breaks: str | None) -> None:
-    """A run of a mutant leaves the proof where the mistake is, often before anything is violated."""
-    judged = judge_run(PROOF, replay(ZOO / f"{name}.json"))
-    assert (at, what) == (judged.at, str(judged.departure))
-    assert breaks == (judged.broken and judged.broken.part.name)
+def test_mutant_trace_diverges_from_the_proof(
+    name: str, step: int, condition: str, broken_conjunct: str | None
+) -> None:
+    """The trace diverges at the buggy step, often before any property is violated."""
+    result = judge_run(PROOF, replay(ZOO / f"{name}.json"))
+    assert (step, condition) == (result.at, str(result.departure))
+    assert broken_conjunct == (result.broken and result.broken.part.name)
 
 
-def test_no_difference_found() -> None:
-    """A mutant that harms no safety takes only steps of the proof within the bounds."""
-    judged = judge_mutant(PROOF, "match-index-regress")
-    assert judged.departure is None
-    assert judged.reactions > 0
+def test_safe_mutant_refines_the_proof() -> None:
+    """A mutant that does not affect safety takes only steps of the proof, within the bounds."""
+    result = judge_mutant(PROOF, "match-index-regress")
+    assert result.departure is None
+    assert result.reactions > 0
 
 
-@mutant("raises", cites="a rule of one's own")
+@mutant("raises", cites="a custom rule")
 class Raises(Raft):
-    """A rule with a mistake in its code."""
+    """A rule that raises an exception."""
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return {}[last_log_index]  # type: ignore[no-any-return]
 
 
-def test_failing_rule_leaves_the_proof() -> None:
-    """Of a rule that raises an exception, it is told where."""
-    judged = judge_mutant(PROOF, f"{__name__}:Raises")
-    assert judged.at == 2
-    assert "failed at Receive: KeyError: 0 (test_raft_proof.py, line" in render_judged(judged)
+def test_exception_in_a_rule_is_reported_with_its_location() -> None:
+    result = judge_mutant(PROOF, f"{__name__}:Raises")
+    assert result.at == 2
+    assert "failed at Receive: KeyError: 0 (test_raft_proof.py, line" in render_judged(result)
 
 
 NO_DIFFERENCE = {"match-index-regress", "commit-index-regress"}
@@ -200,23 +207,23 @@ NO_DIFFERENCE = {"match-index-regress", "commit-index-regress"}
 
 @pytest.mark.deep
 def test_every_mutant() -> None:
-    """All mutants of the group leave the proof, but for those that harm no property of Figure 3."""
-    names = [hunt.mutant.name for hunt in find_scenario("raft").hunts]
+    """Every Raft mutant diverges from the proof, except those that violate no property of Figure 3."""
+    names = [test.mutant.name for test in find_scenario("raft").hunts]
     assert NO_DIFFERENCE == {name for name in names if judge_mutant(PROOF, name).departure is None}
 
 
-@mutant("picky", cites="a rule of one's own")
+@mutant("picky", cites="a custom rule")
 class Picky(Raft):
-    """A server votes only for logs that are better than its own, or as empty."""
+    """Votes only for a strictly more up-to-date log, unless its own log is empty."""
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         own = (term_at(log, last_index(log)), last_index(log))
         return not log or (last_log_term, last_log_index) > own
 
 
-@mutant("late", cites="a rule of one's own")
+@mutant("late", cites="a custom rule")
 class Late(Raft):
-    """A server whose log is longer than the bounds allow votes for anybody."""
+    """Votes for any candidate once its log is longer than the bounds allow."""
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return super().log_is_up_to_date(last_log_index, last_log_term, log) or len(log) >= 3
@@ -224,14 +231,14 @@ class Late(Raft):
 
 @pytest.mark.deep
 @pytest.mark.parametrize(
-    ("name", "said"),
-    [("Picky", "and each is a step of"), ("Late", "it does the same as the correct protocol")],
+    ("name", "expected"),
+    [("Picky", "all of which the proof allows"), ("Late", "behaves like the correct protocol")],
 )
-def test_rule_of_ones_own(name: str, said: str) -> None:
-    """Neither a stricter rule nor one that is wrong beyond the bounds is said to be proved."""
-    judged = judge_mutant(PROOF, f"{__name__}:{name}")
-    assert judged.departure is None
-    told = render_judged(judged)
-    assert "INCOMPLETE" in told
-    assert "PROVED" not in told
-    assert said in told
+def test_custom_rule_is_not_reported_as_proved(name: str, expected: str) -> None:
+    """This applies both to a stricter rule and to one that is wrong only beyond the bounds."""
+    result = judge_mutant(PROOF, f"{__name__}:{name}")
+    assert result.departure is None
+    text = " ".join(render_judged(result).split())
+    assert "INCOMPLETE" in text
+    assert "PROVED" not in text
+    assert expected in text

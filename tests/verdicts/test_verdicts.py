@@ -79,9 +79,9 @@ VERDICTS = {
     "probes:one_and_all": (HOLDS, 4),
     "probes:to_oneself": (VACUOUS, 1, "deliver", "go"),
 }
-"""Exit code and state count; then the violated property and the trace length, or what never occurred."""
+"""Exit code and state count; then the violated property and trace length, or the unreached items."""
 
-REFUSALS = {
+USAGE_ERRORS = {
     "async_method": ("@may", "async"),
     "global_via_helper": ("@may", "CHOSEN"),
     "inflight_and_process": ("@s.always", "InFlight"),
@@ -104,7 +104,7 @@ REFUSALS = {
     "probes:step_and_other": ("@step_and_other.each_step", "one process"),
     "probes:who_crashes": ("return System(server=Server(), client=Client(), **more)", "crashes"),
 }
-"""The source line that the error points to, and words of its message."""
+"""The source line that the error points to, and part of its message."""
 
 
 def arguments(case):
@@ -114,7 +114,7 @@ def arguments(case):
 
 @pytest.fixture(autouse=True)
 def fresh_cases(monkeypatch):
-    """Import each case anew: some change their global variables."""
+    """Reimport the cases for each test, because some modify their globals."""
     monkeypatch.syspath_prepend(CASES)
     yield
     for path in CASES.glob("*.py"):
@@ -125,42 +125,42 @@ def fresh_cases(monkeypatch):
 @pytest.mark.parametrize("case", VERDICTS)
 def test_verdict(capsys, tmp_path, case, engine):
     path = tmp_path / "report.json"
-    ran = typed(
+    result = typed(
         capsys, "check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
     )
-    assert path.exists(), ran.err
+    assert path.exists(), result.err
     report = json.loads(path.read_bytes())
     trace = report["trace"]
     details = (trace["property"], len(trace["steps"])) if trace else sorted(report["never_occurred"])
-    assert VERDICTS[case] == (ran.code, report["states"], *details)
-    assert "raised" not in ran.err, "the trace is rendered in full"
+    assert VERDICTS[case] == (result.code, report["states"], *details)
+    assert "raised" not in result.err, "the trace is rendered in full"
 
 
 @both_engines
-@pytest.mark.parametrize("case", REFUSALS)
-def test_refusal(capsys, case, engine):
-    source, words = REFUSALS[case]
-    ran = typed(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
-    assert words in ran.err, ran
-    assert_refused(ran)
+@pytest.mark.parametrize("case", USAGE_ERRORS)
+def test_usage_error(capsys, case, engine):
+    source, message = USAGE_ERRORS[case]
+    result = typed(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
+    assert message in result.err, result
+    assert_refused(result)
     path = CASES / f"{case.partition(':')[0]}.py"
-    location = re.search(rf"{path.name}, line (\d+)", ran.err)
-    assert location, ran.err
-    assert source == path.read_text().splitlines()[int(location[1]) - 1].strip(), ran.err
+    location = re.search(rf"{path.name}, line (\d+)", result.err)
+    assert location, result.err
+    assert source == path.read_text().splitlines()[int(location[1]) - 1].strip(), result.err
 
 
 def test_every_case_has_a_result():
     probes = re.findall(r"@scenario\ndef (\w+)", (CASES / "probes.py").read_text())
     cases = {path.stem for path in CASES.glob("*.py")} - {"probes"} | {f"probes:{name}" for name in probes}
-    assert cases == {case.split()[0] for case in VERDICTS | REFUSALS}
+    assert cases == {case.split()[0] for case in VERDICTS | USAGE_ERRORS}
 
 
 def test_the_zoo_matches_whole_property_names(capsys):
-    ran = typed(capsys, "zoo", "--scenario", "prefix_match:s")
-    assert ran.code == 0
-    assert "SURVIVED" not in ran.out
+    result = typed(capsys, "zoo", "--scenario", "prefix_match:s")
+    assert result.code == 0
+    assert "SURVIVED" not in result.out
 
 
 def test_check_matches_whole_property_names():
-    with pytest.raises(WrongUsage, match="no property of raft 'one'"):
+    with pytest.raises(WrongUsage, match="raft has no property 'one'"):
         check("raft", mutant="vote-twice", violates="one")

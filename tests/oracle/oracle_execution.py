@@ -72,7 +72,7 @@ def _durable_fields(cls):
     return names
 
 
-class World:
+class Execution:
     """The state after a path. A step is the name of one of the methods below, followed by its arguments."""
 
     def __init__(self, scenario, path=()):
@@ -83,7 +83,7 @@ class World:
         self.running, self.has_sent = None, False
         self.sequence_numbers = Counter()
         for name, member in self.members.items():
-            member._name, member._world = name, self
+            member._name, member._execution = name, self
             for field, hint in hints(type(member)).items():
                 if member_class(hint) and field not in vars(member):
                     others = [other for other in self.instances(member_class(hint)) if other is not member]
@@ -98,7 +98,7 @@ class World:
         return [member for member in self.members.values() if isinstance(member, cls)]
 
     def state(self):
-        """Return a value that is equal for two worlds exactly if they are in the same state."""
+        """Return a value that is equal for two executions exactly if they are in the same state."""
         seen = {}
         fields = tuple(_describe_attributes(member, seen) for member in self.members.values())
         threads = tuple(describe(thread.state(), seen) for thread in self.threads.values())

@@ -1,7 +1,9 @@
-"""Small systems of which an engine once said the wrong thing, mostly that they hold.
+"""Regression tests: minimal systems that an engine once gave the wrong verdict, usually a false HOLDS.
 
-Each is as small as it can be, and has the verdict that plain Python gives it; both engines say the same.
+Both engines must give the verdict that plain Python semantics imply.
 """
+
+# ruff: noqa: RUF012  # each process gets its own copy of a default
 
 from collections.abc import Callable
 from itertools import count
@@ -20,7 +22,7 @@ HOLDS = "holds"
 
 
 class Batcher(Process):
-    """The list that it fills is in its history, too."""
+    """`history` holds an alias of `batch`."""
 
     def __init__(self) -> None:
         self.batch: list[int] = []
@@ -46,22 +48,22 @@ def nothing_changes(before: Batcher, after: Batcher) -> bool:
     return before == after
 
 
-# Values that Python takes to be equal, and the order of a dict
+# Values that compare equal, and dict order
 
 
 class Writer(Process):
     found: Any = 0
     first = ""
-    ages = {}  # type: ignore[var-annotated]  # noqa: RUF012  # as above
+    ages = {}  # type: ignore[var-annotated]
 
     @may
-    def find(self, which: Literal[0, 1, 2]) -> None:
+    def find(self, index: Literal[0, 1, 2]) -> None:
         require(not self.found)
-        self.found = (1, True, 1.0)[which]
+        self.found = (1, True, 1.0)[index]
 
     @may
-    def meet(self, who: Literal["ann", "bob"]) -> None:
-        self.ages.setdefault(who, 1)
+    def meet(self, name: Literal["ann", "bob"]) -> None:
+        self.ages.setdefault(name, 1)
 
     @may
     def pick(self) -> None:
@@ -82,7 +84,7 @@ class Owned(Process):
         self.owner = "b"
 
 
-# Two classes with equal names of what they do
+# Actions with the same name in different classes
 
 
 class Will(Process):
@@ -101,8 +103,8 @@ class May(Process):
         self.is_done = True
 
 
-def only_may(one: Process) -> bool:
-    return type(one) is May or not one.is_done
+def only_may(process: Process) -> bool:
+    return type(process) is May or not process.is_done
 
 
 class Courier(Process):
@@ -113,23 +115,23 @@ class Courier(Process):
         self.is_done = True
 
 
-class Teller(Process):
-    hearer: "Hearer"
-    has_told = is_early = False
+class Sender(Process):
+    receiver: "Receiver"
+    has_sent = is_early = False
 
     @will
-    def tell(self) -> None:
-        require(not self.has_told)
-        self.has_told = True
-        self.hearer.hear()
+    def notify(self) -> None:
+        require(not self.has_sent)
+        self.has_sent = True
+        self.receiver.hear()
 
     @may
     def retry(self) -> None:
-        require(self.has_told)
+        require(self.has_sent)
         self.is_early = True
 
 
-class Hearer(Process):
+class Receiver(Process):
     has_heard = False
 
     def hear(self) -> None:
@@ -149,68 +151,68 @@ class Waiter(Process):
 
 
 class Coin(Process):
-    """It is tossed again and again, and may never show heads."""
+    """Can be tossed forever without showing heads."""
 
     has_won = False
     tosses = 0
 
     @will
-    def toss(self, heads: bool) -> None:  # noqa: FBT001  # the outside chooses
+    def toss(self, heads: bool) -> None:  # noqa: FBT001  # chosen by the checker
         require(not self.has_won)
         self.has_won = heads
         self.tosses = (self.tosses + 1) % 3
 
 
-# What a process cannot do: with what else it could be, the property would hold
+# Unsupported usage that would give a false HOLDS if it went undetected
 
 
 class Registry:
     leader: str | None = None
 
 
-REGISTRY, NUMBERS = Registry(), count()
+REGISTRY, COUNTER = Registry(), count()
 
 
-class Cheat(Process):
-    hearer: Hearer
+class Invalid(Process):
+    receiver: Receiver
     is_bad = False
-    names = {"ann", "bob", "cat"}  # noqa: RUF012  # as above
+    names = {"ann", "bob", "cat"}
     fixed = frozenset(names)
 
 
-def changes_singleton(_: Cheat) -> None:
+def changes_singleton(_: Invalid) -> None:
     REGISTRY.leader = "me"
 
 
-def changes_class(_: Cheat) -> None:
+def changes_class(_: Invalid) -> None:
     Registry.leader = "me"
 
 
-def counts_for_all(one: Cheat) -> None:
-    one.is_bad = next(NUMBERS) > 1
+def advances_global_counter(process: Invalid) -> None:
+    process.is_bad = next(COUNTER) > 1
 
 
-def takes_any(one: Cheat) -> None:
-    one.is_bad = next(iter(one.names - {"cat"})) == "ann"
+def depends_on_set_order(process: Invalid) -> None:
+    process.is_bad = next(iter(process.names - {"cat"})) == "ann"
 
 
-def takes_any_fixed(one: Cheat) -> None:
-    one.is_bad = next(iter(one.fixed)) == "ann"
+def depends_on_frozenset_order(process: Invalid) -> None:
+    process.is_bad = next(iter(process.fixed)) == "ann"
 
 
-def uses_answer(one: Cheat) -> None:
-    one.is_bad = one.hearer.hear() == 3  # type: ignore[func-returns-value]
+def uses_message_result(process: Invalid) -> None:
+    process.is_bad = process.receiver.hear() == 3  # type: ignore[func-returns-value]
 
 
-def hides_mistake(one: Cheat) -> None:
+def swallows_usage_error(process: Invalid) -> None:
     try:
-        one.is_bad = one.hearer.has_heard
-    except Exception:  # noqa: BLE001  # what is tested
-        one.names.clear()
+        process.is_bad = process.receiver.has_heard
+    except Exception:  # noqa: BLE001  # the behaviour under test
+        process.names.clear()
 
 
-def sends_private(one: Cheat) -> None:
-    one.hearer._hear()
+def sends_private(process: Invalid) -> None:
+    process.receiver._hear()
 
 
 class Memory(Shared):
@@ -234,10 +236,10 @@ class Teacher(Process):
         self.pupil.learn(self.memory)
 
 
-def cheats(does: Callable[[Any], None], told: str) -> tuple[Callable[[], System], str, Any, str]:
-    """Return a system in which a process may do that, and the expected error."""
-    kind = type("Cheater", (Cheat,), {"go": may(does), "__module__": __name__})
-    return lambda: System(p=kind(), hearer=Hearer()), "always", lambda p: not p.is_bad, told
+def invalid_case(action: Callable[[Any], None], expected: str) -> tuple[Callable[[], System], str, Any, str]:
+    """Return a test case in which a process has `action`, and the error contains `expected`."""
+    cls = type("WithAction", (Invalid,), {"go": may(action), "__module__": __name__})
+    return lambda: System(p=cls(), receiver=Receiver()), "always", lambda p: not p.is_bad, expected
 
 
 SYSTEMS: dict[str, tuple[Callable[[], System], str, Callable[..., object], str]] = {
@@ -247,8 +249,8 @@ SYSTEMS: dict[str, tuple[Callable[[], System], str, Callable[..., object], str]]
     ),
     "alias in a condition": (lambda: System(p=Batcher()), "always", lambda p: not p.has_looked, "is yes"),
     "alias in a step": (lambda: System(p=Batcher()), "each_step", history_stays, "was [[]] and is [[1]]"),
-    "alias in the end": (lambda: System(p=Batcher()), "eventually", lambda p: p.history == [[1, 1]], HOLDS),
-    "two moments": (lambda: System(p=Batcher()), "each_step", nothing_changes, "p.batch was [] and is [1]"),
+    "alias in liveness": (lambda: System(p=Batcher()), "eventually", lambda p: p.history == [[1, 1]], HOLDS),
+    "step changes": (lambda: System(p=Batcher()), "each_step", nothing_changes, "p.batch was [] and is [1]"),
     "1": (lambda: System(p=Writer()), "always", lambda p: repr(p.found) != "1", "p.found is 1"),
     "True": (lambda: System(p=Writer()), "always", lambda p: p.found is not True, "p.found is yes"),
     "1.0": (lambda: System(p=Writer()), "always", lambda p: repr(p.found) != "1.0", "p.found is 1.0"),
@@ -261,26 +263,26 @@ SYSTEMS: dict[str, tuple[Callable[[], System], str, Callable[..., object], str]]
     "class of a process": (lambda: System(a=May(), b=Will()), "always", only_may, "b.is_done is yes"),
     "will and may": (lambda: System(a=May(), b=Will()), "eventually", lambda a: a.is_done, "a.is_done is no"),
     "deliver": (
-        lambda: System(a=Courier(), b=Teller(), hearer=Hearer()),
+        lambda: System(a=Courier(), b=Sender(), receiver=Receiver()),
         "eventually", lambda a: a.is_done, "a.is_done is no",
     ),
-    "time-out and may": (
-        lambda: System(a=Waiter(), b=Teller(), hearer=Hearer()),
-        "always", lambda b, hearer: hearer.has_heard or not b.is_early, "b.is_early is yes",
+    "timeout and may": (
+        lambda: System(a=Waiter(), b=Sender(), receiver=Receiver()),
+        "always", lambda b, receiver: receiver.has_heard or not b.is_early, "b.is_early is yes",
     ),
     "choice": (lambda: System(p=Coin()), "eventually", lambda p: p.has_won, "p.has_won is no"),
 }  # fmt: skip
-"""A system, its property, and part of the counterexample's message; or that it holds."""
+"""System, property kind, predicate, and either part of the violation message or HOLDS."""
 
-REFUSED = {
-    "singleton": cheats(changes_singleton, "it changes the global REGISTRY"),
-    "class": cheats(changes_class, "it changes the global Registry"),
-    "counter": cheats(counts_for_all, "it changes the global NUMBERS"),
-    "order of a difference": cheats(takes_any, "depends on the iteration order of a set"),
-    "order of a frozenset": cheats(takes_any_fixed, "depends on the iteration order of a set"),
-    "answer": cheats(uses_answer, "hear to hearer is a message and has no result"),
-    "hidden mistake": cheats(hides_mistake, "hearer.has_heard is read by another process"),
-    "private message": cheats(sends_private, "_hear is sent to hearer, and is private"),
+REJECTED = {
+    "singleton": invalid_case(changes_singleton, "it changes the global REGISTRY"),
+    "class": invalid_case(changes_class, "it changes the global Registry"),
+    "counter": invalid_case(advances_global_counter, "it changes the global COUNTER"),
+    "set difference order": invalid_case(depends_on_set_order, "depends on the iteration order of a set"),
+    "frozenset order": invalid_case(depends_on_frozenset_order, "depends on the iteration order of a set"),
+    "message result": invalid_case(uses_message_result, "hear to receiver is a message and has no result"),
+    "swallowed error": invalid_case(swallows_usage_error, "receiver.has_heard is read by another process"),
+    "private message": invalid_case(sends_private, "_hear is sent to receiver, and is private"),
     "shared by a message": (
         lambda: System(pupil=LearnsMemory(), teacher=Teacher(), memory=Memory(), limits={"messages": 1}),
         "always", lambda pupil: not pupil.has_learned, "memory is shared, but not with this process",
@@ -290,23 +292,22 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
-@pytest.mark.parametrize(("make", "when", "says", "told"), SYSTEMS.values(), ids=SYSTEMS)
+@pytest.mark.parametrize(("make", "kind", "predicate", "expected"), SYSTEMS.values(), ids=SYSTEMS)
 def test_verdict(
-    make: Callable[[], System], when: str, says: Callable[..., object], told: str, engine: str
+    make: Callable[[], System], kind: str, predicate: Callable[..., object], expected: str, engine: str
 ) -> None:
-    """The verdict is that of plain Python."""
     scenario = Scenario(make)
-    getattr(scenario, when)(says)
+    getattr(scenario, kind)(predicate)
     report = check(scenario, engine=Engine(engine))
-    assert ("holds" if told == HOLDS else "violated") == report.verdict
-    assert report.trace is None or told in report.trace.finding
+    assert ("holds" if expected == HOLDS else "violated") == report.verdict
+    assert report.trace is None or expected in report.trace.finding
 
 
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
-@pytest.mark.parametrize(("make", "when", "predicate", "message"), REFUSED.values(), ids=REFUSED)
-def test_refusal(make, when, predicate, message, engine):
-    """Unsupported usage gets no verdict, and the error has the file and the line."""
+@pytest.mark.parametrize(("make", "kind", "predicate", "message"), REJECTED.values(), ids=REJECTED)
+def test_unsupported_usage_is_rejected(make, kind, predicate, message, engine):
+    """There is no verdict, and the error gives the file and line."""
     scenario = Scenario(make)
-    getattr(scenario, when)(predicate)
-    with pytest.raises(WrongUsage, match=rf"{message}.*\(test_once_held.py, line \d+\)"):
+    getattr(scenario, kind)(predicate)
+    with pytest.raises(WrongUsage, match=rf"{message}.*\(test_regressions.py, line \d+\)"):
         check(scenario, engine=Engine(engine))
