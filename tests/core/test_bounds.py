@@ -1,4 +1,4 @@
-"""Bounds: they forbid steps, and never change what the protocol would do."""
+"""Bounds prune transitions from a search without changing the protocol's behaviour."""
 
 import pytest
 from scenes import N1, N2, follower, named, play
@@ -13,67 +13,66 @@ SMALL = Bound("small", 1, Count, lambda local: local.number)
 TINY = Bound("tiny", 0, Count, lambda local: local.number)
 
 
-def worlds_of(bounds: RaftBounds) -> set[World]:
-    """Return every world within bounds."""
+def reachable_states(bounds: RaftBounds) -> set[World]:
+    """Return all states that are reachable within the bounds."""
     system = raft_group(bounds)
-    known = {system.initial()}
-    fresh = known
-    while fresh:
-        steps = {(after, beyond) for world in fresh for _, after, beyond in system.actions(world)}
-        fresh = {after for after, beyond in steps if not beyond} - known
-        known = known | fresh
-    return known
+    visited = {system.initial()}
+    frontier = visited
+    while frontier:
+        steps = {
+            (successor, exceeded_bounds)
+            for state in frontier
+            for _, successor, exceeded_bounds in system.actions(state)
+        }
+        frontier = {successor for successor, exceeded_bounds in steps if not exceeded_bounds} - visited
+        visited = visited | frontier
+    return visited
 
 
-# One bound
+# Single bounds
 
 
-@pytest.mark.parametrize(("number", "beyond"), [(0, False), (1, False), (2, True)])
-def test_limit_is_within(number: int, beyond: bool) -> None:  # noqa: FBT001  # a table
-    """A bound is a limit that may be reached and not be passed."""
-    assert beyond == SMALL.is_exceeded(Count(number))
+@pytest.mark.parametrize(("number", "expected"), [(0, False), (1, False), (2, True)])
+def test_limit_is_inclusive(number: int, *, expected: bool) -> None:
+    assert expected == SMALL.is_exceeded(Count(number))
 
 
-def test_bound_is_on_one_class() -> None:
-    """A bound measures the local states of its class only."""
+def test_bound_applies_only_to_its_state_class() -> None:
     assert not TINY.is_exceeded(Holder(has_token=True))
     assert not TINY.is_exceeded(follower(term=9))
 
 
-def test_bounds_are_named_in_their_order() -> None:
-    """Of several bounds, those that are exceeded are named, in their order."""
+def test_exceeded_bounds_are_listed_in_declaration_order() -> None:
     assert exceeded([TINY, SMALL], Count(2)) == ("tiny", "small")
     assert exceeded([SMALL, TINY], Count(2)) == ("small", "tiny")
     assert exceeded([SMALL, TINY], Count(1)) == ("tiny",)
     assert exceeded([SMALL, TINY], Count(0)) == ()
 
 
-# In a search
+# Bounds in a search
 
 
-def test_bound_ends_a_search() -> None:
-    """A counter without an end is exhausted up to its bound, which is then named as reached."""
+def test_bound_makes_an_infinite_search_finite() -> None:
     result = search(counters(None, None, bounds=[SMALL]), [below(2)])
     assert (result.states, result.transitions, result.depth, result.bounds_reached) == (4, 4, 2, ("small",))
 
 
-def test_bound_that_is_not_reached() -> None:
-    """A bound that forbade nothing is not named."""
+def test_unreached_bound_is_not_reported() -> None:
     assert search(counters(1, bounds=[SMALL]), [below(2)]).bounds_reached == ()
 
 
-def test_forbidden_is_not_stuck() -> None:
-    """Where only a bound stands in the way there is no deadlock: the protocol would go on."""
+def test_action_that_exceeds_a_bound_is_still_enabled() -> None:
+    """A state in which only a bound prevents progress is not a deadlock."""
     system = counters(None, bounds=[TINY])
-    ((_, after, beyond),) = system.actions(system.initial())
-    assert (World((Count(1),)), ("tiny",)) == (after, beyond)
+    ((_, successor, exceeded_bounds),) = system.actions(system.initial())
+    assert (World((Count(1),)), ("tiny",)) == (successor, exceeded_bounds)
 
 
-# The bounds of a Raft group
+# Raft bounds
 
 
 @pytest.mark.parametrize(
-    ("bounds", "path", "last", "beyond"),
+    ("bounds", "path", "last_action", "expected"),
     [
         (RaftBounds(terms=1, in_flight=2), ["n1 times out"], "n1 times out", ("terms", "in-flight")),
         (RaftBounds(terms=1), ["n1 times out"], "n1 times out", ("terms",)),
@@ -105,25 +104,25 @@ def test_forbidden_is_not_stuck() -> None:
             ("copies",),
         ),
     ],
-    ids=lambda given: "+".join(given) if isinstance(given, tuple) else "",
+    ids=lambda value: "+".join(value) if isinstance(value, tuple) else "",
 )
-def test_what_each_bound_forbids(
-    bounds: RaftBounds, path: list[str], last: str, beyond: tuple[str, ...]
+def test_each_raft_bound_is_reported_by_name(
+    bounds: RaftBounds, path: list[str], last_action: str, expected: tuple[str, ...]
 ) -> None:
-    """Terms, entries, messages, copies and every fault are limited, each under its own name."""
     system = raft_group(bounds)
-    world = play(system, *path)
-    stepped = system.step(world, named(system, world, last))
-    assert stepped is not None
-    assert beyond == stepped[1]
+    state = play(system, *path)
+    result = system.step(state, named(system, state, last_action))
+    assert result is not None
+    assert expected == result[1]
 
 
-def test_requests_end_with_their_number() -> None:
-    """There are as many requests as the bound says: the next one is forbidden by that, and by no other."""
+def test_extra_request_exceeds_only_the_request_bound() -> None:
     system = raft_group(RaftBounds(servers=1, entries=9, requests=2))
-    world = play(system, "n1 times out", "a client asks n1 to store v1", "a client asks n1 to store v2")
+    state = play(system, "n1 times out", "a client asks n1 to store v1", "a client asks n1 to store v2")
     assert [
-        (str(action), beyond) for action, _, beyond in system.actions(world) if action.kind == "request"
+        (str(action), exceeded_bounds)
+        for action, _, exceeded_bounds in system.actions(state)
+        if action.kind == "request"
     ] == [("a client asks n1 to store v3", ("requests",))]
 
 
@@ -140,16 +139,14 @@ def test_requests_end_with_their_number() -> None:
     ],
     ids=str,
 )
-def test_bounds_never_touch_the_protocol(larger: dict[str, int]) -> None:
-    """Whatever can happen within bounds can happen within larger ones, and more can."""
+def test_relaxing_a_bound_gives_a_strict_superset_of_states(larger: dict[str, int]) -> None:
     bounds = {"servers": 2, "terms": 1, "entries": 1, "requests": 1, "in_flight": 1}
-    assert worlds_of(RaftBounds(**bounds)) < worlds_of(RaftBounds(**bounds | larger))
+    assert reachable_states(RaftBounds(**bounds)) < reachable_states(RaftBounds(**bounds | larger))
 
 
-def test_limits_on_copies_make_a_bag() -> None:
-    """With one copy at most the network is a set, with more a bag, and without a limit, too."""
-    kept = {copies: raft_group(RaftBounds(copies=copies)).network.bag for copies in (1, 2, None)}
-    assert kept == {1: False, 2: True, None: True}
+def test_network_is_a_bag_unless_copies_is_one() -> None:
+    is_bag = {copies: raft_group(RaftBounds(copies=copies)).network.bag for copies in (1, 2, None)}
+    assert is_bag == {1: False, 2: True, None: True}
 
 
 @pytest.mark.parametrize(
@@ -161,13 +158,11 @@ def test_limits_on_copies_make_a_bag() -> None:
     ],
     ids=str,
 )
-def test_invalid_bounds(bounds: dict[str, int]) -> None:
-    """No group of none or of more than 7, nor more of it down than there are, nor less than nothing."""
+def test_invalid_bounds_are_rejected(bounds: dict[str, int]) -> None:
     with pytest.raises(ValueError, match=r"must be [<>]="):
         RaftBounds(**bounds)
 
 
-def test_larger_group_begins_like_a_smaller_one() -> None:
-    """The servers of a group are called n1, n2, … and begin alike."""
-    (one, *_), (first, second, *_) = (raft_group(RaftBounds(servers=n)).initial_locals for n in (1, 2))
-    assert (one, N1, N2) == (first, first.id, second.id)
+def test_initial_server_state_does_not_depend_on_group_size() -> None:
+    (single, *_), (first, second, *_) = (raft_group(RaftBounds(servers=n)).initial_locals for n in (1, 2))
+    assert (single, N1, N2) == (first, first.id, second.id)

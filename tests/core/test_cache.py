@@ -1,4 +1,4 @@
-"""What nobody uses any more does not pile up in the user's cache folder."""
+"""The location of the user's cache directory, and eviction of unused entries."""
 
 import os
 import time
@@ -10,8 +10,7 @@ from platformdirs import user_cache_path
 from seatrial.core.cache import UNUSED, cache, note_use
 
 
-def test_a_user_without_a_home(monkeypatch: pytest.MonkeyPatch) -> None:
-    """It is as with a home that cannot be written to."""
+def test_missing_home_directory_behaves_like_an_unwritable_one(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("HOME", "XDG_CACHE_HOME", "SEATRIAL_CACHE_DIR"):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr("os.getuid", lambda: 54329)
@@ -20,7 +19,7 @@ def test_a_user_without_a_home(monkeypatch: pytest.MonkeyPatch) -> None:
         cache().mkdir(parents=True)
 
 
-def test_variables_override_the_directory_of_the_platform(tmp_path, monkeypatch):
+def test_environment_variables_override_the_platform_directory(tmp_path, monkeypatch):
     for name in ("XDG_CACHE_HOME", "SEATRIAL_CACHE_DIR"):
         monkeypatch.setenv(name, "")
     assert cache() == user_cache_path("seatrial", appauthor=False)
@@ -31,15 +30,15 @@ def test_variables_override_the_directory_of_the_platform(tmp_path, monkeypatch)
     assert cache() == tmp_path / "relative"
 
 
-def test_what_was_not_used_for_long_is_removed(tmp_path: Path) -> None:
-    """Whether it is a file or a folder; what is used now stays, however old, and so does another kind."""
+def test_stale_entries_are_evicted(tmp_path: Path) -> None:
+    """Stale files and directories are removed, except the entry in use and entries with another prefix."""
     names = ("etcd-new", "etcd-old", "etcd-used", "kernels-old")
-    (tmp_path / "etcd-folder").mkdir()
-    (tmp_path / "etcd-folder" / "main.go").touch()
+    (tmp_path / "etcd-directory").mkdir()
+    (tmp_path / "etcd-directory" / "main.go").touch()
     for name in names:
         (tmp_path / name).touch()
     long_ago = time.time() - UNUSED - 60
-    for name in (*names[1:], "etcd-folder"):
+    for name in (*names[1:], "etcd-directory"):
         os.utime(tmp_path / name, (long_ago, long_ago))
     note_use(tmp_path / "etcd-used")
     assert {path.name for path in tmp_path.iterdir()} == {"etcd-new", "etcd-used", "kernels-old"}

@@ -1,4 +1,4 @@
-"""Values as JSON, the same on every machine and another for each value; and as words."""
+"""Canonical JSON encoding of model values, and their human-readable formatting."""
 
 import json
 from enum import Enum, IntEnum, StrEnum, auto
@@ -13,15 +13,15 @@ from seatrial.core.encoding import encode, words
 from seatrial.core.process import ProcessId
 
 
-class Ask(Enum):
+class Request(Enum):
     VOTE = auto()
 
 
-class Answer(Enum):
+class Response(Enum):
     VOTE = auto()
 
 
-class Place(Enum):
+class Location(Enum):
     HOME = (0, 0)
 
 
@@ -46,7 +46,7 @@ class Vector:
 
 
 @frozen
-class Noted:
+class Commented:
     number: int
     note: str = field(eq=False, default="")
 
@@ -69,8 +69,8 @@ class Typed:
         ([1, 2], [1, 2]),
         (frozenset({3, 1, 2}), {"set": [1, 2, 3]}),
         (frozenset(), {"set": []}),
-        (Ask.VOTE, {"type": "Ask", "value": 1}),
-        (Place.HOME, {"type": "Place", "value": [0, 0]}),
+        (Request.VOTE, {"type": "Request", "value": 1}),
+        (Location.HOME, {"type": "Location", "value": [0, 0]}),
         (Level.LOW, 1),
         (Name.ANNA, "anna"),
         (Point(1), {"type": "Point", "x": 1, "y": 0}),
@@ -80,39 +80,37 @@ class Typed:
     ],
     ids=str,
 )
-def test_encoded(value: object, encoded: object) -> None:
-    """A value is encoded by what it is made of; a record and a member of an enumeration say their class."""
+def test_encode(value: object, encoded: object) -> None:
+    """Values are encoded structurally. Records and enum members include their class name."""
     assert encode(value) == encoded
     assert json.loads(json.dumps(encode(value))) == encoded
 
 
-def test_subclass_of_text_is_plain_text() -> None:
-    """An id is encoded as the text that it is, and not as an object of its class."""
+def test_str_subclass_is_encoded_as_plain_str() -> None:
     assert type(encode(ProcessId("n1"))) is str
 
 
 def test_sets_are_sorted() -> None:
-    """However a set of records is made, it is encoded in one order."""
     points = [Point(number) for number in range(20)]
     assert encode(frozenset(points)) == encode(frozenset(reversed(points)))
     assert encode(frozenset(points))["set"][0] == {"type": "Point", "x": 0, "y": 0}
 
 
-def test_what_does_not_count_is_left_out() -> None:
-    """A field that does not count when two records are compared does not count here."""
-    assert encode(Noted(1, "a")) == encode(Noted(1, "b")) == {"type": "Noted", "number": 1}
+def test_fields_excluded_from_equality_are_omitted() -> None:
+    assert encode(Commented(1, "a")) == encode(Commented(1, "b")) == {"type": "Commented", "number": 1}
 
 
 @pytest.mark.parametrize("value", [object(), {1: object()}, (b"bytes",), range(3), lambda: None, 1j])
-def test_not_a_value_of_a_model(value: object) -> None:
-    """What is no record, tuple, set, text or number is refused, with what would be one."""
+def test_unsupported_type_is_rejected(value: object) -> None:
     with pytest.raises(
-        TypeError, match="a model's values are frozen records, tuples, sets, texts and numbers"
+        TypeError, match="a model's values must be frozen records, tuples, sets, strings or numbers"
     ):
         encode(value)
 
 
-ATOMS = st.none() | st.integers(-2, 2) | st.sampled_from(["", "a", "set", "type", *Ask, *Answer, *Place])
+ATOMS = (
+    st.none() | st.integers(-2, 2) | st.sampled_from(["", "a", "set", "type", *Request, *Response, *Location])
+)
 VALUES = st.recursive(
     ATOMS,
     lambda inner: st.one_of(
@@ -126,15 +124,15 @@ VALUES = st.recursive(
 
 
 @given(VALUES, VALUES)
-def test_told_apart(a: object, b: object) -> None:
-    """Two values are encoded alike exactly where they are equal: no two states shall merge."""
+def test_encodings_are_equal_iff_values_are_equal(a: object, b: object) -> None:
+    """A collision would merge distinct states."""
     assert (a == b) == (encode(a) == encode(b))
 
 
 @pytest.mark.parametrize(
     ("a", "b"),
     [
-        (Ask.VOTE, Answer.VOTE),
+        (Request.VOTE, Response.VOTE),
         ((), frozenset()),
         (Point(1), Vector(1)),
         (1, "1"),
@@ -143,14 +141,13 @@ def test_told_apart(a: object, b: object) -> None:
     ],
     ids=str,
 )
-def test_told_apart_where_it_is_easily_forgotten(a: object, b: object) -> None:
-    """What looks alike and is not equal is encoded apart."""
+def test_similar_values_have_different_encodings(a: object, b: object) -> None:
     assert a != b
     assert encode(a) != encode(b)
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "expected"),
     [
         (None, "none"),
         (0, "0"),
@@ -163,13 +160,12 @@ def test_told_apart_where_it_is_easily_forgotten(a: object, b: object) -> None:
         (frozenset({"n2", "n1", None}), "{n1, n2, none}"),
         (frozenset({10, 9}), "{10, 9}"),
     ],
-    ids=lambda given: given if isinstance(given, str) else type(given).__name__,
+    ids=lambda value: value if isinstance(value, str) else type(value).__name__,
 )
-def test_words(value: object, said: str) -> None:
-    """A value is worded on one line, and a set in the order of its words."""
-    assert words(value) == said
+def test_values_are_formatted_on_one_line(value: object, expected: str) -> None:
+    """Set elements are sorted by their formatted text."""
+    assert words(value) == expected
 
 
-def test_words_of_a_record() -> None:
-    """A record is worded as it words itself."""
-    assert words((Place.HOME, Noted(1, "x"))) == "[Place.HOME, Noted(number=1, note='x')]"
+def test_records_and_enums_are_formatted_with_str() -> None:
+    assert words((Location.HOME, Commented(1, "x"))) == "[Location.HOME, Commented(number=1, note='x')]"

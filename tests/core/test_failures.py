@@ -1,4 +1,4 @@
-"""Failures, refusals and deadlocks of core models reach the user through every tool."""
+"""Every tool reports exceptions, usage errors and deadlocks in models written with the core API."""
 
 import sys
 
@@ -45,22 +45,24 @@ def model(*parts, limit=1, fault=False):
     return Scenario("example", "An example.", (), lambda *_: system, ())
 
 
-def leave(*_):
+def call_exit(*_):
     """Exit."""
     sys.exit()
 
 
 misuse = model((A, "misuse"))
 exit_in_step = model((A, "exit"))
-exit_in_build = evolve(misuse, build=leave)
-exit_in_invariant = evolve(model((A, "add")), properties=(always(Shape.ONE, int, cites="")(leave),))
-exit_in_goal = evolve(model((A, "add")), liveness=(eventually(int, fairness=Fairness(""), cites="")(leave),))
+exit_in_build = evolve(misuse, build=call_exit)
+exit_in_invariant = evolve(model((A, "add")), properties=(always(Shape.ONE, int, cites="")(call_exit),))
+exit_in_goal = evolve(
+    model((A, "add")), liveness=(eventually(int, fairness=Fairness(""), cites="")(call_exit),)
+)
 
 
 @engines
 @pytest.mark.parametrize("later", [(B, Passed()), (A, "add"), (B, "add")])
 def test_a_later_part_does_not_hide_a_failure(engine, later):
-    """It may be at the failed process, or expect an event from it."""
+    """The later part may run on the failed process, or expect an event from it."""
     assert ("no-failure",) == check(model((A, "exit"), later), engine=engine).result.violated
 
 
@@ -75,22 +77,22 @@ def test_a_failure_is_not_a_reached_witness():
 
 
 @engines
-def test_only_a_reachable_refusal_counts(engine):
+def test_usage_error_is_raised_only_if_reachable(engine):
     """The engine may evaluate a part of an action that turns out to be disabled."""
     with pytest.raises(WrongUsage, match=r"do something else \(test_failures.py, line \d+"):
         check(misuse, engine=engine)
     assert "vacuous" == check(model((A, "misuse"), (B, "disabled")), engine=engine).verdict
 
 
-def test_a_stored_trace_of_a_refusal_replays():
+def test_stored_trace_of_a_usage_error_replays():
     """Earlier releases reported unsupported usage as a violation."""
     system = misuse.build({}, None)
     violation = Violation("no-failure", "unsupported", system.kinds[0].static)
     assert 1 == replay(make_trace(f"{__name__}:misuse", {}, None, guarded(system), violation)).seen_after
 
 
-def test_fuzzing_refuses(tmp_path):
-    """Hypothesis does not turn a refusal into a counterexample."""
+def test_fuzzing_propagates_usage_errors(tmp_path):
+    """Hypothesis must not turn a usage error into a counterexample."""
 
     class Example(Fuzz):
         scenario = misuse
@@ -118,7 +120,7 @@ def test_fuzzing_refuses(tmp_path):
     ],
 )
 def test_exit_codes(command, name, code, capsys):
-    """A model never chooses the exit code, and the output says where the problem is."""
+    """A model cannot choose the exit code, and the output names the file with the problem."""
     with pytest.raises(SystemExit) as raised:
         main([command, f"{__name__}:{name}"])
     assert code == raised.value.code
@@ -130,6 +132,6 @@ def test_exit_codes(command, name, code, capsys):
 @pytest.mark.parametrize("limit", [0, 1])
 @pytest.mark.parametrize("fault", [False, True])
 def test_a_fault_is_not_progress(engine, event, limit, fault):
-    """It does not matter whether it changes the state, sends, or exceeds a bound."""
+    """A state with only faults enabled is a deadlock, even if they change state, send or exceed a bound."""
     report = check(model((A, event), limit=limit, fault=fault), engine=engine, limits=Limits(deadlock=True))
     assert (() if fault else None) == (report.result.violation and report.result.violation.actions)

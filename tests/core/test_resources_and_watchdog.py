@@ -50,7 +50,7 @@ def test_fallbacks(monkeypatch, tmp_path):
 
 
 def test_watchdog_off_the_main_thread():
-    """An endless loop is interrupted in any thread, and its guard is removed."""
+    """An infinite loop is interrupted in any thread, and its guard is removed."""
 
     def spin():
         while True:
@@ -62,7 +62,7 @@ def test_watchdog_off_the_main_thread():
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGURG"), reason="needs Unix signals")
-def test_watchdog_ends_a_sleep():
+def test_watchdog_interrupts_sleep():
     """A blocking call in the main thread is interrupted."""
     with pytest.raises(TimeoutError):
         platform.call_with_watchdog(lambda: time.sleep(1e6), lambda: True, TimeoutError)

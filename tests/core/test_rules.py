@@ -1,4 +1,4 @@
-"""Rules and mutants: every decision is named and cited, and a mutant gets exactly one of them wrong."""
+"""Every protocol decision is a named rule with a citation, and every mutant overrides exactly one rule."""
 
 import inspect
 import re
@@ -11,40 +11,39 @@ from attrs import frozen
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import Mutant, Rule, mutant, mutant_of, mutants_in, overridden, rule, rules_of
-from seatrial.model.raft.group import RaftBounds, raft_group
+from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
-from seatrial.model.raft.variants.membership_group import MembershipBounds, membership_group
 from seatrial.model.raft.variants.new_leader import NoOp, Prompt, PromptChange, PromptPreVote
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.properties.raft.safety import election_safety
 
 PROTOCOLS = [Raft, NoOp, Prompt, CheckQuorum, PreVote, Membership, SingleChange, JointConsensus]
-MUTANTS = [told.protocol for told in mutants_in(votes, logs, commitment, disks, leases, membership)]
+MUTANTS = [info.protocol for info in mutants_in(votes, logs, commitment, disks, leases, membership)]
 RULES = [
-    (protocol, stated)
+    (protocol, spec)
     for protocol in PROTOCOLS
-    for name, stated in rules_of(protocol).items()
+    for name, spec in rules_of(protocol).items()
     if name in vars(protocol)
 ]
 
 each_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
 each_rule = pytest.mark.parametrize(
-    "stated", [stated for _, stated in RULES], ids=[f"{one.__name__}-{stated.name}" for one, stated in RULES]
+    "spec", [spec for _, spec in RULES], ids=[f"{protocol.__name__}-{spec.name}" for protocol, spec in RULES]
 )
 each_mutant = pytest.mark.parametrize("protocol", MUTANTS, ids=lambda protocol: protocol.__mutant__.name)
 
 
 class Greeter:
-    """A protocol of two decisions."""
+    """A protocol with two rules and a helper method."""
 
     @rule(cites="Etiquette, §1")
     def greets(self, name: str) -> bool:
-        """Whoever has a name
+        """Anyone with a name
         is greeted.
 
-        A note that is not part of the sentence.
+        This paragraph is not part of the description.
         """
         return bool(name)
 
@@ -54,16 +53,15 @@ class Greeter:
         return False
 
     def helps(self) -> None:
-        """No decision."""
+        """A helper method, not a rule."""
 
 
 # Rules
 
 
-def test_table_of_rules() -> None:
-    """The rules of a protocol, by name, in the order in which they are written."""
+def test_rules_are_listed_in_definition_order() -> None:
     expected = {
-        "greets": Rule("greets", "Whoever has a name is greeted.", "Etiquette, §1"),
+        "greets": Rule("greets", "Anyone with a name is greeted.", "Etiquette, §1"),
         "leaves": Rule("leaves", "Nobody leaves.", "Etiquette, §2"),
     }
     table = rules_of(Greeter)
@@ -71,9 +69,7 @@ def test_table_of_rules() -> None:
     assert list(expected) == list(table)
 
 
-def test_rules_are_inherited() -> None:
-    """A subclass has the rules of its protocol, and overriding one leaves its place in the table."""
-
+def test_overriding_a_rule_preserves_the_order() -> None:
     class Rude(Greeter):
         def greets(self, name: str) -> bool:
             return False
@@ -81,107 +77,99 @@ def test_rules_are_inherited() -> None:
     assert list(rules_of(Greeter)) == list(rules_of(Rude))
 
 
-def test_a_marked_method_works_as_before() -> None:
-    """To mark a method as a rule does not change what it decides."""
+def test_rule_decorator_does_not_change_behaviour() -> None:
     assert Greeter().greets("Ada")
     assert not Greeter().greets("")
 
 
 @each_protocol
-def test_every_decision_is_a_rule(protocol: type[Raft]) -> None:
-    """Each public method of a protocol is a rule, with a sentence and a source of its own."""
-    own = [member for name, member in vars(protocol).items() if inspect.isfunction(member) and name[0] != "_"]
-    decided = [member for member in own if member.__module__ == protocol.__module__]
-    assert decided
-    assert [member for member in decided if not hasattr(member, "__rule__")] == []
+def test_every_public_method_is_a_rule(protocol: type[Raft]) -> None:
+    public = [
+        member for name, member in vars(protocol).items() if inspect.isfunction(member) and name[0] != "_"
+    ]
+    defined_here = [member for member in public if member.__module__ == protocol.__module__]
+    assert defined_here
+    assert [member for member in defined_here if not hasattr(member, "__rule__")] == []
 
 
 @each_rule
-def test_rule_is_stated(stated: Rule) -> None:
-    """Every rule has a sentence."""
-    assert re.fullmatch(r"[A-Z].{10,200}\.", stated.sentence)
+def test_rule_has_a_description(spec: Rule) -> None:
+    assert re.fullmatch(r"[A-Z].{10,200}\.", spec.sentence)
 
 
 @each_rule
-def test_rule_is_cited(stated: Rule) -> None:
-    """Every rule says where it comes from: a section or a figure, or what real implementations do."""
-    assert re.search(r"§\d|Figure \d|etcd", stated.cites)
+def test_rule_has_a_citation(spec: Rule) -> None:
+    """A rule cites a section, a figure or etcd's implementation."""
+    assert re.search(r"§\d|Figure \d|etcd", spec.cites)
 
 
-def test_no_two_rules_say_the_same() -> None:
-    """Two rules have two sentences."""
-    sentences = [stated.sentence for _, stated in RULES]
-    assert len(sentences) == len(set(sentences))
+def test_rule_descriptions_are_unique() -> None:
+    descriptions = [spec.sentence for _, spec in RULES]
+    assert len(descriptions) == len(set(descriptions))
 
 
-@pytest.mark.parametrize("protocol", [one for one in PROTOCOLS if one is not Membership])
-def test_every_rule_is_asked(protocol: type[Raft]) -> None:
-    """No rule is idle: in the runs of a small group each of them is asked, so each can be got wrong."""
-    asked = set()
+@pytest.mark.parametrize("protocol", [protocol for protocol in PROTOCOLS if protocol is not Membership])
+def test_every_rule_is_called(protocol: type[Raft]) -> None:
+    """A search of a small group calls every rule, so mutating any of them can have an effect."""
+    called = set()
 
-    def noting(name: str) -> Callable[..., Any]:
-        def decide(self: Raft, *given: Any, **named: Any) -> Any:
-            asked.add(name)
-            return getattr(protocol, name)(self, *given, **named)
+    def spy(name: str) -> Callable[..., Any]:
+        def wrapper(self: Raft, *args: Any, **kwargs: Any) -> Any:
+            called.add(name)
+            return getattr(protocol, name)(self, *args, **kwargs)
 
-        return decide
+        return wrapper
 
-    watched = type("Watched", (protocol,), {name: noting(name) for name in rules_of(protocol)})
+    instrumented = type("Instrumented", (protocol,), {name: spy(name) for name in rules_of(protocol)})
     bounds = {"servers": 2, "terms": 2, "entries": 2, "crashes": 1, "in_flight": 2}
     if issubclass(protocol, Membership):
-        system = membership_group(MembershipBounds(members=2, **bounds), watched)
-        replaced = {"vote_quorum", "commit_quorum"}  # has_quorum is asked instead
+        system = membership_group(MembershipBounds(members=2, **bounds), instrumented)
+        replaced = {"vote_quorum", "commit_quorum"}  # has_quorum is called instead
     else:
-        system, replaced = raft_group(RaftBounds(**bounds), watched), set()
+        system, replaced = raft_group(RaftBounds(**bounds), instrumented), set()
     search(system, [election_safety], Limits(states=20_000))
-    assert set(rules_of(protocol)) - replaced == asked
+    assert set(rules_of(protocol)) - replaced == called
 
 
 # Mutants
 
 
-def test_there_are_mutants() -> None:
-    """The catalogue of mistakes is not empty."""
+def test_mutants_are_discovered() -> None:
     assert len(MUTANTS) >= 25
 
 
 @each_mutant
 def test_mutant_overrides_one_rule(protocol: type[Raft]) -> None:
-    """A mutant has one method of its own, and it is a rule of its protocol."""
-    own = [name for name, member in vars(protocol).items() if inspect.isfunction(member)]
-    assert [protocol.__mutant__.rule] == own
+    methods = [name for name, member in vars(protocol).items() if inspect.isfunction(member)]
+    assert [protocol.__mutant__.rule] == methods
     (base,) = protocol.__bases__
     assert base in (*PROTOCOLS, PromptPreVote, PromptChange)
-    assert own[0] in rules_of(base)
+    assert methods[0] in rules_of(base)
 
 
 @each_mutant
-def test_mutant_is_stated(protocol: type[Raft]) -> None:
-    """A mutant has a name, two sentences that tell the mistake and what comes of it, and a citation."""
-    told: Mutant = protocol.__mutant__
-    assert protocol is told.protocol
-    assert re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", told.name)
-    assert re.fullmatch(r"[A-Z][^.]{10,150}\. [A-Z][^.]{10,100}\.", told.sentence)
-    assert told.cites
+def test_mutant_has_a_name_description_and_citation(protocol: type[Raft]) -> None:
+    """The description has two sentences: the bug and its consequence."""
+    info: Mutant = protocol.__mutant__
+    assert protocol is info.protocol
+    assert re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", info.name)
+    assert re.fullmatch(r"[A-Z][^.]{10,150}\. [A-Z][^.]{10,100}\.", info.sentence)
+    assert info.cites
 
 
 @each_mutant
-def test_mutant_takes_the_same_arguments(protocol: type[Raft]) -> None:
-    """The wrong decision is asked for just as the right one: with the same arguments."""
+def test_mutant_keeps_the_signature_of_its_rule(protocol: type[Raft]) -> None:
     name = protocol.__mutant__.rule
-    right, wrong = getattr(protocol.__bases__[0], name), getattr(protocol, name)
-    assert list(inspect.signature(right).parameters) == list(inspect.signature(wrong).parameters)
+    original, mutated = getattr(protocol.__bases__[0], name), getattr(protocol, name)
+    assert list(inspect.signature(original).parameters) == list(inspect.signature(mutated).parameters)
 
 
-def test_no_two_mutants_have_one_name() -> None:
-    """A name means one mutant."""
+def test_mutant_names_are_unique() -> None:
     names = [protocol.__mutant__.name for protocol in MUTANTS]
     assert len(names) == len(set(names))
 
 
-def test_mutant_of_one_rule() -> None:
-    """A mutant is described by its name, its sentence, where it was seen, and the rule that it breaks."""
-
+def test_mutant_decorator_records_metadata() -> None:
     @mutant("shy", cites="a party")
     class Shy(Greeter):
         """Greets nobody."""
@@ -192,20 +180,18 @@ def test_mutant_of_one_rule() -> None:
     assert Mutant("shy", "Greets nobody.", "a party", Shy, "greets") == Shy.__mutant__
 
 
-def test_mutant_of_no_rule_is_refused() -> None:
-    """What overrides no rule is no mutant, whatever else it overrides."""
-
+def test_mutant_that_overrides_no_rule_is_rejected() -> None:
     class Helpless(Greeter):
         def helps(self) -> None:
             raise NotImplementedError
 
     assert overridden(Helpless) == ()
-    with pytest.raises(TypeError, match="exactly one rule of its protocol; Helpless: none"):
+    with pytest.raises(TypeError, match="exactly one rule; Helpless overrides none"):
         mutant_of(Helpless, name="helpless")
 
 
-def test_mutant_of_two_rules_is_refused() -> None:
-    """What overrides two rules is no mutant: one could not say which mistake did the harm."""
+def test_mutant_that_overrides_two_rules_is_rejected() -> None:
+    """A violation could not be attributed to either rule."""
 
     class Ghost(Greeter):
         def leaves(self) -> bool:
@@ -215,13 +201,13 @@ def test_mutant_of_two_rules_is_refused() -> None:
             return False
 
     assert overridden(Ghost) == ("leaves", "greets")
-    with pytest.raises(TypeError, match="exactly one rule of its protocol; Ghost: leaves, greets"):
+    with pytest.raises(TypeError, match="exactly one rule; Ghost overrides leaves, greets"):
         mutant("ghost", cites="")(Ghost)
 
 
 @pytest.mark.parametrize("correct", [None, Greeter])
-def test_mutant_that_overrides_a_helper_is_refused(correct: type | None) -> None:
-    """What overrides a rule and a method that is none is no mutant: the rule would be blamed for it."""
+def test_mutant_that_overrides_a_helper_is_rejected(correct: type | None) -> None:
+    """The rule would be blamed for a violation that the helper caused."""
 
     class Liar(Greeter):
         def leaves(self) -> bool:
@@ -231,14 +217,12 @@ def test_mutant_that_overrides_a_helper_is_refused(correct: type | None) -> None
             raise NotImplementedError
 
     with pytest.raises(
-        TypeError, match=r"and nothing else of it; Liar: leaves, and helps, no rule; expected"
+        TypeError, match="only one rule; Liar overrides leaves and also helps; give helpers new names"
     ):
         mutant_of(Liar, name="liar", correct=correct)
 
 
-def test_helper_overridden_on_the_way_is_refused() -> None:
-    """What comes between a mutant and the protocol counts as its own."""
-
+def test_helper_overridden_in_an_intermediate_class_is_rejected() -> None:
     class Between(Greeter):
         helps = None  # type: ignore[assignment]  # as a user might
 
@@ -246,13 +230,11 @@ def test_helper_overridden_on_the_way_is_refused() -> None:
         def leaves(self) -> bool:
             return True
 
-    with pytest.raises(TypeError, match="Liar: leaves, and helps, no rule"):
+    with pytest.raises(TypeError, match="Liar overrides leaves and also helps"):
         mutant_of(Liar, name="liar", correct=Greeter)
 
 
-def test_mutant_with_names_of_its_own() -> None:
-    """A mutant may have helpers and fields that its protocol has not."""
-
+def test_mutant_may_add_helpers_and_fields() -> None:
     @frozen
     class Counting(Greeter):
         """Leaves late."""
@@ -268,7 +250,6 @@ def test_mutant_with_names_of_its_own() -> None:
     assert mutant_of(Counting, name="counting", correct=Greeter).rule == "leaves"
 
 
-def test_protocol_is_no_mutant_of_itself() -> None:
-    """The correct protocol overrides nothing."""
-    with pytest.raises(TypeError, match="Raft: none"):
+def test_protocol_is_not_a_mutant_of_itself() -> None:
+    with pytest.raises(TypeError, match="Raft overrides none"):
         mutant_of(Raft, name="raft")

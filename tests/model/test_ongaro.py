@@ -1,14 +1,14 @@
-"""Ongaro's specification: counted as TLC counts it, the same states as by hand, and what must hold.
+"""Compare the model of Ongaro's specification with TLC's state counts and an independent transcription.
 
-The counts are TLC's (version 2.15), of ``raft.tla`` as of 2024 without the history variables, with the
-bounds as CONSTRAINT, and where symmetry is said, permutations of servers and values as SYMMETRY.
+The counts come from TLC 2.15, run on ``raft.tla`` as of 2024 without the history variables. The bounds are
+the CONSTRAINT. The counts with symmetry use permutations of servers and values as the SYMMETRY set.
 """
 
 from collections import Counter
 from collections.abc import Mapping
 from random import Random
 
-import ongaro_by_hand as by_hand
+import ongaro_by_hand as transcription
 import pytest
 
 from seatrial.checker.search.compiled import search as compiled
@@ -27,7 +27,7 @@ from seatrial.properties.ongaro.scenario import ONGARO
 Bounds = tuple[int, int, int, int, int, int, int]
 """Servers, terms, entries, values, in_flight, copies, restarts."""
 
-COUNTED_BY_TLC: Mapping[Bounds, int] = {
+TLC_COUNTS: Mapping[Bounds, int] = {
     (1, 2, 1, 1, 1, 1, 1): 17,
     (1, 3, 2, 2, 2, 2, 1): 2_300,
     (2, 2, 0, 1, 2, 2, 1): 11_853,
@@ -48,7 +48,7 @@ COUNTED_BY_TLC: Mapping[Bounds, int] = {
     (3, 2, 1, 1, 1, 1, 1): 1_931_973,
 }
 
-COUNTED_WITH_SYMMETRY: Mapping[Bounds, int] = {
+TLC_COUNTS_WITH_SYMMETRY: Mapping[Bounds, int] = {
     (2, 2, 1, 1, 1, 1, 0): 360,
     (2, 2, 1, 2, 2, 2, 0): 3_726,
     (2, 2, 2, 2, 1, 1, 1): 1_617,
@@ -56,44 +56,44 @@ COUNTED_WITH_SYMMETRY: Mapping[Bounds, int] = {
     (3, 2, 1, 1, 1, 1, 0): 199_722,
 }
 
-SEARCHED_BY_HAND: tuple[Bounds, ...] = (
+SMALL_BOUNDS: tuple[Bounds, ...] = (
     (1, 3, 2, 2, 2, 2, 1),
     (2, 2, 1, 1, 1, 1, 1),
     (2, 2, 2, 2, 1, 1, 0),
 )
 
 
-def within(bounds: Bounds) -> System:
+def build_system(bounds: Bounds) -> System:
     return ongaro_group(OngaroBounds(*bounds))
 
 
-def message_by_hand(message: Message) -> by_hand.Message:
-    """Return a message as the TLA+ has it."""
+def to_tla_message(message: Message) -> transcription.Message:
+    """Convert a message to its TLA+ representation."""
     envelope = {"msource": message.source, "mdest": message.destination}
     match message.payload:
         case RequestVote(term, last_log_index, last_log_term):
-            said = {"mlastLogIndex": last_log_index, "mlastLogTerm": last_log_term}
+            fields = {"mlastLogIndex": last_log_index, "mlastLogTerm": last_log_term}
         case RequestVoteResponse(term, vote_granted):
-            said = {"mvoteGranted": vote_granted}
+            fields = {"mvoteGranted": vote_granted}
         case AppendEntries(term, prev_log_index, prev_log_term, entries, leader_commit):
-            said = {
+            fields = {
                 "mprevLogIndex": prev_log_index,
                 "mprevLogTerm": prev_log_term,
                 "mentries": tuple((entry.term, entry.value) for entry in entries),
                 "mcommitIndex": leader_commit,
             }
         case AppendEntriesResponse(term, success, match_index):
-            said = {"msuccess": success, "mmatchIndex": match_index}
-    return by_hand.record(mtype=type(message.payload).__name__, mterm=term, **envelope, **said)
+            fields = {"msuccess": success, "mmatchIndex": match_index}
+    return transcription.record(mtype=type(message.payload).__name__, mterm=term, **envelope, **fields)
 
 
-def world_by_hand(world: World) -> by_hand.State:
-    """Return a world as the TLA+ has it: a function of the servers for each variable."""
-    servers = {server.id: server for server in world.locals}
+def to_tla_state(state: World) -> transcription.State:
+    """Convert a state to its TLA+ representation, in which each variable is indexed by server."""
+    servers = {server.id: server for server in state.locals}
     durable = {i: server.durable for i, server in servers.items()}
     volatile = {i: server.volatile for i, server in servers.items()}
     return {
-        "messages": dict(Counter(map(message_by_hand, world.messages))),
+        "messages": dict(Counter(map(to_tla_message, state.messages))),
         "currentTerm": {i: durable[i].current_term for i in servers},
         "state": {i: str(volatile[i].role) for i in servers},
         "votedFor": {i: durable[i].voted_for for i in servers},
@@ -107,11 +107,16 @@ def world_by_hand(world: World) -> by_hand.State:
 
 
 def reachable(system: System) -> set[World]:
-    seen = waiting = {system.initial()}
-    while waiting:
-        after = {after for world in waiting for _, after, beyond in system.actions(world) if not beyond}
-        waiting = after - seen
-        seen = seen | waiting
+    seen = frontier = {system.initial()}
+    while frontier:
+        successors = {
+            successor
+            for state in frontier
+            for _, successor, exceeded in system.actions(state)
+            if not exceeded
+        }
+        frontier = successors - seen
+        seen = seen | frontier
     return seen
 
 
@@ -119,60 +124,66 @@ def reachable(system: System) -> set[World]:
     "bounds",
     [
         pytest.param(bounds, id=str(bounds), marks=[pytest.mark.deep] * (states > 300_000))
-        for bounds, states in COUNTED_BY_TLC.items()
+        for bounds, states in TLC_COUNTS.items()
     ],
 )
-def test_as_many_states_as_tlc(bounds: Bounds) -> None:
-    """A search counts as many states as TLC counts distinct ones."""
-    result = compiled.search(within(bounds), ONGARO.properties)
-    assert (result.verdict, result.states) == (Verdict.HOLDS, COUNTED_BY_TLC[bounds])
+def test_state_count_matches_tlc(bounds: Bounds) -> None:
+    result = compiled.search(build_system(bounds), ONGARO.properties)
+    assert (result.verdict, result.states) == (Verdict.HOLDS, TLC_COUNTS[bounds])
 
 
-@pytest.mark.parametrize("bounds", COUNTED_WITH_SYMMETRY, ids=str)
-def test_as_many_states_as_tlc_with_symmetry(bounds: Bounds) -> None:
-    """With symmetry, too, over servers and values."""
-    result = compiled.search(within(bounds), ONGARO.properties, symmetric=True)
-    assert (result.verdict, result.states) == (Verdict.HOLDS, COUNTED_WITH_SYMMETRY[bounds])
+@pytest.mark.parametrize("bounds", TLC_COUNTS_WITH_SYMMETRY, ids=str)
+def test_state_count_matches_tlc_with_symmetry(bounds: Bounds) -> None:
+    result = compiled.search(build_system(bounds), ONGARO.properties, symmetric=True)
+    assert (result.verdict, result.states) == (Verdict.HOLDS, TLC_COUNTS_WITH_SYMMETRY[bounds])
 
 
-@pytest.mark.parametrize("bounds", SEARCHED_BY_HAND, ids=str)
-def test_same_states_as_by_hand(bounds: Bounds) -> None:
-    """The states are the same, not only as many, as those of the transcription by hand."""
+@pytest.mark.parametrize("bounds", SMALL_BOUNDS, ids=str)
+def test_reachable_states_match_the_transcription(bounds: Bounds) -> None:
     names = ("servers", "terms", "entries", "values", "in_flight", "copies", "restarts")
-    expected = by_hand.reachable(**dict(zip(names, bounds, strict=True)))
-    assert {by_hand.frozen(world_by_hand(world)) for world in reachable(within(bounds))} == expected
+    expected = transcription.reachable(**dict(zip(names, bounds, strict=True)))
+    assert {
+        transcription.frozen(to_tla_state(state)) for state in reachable(build_system(bounds))
+    } == expected
 
 
-RARE = {"time-out": 0.03, "restart": 0.01, "drop": 0.03, "duplicate": 0.1}
-"""How rarely a walk takes the kinds of action that undo what others build; the others weigh 1."""
+WEIGHTS = {"time-out": 0.03, "restart": 0.01, "drop": 0.03, "duplicate": 0.1}
+"""Random-walk weights of the action kinds that undo progress. All other kinds have weight 1."""
 
 
-DEEP = OngaroBounds(servers=3, terms=5, entries=3, values=2, in_flight=4, copies=2, restarts=1)
-"""More than can be exhausted."""
+LARGE_BOUNDS = OngaroBounds(servers=3, terms=5, entries=3, values=2, in_flight=4, copies=2, restarts=1)
+"""Too large to search exhaustively."""
 
 
 def walk(system: System, random: Random) -> set[str]:
-    """Hold the successors of each world on a random walk against those by hand; return the kinds taken."""
-    world, kinds = system.initial(), set()
+    """Compare successors with the transcription along a random walk. Return the action kinds taken."""
+    state, kinds = system.initial(), set()
     for _ in range(200):
-        steps = [(action.kind, after) for action, after, beyond in system.actions(world) if not beyond]
+        steps = [
+            (action.kind, successor) for action, successor, exceeded in system.actions(state) if not exceeded
+        ]
         expected = {
-            by_hand.frozen(after)
-            for after in by_hand.next_states(world_by_hand(world), ["v1", "v2"], restarts=True)
-            if by_hand.is_within(after, DEEP.terms, DEEP.entries, DEEP.in_flight, DEEP.copies)
+            transcription.frozen(successor)
+            for successor in transcription.next_states(to_tla_state(state), ["v1", "v2"], restarts=True)
+            if transcription.is_within(
+                successor,
+                LARGE_BOUNDS.terms,
+                LARGE_BOUNDS.entries,
+                LARGE_BOUNDS.in_flight,
+                LARGE_BOUNDS.copies,
+            )
         }
-        assert {by_hand.frozen(world_by_hand(after)) for _, after in steps} == expected
-        moves = [(kind, after) for kind, after in steps if after != world]
+        assert {transcription.frozen(to_tla_state(successor)) for _, successor in steps} == expected
+        moves = [(kind, successor) for kind, successor in steps if successor != state]
         if not moves:
-            break  # all follow, in the last term
-        kind, world = random.choices(moves, [RARE.get(kind, 1.0) for kind, _ in moves])[0]
+            break  # every server is a follower in the last term
+        kind, state = random.choices(moves, [WEIGHTS.get(kind, 1.0) for kind, _ in moves])[0]
         kinds.add(kind)
     return kinds
 
 
 @pytest.mark.deep
-def test_same_steps_as_by_hand() -> None:
-    """Deep in a space that nobody exhausts, each world has the same successors as by hand."""
-    system = ongaro_group(DEEP)
-    taken = set().union(*(walk(system, Random(seed)) for seed in range(6)))  # noqa: S311  # a walk, no secret
+def test_successors_match_the_transcription_on_random_walks() -> None:
+    system = ongaro_group(LARGE_BOUNDS)
+    taken = set().union(*(walk(system, Random(seed)) for seed in range(6)))  # noqa: S311  # not cryptographic
     assert taken == {kind.name for kind in system.kinds}

@@ -1,4 +1,4 @@
-"""What is peculiar to Ongaro's specification, one scene each: where it differs from `seatrial.model.raft`."""
+"""Behaviour in which Ongaro's specification differs from `seatrial.model.raft`."""
 
 import pytest
 from attrs import evolve
@@ -40,7 +40,7 @@ def server(
     granted: tuple[ServerId, ...] = (),
     matching: int = 0,
 ) -> Server:
-    """Return n1 in some state; the votes granted are all it knows, and n2 matches up to an index."""
+    """Return a state of n1. `granted` is also its set of responses, and `matching` is n2's match index."""
     votes = frozenset(granted)
     progress = frozenset({Progress(N1, 1), Progress(N2, matching + 1, matching), Progress(N3, 1)})
     volatile = Volatile(progress, role, commit, votes_responded=votes, votes_granted=votes)
@@ -48,9 +48,9 @@ def server(
 
 
 def append(*entries: Entry, prev: Entry | None = None, term: int = 3, commit: int = 0) -> Message:
-    """Return what n2 sends to n1: entries, after one at index 1 if any."""
-    place = (1, prev.term) if prev else (0, 0)
-    return Message(N2, N1, AppendEntries(term, *place, entries, commit))
+    """Return an AppendEntries from n2 to n1. `prev` is the preceding entry, at index 1, if any."""
+    previous = (1, prev.term) if prev else (0, 0)
+    return Message(N2, N1, AppendEntries(term, *previous, entries, commit))
 
 
 def react(before: Server, event: Event) -> Outcome | None:
@@ -69,12 +69,14 @@ def sends(before: Server, event: Event) -> list[tuple[str, object]]:
     return [(message.destination, message.payload) for message in outcome.sends]
 
 
-def choices(system: System, local: Server, message: Message) -> dict[str, tuple[Message, ...]]:
-    """Return for each kind of action about a message, where n1 is in a state, what is in flight after."""
-    world = World((local, *system.initial_locals[1:]), (message,))
+def messages_after_each_action(
+    system: System, local: Server, message: Message
+) -> dict[str, tuple[Message, ...]]:
+    """Map each action kind that handles `message` at n1 to the messages in flight afterwards."""
+    state = World((local, *system.initial_locals[1:]), (message,))
     return {
-        action.kind: after.messages
-        for action, after, _ in system.actions(world)
+        action.kind: successor.messages
+        for action, successor, _ in system.actions(state)
         if action.message is not None
     }
 
@@ -82,15 +84,14 @@ def choices(system: System, local: Server, message: Message) -> dict[str, tuple[
 SYSTEM = ongaro_group(OngaroBounds(terms=4, entries=2, in_flight=2, copies=2))
 
 
-def test_timeout_grants_nothing() -> None:
-    """A candidate has no vote at first, not even its own, and has voted for nobody."""
+def test_new_candidate_does_not_vote_for_itself() -> None:
     candidate = after(server(voted_for=N1, granted=(N1, N2)), ElectionTimeout())
     assert (candidate.durable.current_term, candidate.durable.voted_for) == (4, None)
     assert (candidate.volatile.role, candidate.volatile.votes_granted) == (Role.CANDIDATE, frozenset())
 
 
-def test_candidate_asks_itself() -> None:
-    """A candidate sends RequestVote to itself, too, until it has answered, and grants it like another's."""
+def test_candidate_requests_its_own_vote() -> None:
+    """A candidate sends RequestVote to itself until it has a response, and handles it like any other."""
     candidate = server(E2, role=Role.CANDIDATE)
     request = RequestVote(3, last_log_index=1, last_log_term=2)
     assert sends(candidate, SendRequestVote(N1)) == [(N1, request)]
@@ -101,7 +102,7 @@ def test_candidate_asks_itself() -> None:
 
 
 def test_candidate_may_vote_for_another() -> None:
-    """A candidate that has not asked itself yet may vote for another of the same term."""
+    """A candidate that has not yet voted for itself may vote for another in the same term."""
     request = Receive(Message(N2, N1, RequestVote(3, 0, 0)))
     voter = after(server(role=Role.CANDIDATE), request)
     assert (voter.volatile.role, voter.durable.voted_for) == (Role.CANDIDATE, N2)
@@ -110,8 +111,7 @@ def test_candidate_may_vote_for_another() -> None:
     ]
 
 
-def test_becoming_leader_is_a_step() -> None:
-    """A candidate with a quorum of votes leads only once it takes that step."""
+def test_becoming_leader_is_a_separate_step() -> None:
     response = Message(N2, N1, RequestVoteResponse(3, vote_granted=True))
     elected = after(server(E2, role=Role.CANDIDATE, granted=(N1,)), Receive(response))
     assert elected.volatile.role is Role.CANDIDATE
@@ -121,10 +121,10 @@ def test_becoming_leader_is_a_step() -> None:
     assert react(server(role=Role.CANDIDATE, granted=(N1,)), BecomeLeader()) is None
 
 
-def test_newer_term_leaves_the_message() -> None:
-    """A message of a newer term changes the term, and nothing but that and a loss can happen to it."""
+def test_term_update_leaves_the_message_in_flight() -> None:
+    """A message with a newer term can only update the term, be duplicated or be dropped."""
     message = append(E3, term=4)
-    assert choices(SYSTEM, server(), message) == {
+    assert messages_after_each_action(SYSTEM, server(), message) == {
         "update-term": (message,),
         "duplicate": (message, message),
         "drop": (),
@@ -132,7 +132,7 @@ def test_newer_term_leaves_the_message() -> None:
 
 
 def test_step_down_keeps_votes_and_indexes() -> None:
-    """A leader that adopts a newer term keeps what only candidates and leaders read."""
+    """A leader that adopts a newer term keeps the variables that only candidates and leaders read."""
     leader = server(role=Role.LEADER, voted_for=N1, granted=(N1, N2), matching=1)
     follower = after(leader, UpdateTerm(4))
     assert follower.volatile == evolve(leader.volatile, role=Role.FOLLOWER)
@@ -140,7 +140,7 @@ def test_step_down_keeps_votes_and_indexes() -> None:
 
 
 def test_restart_resets_votes_and_indexes() -> None:
-    """A restart leaves the term, the vote and the log."""
+    """A restart preserves the term, the vote and the log."""
     before = server(E2, role=Role.LEADER, voted_for=N1, granted=(N1, N2), matching=1, commit=1)
     assert after(before, Restart()) == evolve(before, volatile=started(THREE))
 
@@ -162,45 +162,46 @@ def test_restart_resets_votes_and_indexes() -> None:
         "candidate",
         "conflict",
         "conflict before the end",
-        "first",
-        "next",
-        "known",
+        "first entry",
+        "next entry",
+        "already appended",
         "heartbeat",
         "gap",
-        "old",
+        "stale term",
     ],
 )
-def test_one_branch_for_each_message(local: Server, message: Message, kind: str) -> None:
-    """At an AppendEntries a server has one thing to do; only an answer takes the message away."""
-    left = choices(SYSTEM, local, message)
-    assert set(left) - {"duplicate", "drop"} == {kind}
-    answered = [
-        payload for payload in (one.payload for one in left[kind]) if not isinstance(payload, AppendEntries)
+def test_exactly_one_action_handles_append_entries(local: Server, message: Message, kind: str) -> None:
+    """The message is consumed only when the server replies."""
+    in_flight = messages_after_each_action(SYSTEM, local, message)
+    assert set(in_flight) - {"duplicate", "drop"} == {kind}
+    replies = [
+        payload
+        for payload in (pending.payload for pending in in_flight[kind])
+        if not isinstance(payload, AppendEntries)
     ]
-    assert (message in left[kind]) == (kind != "receive")
-    assert len(answered) == (kind == "receive")
+    assert (message in in_flight[kind]) == (kind != "receive")
+    assert len(replies) == (kind == "receive")
 
 
 def test_conflict_removes_one_entry() -> None:
-    """Where the logs differ at index 1, the last entry goes first, though it is at index 2."""
+    """If the logs conflict at index 1, the last entry is removed first, although it is at index 2."""
     assert after(server(E2, E2), RemoveConflict(append(E3))).durable.log == (E2,)
 
 
 def test_appending_does_not_commit() -> None:
-    """An entry is appended in one step; the message's commit index is taken in another."""
+    """Appending an entry and adopting the message's commit index are separate steps."""
     message = append(E3, commit=1)
     longer = after(server(), AppendEntry(message))
     assert (longer.durable.log, longer.volatile.commit_index) == ((E3,), 0)
     assert after(longer, Receive(message)).volatile.commit_index == 1
 
 
-def test_follower_commit_index_falls() -> None:
-    """A follower takes the commit index of the message, even if it is less than its own."""
+def test_follower_commit_index_can_decrease() -> None:
     assert after(server(E3, commit=1), Receive(append(E3, commit=0))).volatile.commit_index == 0
 
 
-def test_leader_commit_index_falls() -> None:
-    """A late answer takes the match index back, and the commit index after it."""
+def test_leader_commit_index_can_decrease() -> None:
+    """A delayed response lowers the match index, and then the commit index."""
     leader = server(E3, E3, role=Role.LEADER, matching=2, commit=2)
     late = Receive(Message(N2, N1, AppendEntriesResponse(3, success=True, match_index=1)))
     behind = after(leader, late)
@@ -209,30 +210,28 @@ def test_leader_commit_index_falls() -> None:
 
 
 def test_entries_of_older_terms_are_not_committed() -> None:
-    """Only an entry of the leader's term is committed by counting (§5.4.2), and the older ones with it."""
+    """Only entries of the leader's term are committed by counting replicas; older ones follow (§5.4.2)."""
     assert after(server(E2, role=Role.LEADER, matching=1), AdvanceCommitIndex()).volatile.commit_index == 0
     assert (
         after(server(E2, E3, role=Role.LEADER, matching=2), AdvanceCommitIndex()).volatile.commit_index == 2
     )
 
 
-def test_commit_index_sent_is_limited() -> None:
-    """A leader sends no commit index beyond the entry that it sends."""
+def test_sent_commit_index_is_capped_at_the_last_entry_sent() -> None:
     leader = server(E3, E3, role=Role.LEADER, commit=2)
     assert sends(leader, SendAppendEntries(N3)) == [(N3, AppendEntries(3, 0, 0, (E3,), 1))]
 
 
-def test_late_answers_count_whatever_the_role() -> None:
-    """A follower counts votes and acknowledgements of its term, though it reads none of them."""
+def test_follower_records_late_responses() -> None:
+    """A follower records votes and acknowledgements of its term, although it never reads them."""
     vote = Receive(Message(N2, N1, RequestVoteResponse(3, vote_granted=True)))
     assert after(server(), vote).volatile.votes_granted == {N2}
     acknowledged = Receive(Message(N2, N1, AppendEntriesResponse(3, success=True, match_index=1)))
     assert after(server(), acknowledged).volatile.progress_of(N2).match_index == 1
 
 
-def test_refusal_goes_back_to_the_first_entry() -> None:
-    """A refusal takes the next index back by one, but not below 1, and leaves the match index."""
-    refusal = Receive(Message(N2, N1, AppendEntriesResponse(3, success=False)))
-    back = after(server(E3, role=Role.LEADER, matching=1), refusal)
-    assert back.volatile.progress_of(N2) == Progress(N2, 1, 1)
-    assert after(back, refusal).volatile.progress_of(N2) == Progress(N2, 1, 1)
+def test_rejection_decrements_next_index_but_not_below_one() -> None:
+    rejection = Receive(Message(N2, N1, AppendEntriesResponse(3, success=False)))
+    decremented = after(server(E3, role=Role.LEADER, matching=1), rejection)
+    assert decremented.volatile.progress_of(N2) == Progress(N2, 1, 1)
+    assert after(decremented, rejection).volatile.progress_of(N2) == Progress(N2, 1, 1)

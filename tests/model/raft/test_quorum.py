@@ -1,4 +1,4 @@
-"""The arithmetic of majorities, against counting on one's fingers."""
+"""Check quorum arithmetic against brute-force enumeration."""
 
 from itertools import combinations
 
@@ -13,53 +13,50 @@ each_size = pytest.mark.parametrize("members", range(1, 8))
 
 
 def subsets(members: int) -> list[frozenset[int]]:
-    """Return every set of the members."""
+    """Return all subsets of ``range(members)``."""
     everyone = range(members)
-    return [frozenset(some) for size in range(members + 1) for some in combinations(everyone, size)]
+    return [frozenset(subset) for size in range(members + 1) for subset in combinations(everyone, size)]
 
 
-def outnumbers_the_rest(some: frozenset[int], members: int) -> bool:
-    """Say what a majority is, in other words: more are in than out."""
-    return len(some) > len(frozenset(range(members)) - some)
-
-
-@each_size
-def test_is_quorum(members: int) -> None:
-    """A quorum is any set of members that outnumbers the rest."""
-    for some in subsets(members):
-        assert outnumbers_the_rest(some, members) == is_quorum(len(some), members)
+def outnumbers_the_rest(subset: frozenset[int], members: int) -> bool:
+    """Define a majority independently of the implementation."""
+    return len(subset) > len(frozenset(range(members)) - subset)
 
 
 @each_size
-def test_majority(members: int) -> None:
-    """A majority is the size of the smallest sets that outnumber the rest."""
-    smallest = min(len(some) for some in subsets(members) if outnumbers_the_rest(some, members))
+def test_quorum_is_any_subset_that_outnumbers_the_rest(members: int) -> None:
+    for subset in subsets(members):
+        assert outnumbers_the_rest(subset, members) == is_quorum(len(subset), members)
+
+
+@each_size
+def test_majority_is_the_smallest_quorum_size(members: int) -> None:
+    smallest = min(len(subset) for subset in subsets(members) if outnumbers_the_rest(subset, members))
     assert smallest == majority(members)
 
 
 @each_size
-def test_quorums_meet(members: int) -> None:
-    """Any two quorums have a member in common, and of some smaller sets no two need to."""
-    quorums = [some for some in subsets(members) if is_quorum(len(some), members)]
-    smaller = [some for some in subsets(members) if len(some) == majority(members) - 1]
+def test_quorums_intersect(members: int) -> None:
+    """Any two quorums intersect, but sets with one member fewer than a majority need not."""
+    quorums = [subset for subset in subsets(members) if is_quorum(len(subset), members)]
+    smaller = [subset for subset in subsets(members) if len(subset) == majority(members) - 1]
     assert all(a & b for a in quorums for b in quorums)
     assert any(not a & b for a in smaller for b in smaller)
 
 
 @each_size
-def test_tolerated(members: int) -> None:
-    """So many members can fail, whichever they are, and a quorum is left; with one more, none is."""
-    left = {
+def test_tolerated_is_the_most_failures_that_leave_a_quorum(members: int) -> None:
+    has_quorum = {
         size: {is_quorum(members - len(down), members) for down in subsets(members) if len(down) == size}
         for size in range(members + 1)
     }
-    assert left[tolerated(members)] == {True}
-    assert left[tolerated(members) + 1] == {False}
+    assert has_quorum[tolerated(members)] == {True}
+    assert has_quorum[tolerated(members) + 1] == {False}
 
 
 @each_size
 def test_vote_result(members: int) -> None:
-    """An election is won when a majority granted, lost when no majority can any more, else pending."""
+    """An election is won once a majority grants, lost once no majority can, and pending otherwise."""
     group = group_of(members)
     rules = Raft(group)
     for granted in subsets(members):
@@ -73,18 +70,17 @@ def test_vote_result(members: int) -> None:
                 expected = VoteResult.PENDING
             else:
                 expected = VoteResult.LOST
-            votes = (frozenset(group[number] for number in some) for some in (granted, refused))
+            votes = (frozenset(group[number] for number in subset) for subset in (granted, refused))
             assert expected == rules.vote_result(*votes)
 
 
 @each_size
-def test_replicas(members: int) -> None:
-    """An entry is committed when the leader and those who match outnumber those who do not."""
+def test_entry_is_replicated_once_a_majority_has_it(members: int) -> None:
     group = group_of(members)
     rules = Raft(group)
     leader, *peers = group
     for matching in range(members):
-        progress = [Progress(peer, 4, 3 if place < matching else 2) for place, peer in enumerate(peers)]
+        progress = [Progress(peer, 4, 3 if index < matching else 2) for index, peer in enumerate(peers)]
         holders = rules.replicas(3, leader, progress)
         assert holders == frozenset(group[: matching + 1])
         assert outnumbers_the_rest(frozenset(range(matching + 1)), members) == rules.is_replicated(holders)

@@ -1,4 +1,4 @@
-"""Commitment, Figure 2 row by row (§5.3, §5.4.2): what a leader takes for committed, and who learns it."""
+"""The commitment rules of Figure 2 (§5.3, §5.4.2): when a leader commits, and how followers learn of it."""
 
 import pytest
 from scenes import N1, N2, N3, after, append, commit_index_of, entry, follower, group_of, hears, leader, sent
@@ -14,14 +14,12 @@ REQUEST = ClientRequest(Value("v9"))
 each_size = pytest.mark.parametrize("size", range(1, 8))
 
 
-# The leader counts
+# Leaders
 
 
 @each_size
 def test_committed_on_a_majority(size: int) -> None:
-    """A log entry is committed once the leader that created the entry has replicated it on a majority of
-    the servers (§5.3), and not one server sooner.
-    """
+    """An entry is committed exactly when the leader that created it has stored it on a majority (§5.3)."""
     group = group_of(size)
     rules = Raft(group)
     server = after(leader(group=group), REQUEST, rules)
@@ -33,8 +31,7 @@ def test_committed_on_a_majority(size: int) -> None:
     assert commit_index_of(server) == 1
 
 
-def test_the_same_follower_counts_once() -> None:
-    """A follower that acknowledges an entry twice holds it once."""
+def test_duplicate_acknowledgement_counts_once() -> None:
     group = group_of(5)
     server = leader(log=[1], group=group)
     for _ in range(3):
@@ -45,7 +42,7 @@ def test_the_same_follower_counts_once() -> None:
 @pytest.mark.parametrize(
     ("acknowledged", "expected"), [((1, 0), 1), ((2, 1), 2), ((3, 1), 3), ((1, 3), 3), ((0, 0), 0)]
 )
-def test_the_largest_index_on_a_majority(acknowledged: tuple[int, int], expected: int) -> None:
+def test_commits_the_largest_index_on_a_majority(acknowledged: tuple[int, int], expected: int) -> None:
     """If there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term ==
     currentTerm: set commitIndex = N (Figure 2, leaders).
     """
@@ -55,13 +52,14 @@ def test_the_largest_index_on_a_majority(acknowledged: tuple[int, int], expected
     assert expected == commit_index_of(server)
 
 
-def test_committed_with_all_before_it() -> None:
-    """To commit an entry also commits all preceding entries in the leader's log, including entries created by
-    previous leaders (§5.3): the observer notes each of them, in the term in which it was committed.
+def test_commit_includes_all_preceding_entries() -> None:
+    """Committing an entry also commits all preceding entries, including those of previous leaders (§5.3).
+
+    The history records each entry with the term in which it was committed.
     """
     server = hears(leader(term=4, log=[1, 2, 4]), AppendEntriesResponse(4, success=True, match_index=3))
     assert commit_index_of(server) == 3
-    assert [(known.index, known.entry.term, known.term) for known in server.history.committed] == [
+    assert [(record.index, record.entry.term, record.term) for record in server.history.committed] == [
         (1, 1, 4),
         (2, 2, 4),
         (3, 4, 4),
@@ -81,33 +79,30 @@ def test_figure_8() -> None:
     s1 = after(s1, REQUEST, rules)
     for peer in (N2, N3):
         s1 = hears(s1, AppendEntriesResponse(4, success=True, match_index=3), peer, rules)
-    assert commit_index_of(s1) == 3  # (e): an entry of term 4 is, and with it all before it
+    assert commit_index_of(s1) == 3  # (e): committing an entry of term 4 commits all earlier ones
 
 
-def test_commit_index_stays() -> None:
-    """A leader's commit index never falls: what it learnt as a follower it knows."""
+def test_leader_commit_index_never_decreases() -> None:
     server = leader(term=4, log=[1, 2], commit=2)
     assert commit_index_of(after(server, REQUEST)) == 2
     assert commit_index_of(hears(server, AppendEntriesResponse(4, success=True, match_index=1))) == 2
 
 
-def test_group_of_one_commits_alone() -> None:
-    """A server alone is a majority: what it appends is committed at once."""
+def test_single_server_commits_immediately() -> None:
     server = after(leader(term=2, log=[1], group=(N1,)), REQUEST, Raft((N1,)))
     assert commit_index_of(server) == 2
-    assert [known.index for known in server.history.committed] == [1, 2]
+    assert [record.index for record in server.history.committed] == [1, 2]
 
 
-def test_leader_of_more_does_not_commit_alone() -> None:
-    """A leader of two does not take an entry for committed that nobody else has."""
+def test_leader_of_two_does_not_commit_alone() -> None:
     server = after(leader(group=(N1, N2)), REQUEST, Raft((N1, N2)))
     assert commit_index_of(server) == 0
 
 
-# The followers learn
+# Followers
 
 
-def test_commit_index_travels() -> None:
+def test_append_entries_carries_the_commit_index() -> None:
     """The leader keeps track of the highest index it knows to be committed, and it includes that index in
     future AppendEntries RPCs so that the other servers eventually find out (§5.3).
     """
@@ -132,18 +127,17 @@ def test_commit_index_travels() -> None:
     ids=str,
 )
 def test_follower_commit_index(commit: int, message: AppendEntries, expected: int) -> None:
-    """If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)
-    (AppendEntries 5): what lies behind this message may be another leader's.
+    """If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
+
+    See AppendEntries 5 in Figure 2. Entries after those in the message may come from another leader.
     """
     assert expected == commit_index_of(hears(follower(log=[1, 1, 1], commit=commit), message))
 
 
-def test_follower_is_taken_to_apply_what_is_committed() -> None:
-    """Once a follower learns that a log entry is committed, it applies the entry (§5.3): once, and all
-    before it.
-    """
+def test_follower_applies_each_committed_entry_once() -> None:
+    """Once a follower learns that a log entry is committed, it applies the entry, in log order (§5.3)."""
     server = hears(follower(log=[1, 1]), append(after_index=2, after_term=1, commit=2))
     assert [(1, entry(1, 1), 1), (2, entry(1, 2), 1)] == [
-        (known.index, known.entry, known.term) for known in server.history.committed
+        (record.index, record.entry, record.term) for record in server.history.committed
     ]
     assert server == hears(server, append(after_index=2, after_term=1, commit=2))

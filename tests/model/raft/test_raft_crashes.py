@@ -1,4 +1,4 @@
-"""Crashes and restarts (§5.1, Figure 2, state): what is on disk, what is in memory, what is not heard."""
+"""Crashes and restarts (§5.1, Figure 2): persistent state, volatile state and messages to crashed servers."""
 
 import pytest
 from attrs import evolve
@@ -54,16 +54,15 @@ each_running = pytest.mark.parametrize("server", RUNNING, ids=role_of)
 
 
 @each_running
-def test_crash_loses_what_is_in_memory(server: Server) -> None:
-    """A crash takes the volatile state, and leaves the persistent state: term, vote and log (Figure 2)."""
+def test_crash_loses_only_volatile_state(server: Server) -> None:
+    """The term, vote and log are persistent (Figure 2)."""
     outcome = takes(server, Crash())
     assert outcome is not None
     assert evolve(server, volatile=None) == outcome.local
     assert outcome.sends == ()
 
 
-def test_crashed_server_does_not_crash() -> None:
-    """What is down does not go down again."""
+def test_crashed_server_cannot_crash_again() -> None:
     assert takes(crashed(), Crash()) is None
 
 
@@ -72,14 +71,12 @@ def test_crashed_server_does_not_crash() -> None:
     [ElectionTimeout(), ClientRequest(Value("v1")), SendAppendEntries(N2), *map(receive, PAYLOADS)],
     ids=lambda event: type(getattr(event, "message", event)).__name__,
 )
-def test_crashed_server_hears_nothing(event: Event) -> None:
-    """While it is down, a server takes no message, no request and no time-out."""
+def test_crashed_server_handles_no_events(event: Event) -> None:
     assert takes(crashed(), event) is None
 
 
 @each_running
-def test_observer_forgets_nothing(server: Server) -> None:
-    """What an observer remembers of a server outlives its crash and its restart."""
+def test_history_survives_a_crash_and_restart(server: Server) -> None:
     assert server.history == after(after(server, Crash()), Restart()).history
 
 
@@ -87,37 +84,34 @@ def test_observer_forgets_nothing(server: Server) -> None:
 
 
 @each_running
-def test_restarts_from_disk(server: Server) -> None:
-    """A server restarts as a follower, with its term, its vote and its log, and knows nothing to be
-    committed (Figure 2: commitIndex is initialized to 0).
-    """
+def test_restarts_from_persistent_state(server: Server) -> None:
+    """A server restarts as a follower with its term, vote and log, and with commitIndex 0 (Figure 2)."""
     restarted = after(after(server, Crash()), Restart())
     assert server.durable == restarted.durable
     assert Volatile(Role.FOLLOWER, commit_index=0) == restarted.volatile
 
 
 @each_running
-def test_running_server_does_not_restart(server: Server) -> None:
-    """What is up does not start."""
+def test_running_server_cannot_restart(server: Server) -> None:
     assert takes(server, Restart()) is None
 
 
 @each_running
-def test_votes_once_in_spite_of_a_crash(server: Server) -> None:
-    """A server that has voted, crashed and restarted refuses its vote to another in the same term."""
+def test_restarted_server_does_not_vote_twice_in_a_term(server: Server) -> None:
     restarted = after(after(server, Crash()), Restart())
-    stranger = N3 if server.durable.voted_for != N3 else N2
-    assert RequestVoteResponse(3, vote_granted=False) == answer(restarted, RequestVote(3, 9, 3), stranger)
+    other_candidate = N3 if server.durable.voted_for != N3 else N2
+    assert RequestVoteResponse(3, vote_granted=False) == answer(
+        restarted, RequestVote(3, 9, 3), other_candidate
+    )
 
 
-def test_votes_of_a_crashed_candidate_do_not_count() -> None:
-    """A candidate that crashed is none any more: an answer that comes late elects nobody."""
+def test_restarted_candidate_ignores_late_votes() -> None:
     restarted = after(after(candidate(), Crash()), Restart())
     assert restarted == hears(restarted, RequestVoteResponse(1, vote_granted=True))
 
 
-def test_learns_again_what_is_committed() -> None:
-    """A restarted server learns from its leader what is committed, and the observer notes nothing new."""
+def test_restarted_server_relearns_the_commit_index() -> None:
+    """The history does not record the entries a second time."""
     heartbeat = AppendEntries(1, 2, 1, (), 2)
     server = hears(follower(log=[1, 1]), heartbeat)
     restarted = after(after(server, Crash()), Restart())
@@ -125,69 +119,67 @@ def test_learns_again_what_is_committed() -> None:
     assert server == hears(restarted, heartbeat)
 
 
-# In a group
+# Multi-server runs
 
 
-def test_message_waits_for_a_crashed_server() -> None:
-    """What is sent to a server that is down may arrive after its restart."""
+def test_message_to_a_crashed_server_can_arrive_after_restart() -> None:
     system = raft_group(RaftBounds(terms=1, crashes=1))
-    world = play(system, "n1 times out", "n2 crashes")
-    delivery = named(system, world, "n2 receives RequestVote(")
-    assert system.step(world, delivery) is None
-    world = play(system, "n2 restarts", str(delivery), world=world)
-    assert server_in(world, N2).durable.voted_for == N1
+    state = play(system, "n1 times out", "n2 crashes")
+    delivery = named(system, state, "n2 receives RequestVote(")
+    assert system.step(state, delivery) is None
+    state = play(system, "n2 restarts", str(delivery), world=state)
+    assert server_in(state, N2).durable.voted_for == N1
 
 
-def test_leader_that_crashed_is_none() -> None:
-    """A leader that restarts is a follower of its own term, in which nobody else can be elected."""
+def test_leader_restarts_as_a_follower_in_the_same_term() -> None:
     system = raft_group(RaftBounds(terms=1, crashes=1))
     elected = ("n1 times out", "n2 receives RequestVote(", "n1 receives RequestVoteResponse")
-    world = play(system, *elected, "n1 crashes", "n1 restarts")
-    server = server_in(world, N1)
+    state = play(system, *elected, "n1 crashes", "n1 restarts")
+    server = server_in(state, N1)
     assert (role_of(server), server.durable.current_term, server.durable.voted_for) == (Role.FOLLOWER, 1, N1)
 
 
-def test_entry_outlives_the_crash_of_its_leader() -> None:
-    """What a majority stored is in the log of the next leader (§5.4.1), whoever crashed."""
+def test_committed_entry_survives_a_leader_crash() -> None:
+    """An entry stored on a majority is in the log of the next leader (§5.4.1)."""
     system = raft_group(RaftBounds(terms=2, crashes=1))
-    world = play(
+    state = play(
         system,
         *("n1 times out", "n2 receives RequestVote(", "n3 receives RequestVote("),
         "n1 receives RequestVoteResponse",
         *("a client asks n1 to store v1", "n1 sends AppendEntries to n2", "n2 receives AppendEntries("),
         *("n1 receives AppendEntriesResponse", "n1 crashes"),
     )
-    assert [Value("v1")] == [known.entry.value for known in server_in(world, N1).history.committed]
-    without = play(system, "n3 times out", "n2 receives RequestVote(", world=world)
-    assert "n3 receives RequestVoteResponse(term 2, refused) from n2" in map(str, system.candidates(without))
-    world = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", world=world)
-    assert role_of(server_in(world, N2)) is Role.LEADER
-    assert [Value("v1")] == [one.value for one in server_in(world, N2).durable.log]
+    assert [Value("v1")] == [record.entry.value for record in server_in(state, N1).history.committed]
+    stale_election = play(system, "n3 times out", "n2 receives RequestVote(", world=state)
+    assert "n3 receives RequestVoteResponse(term 2, refused) from n2" in map(
+        str, system.candidates(stale_election)
+    )
+    state = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", world=state)
+    assert role_of(server_in(state, N2)) is Role.LEADER
+    assert [Value("v1")] == [entry.value for entry in server_in(state, N2).durable.log]
 
 
 @pytest.mark.parametrize("size", range(1, 8))
-def test_down_from_the_beginning(size: int) -> None:
-    """The last servers of a group may be down before the run begins, as many as one likes."""
+def test_last_servers_can_start_crashed(size: int) -> None:
     for down in range(size + 1):
         system = raft_group(RaftBounds(servers=size, down=down))
         servers = [server_in(system.initial(), name) for name in group_of(size)]
         assert [True] * (size - down) + [False] * down == [server.volatile is not None for server in servers]
 
 
-def test_down_for_good_without_a_budget() -> None:
-    """Where nothing is said of crashes, what is down stays down; with a budget for crashes, it may start."""
+def test_initially_crashed_server_restarts_only_with_a_crash_budget() -> None:
     for crashes, may_restart in ((0, False), (1, True)):
         system = raft_group(RaftBounds(servers=2, down=1, crashes=crashes))
-        offered = [str(action) for action, _, _ in system.actions(system.initial())]
-        assert may_restart == ("n2 restarts" in offered)
+        enabled = [str(action) for action, _, _ in system.actions(system.initial())]
+        assert may_restart == ("n2 restarts" in enabled)
 
 
-def test_majority_left_elects_and_commits() -> None:
-    """A group goes on as long as any majority of the servers is up (§5.1): two of three are enough."""
+def test_remaining_majority_elects_and_commits() -> None:
+    """A group is available as long as any majority of its servers is up (§5.1)."""
     system = raft_group(RaftBounds(down=1, terms=1))
-    world = play(
+    state = play(
         system,
         *("n1 times out", "n2 receives RequestVote(", "n1 receives RequestVoteResponse"),
         *("a client asks n1", "n1 sends AppendEntries to n2", "n2 receives AppendEntries(", "n1 receives"),
     )
-    assert commit_index_of(server_in(world, N1)) == 1
+    assert commit_index_of(server_in(state, N1)) == 1

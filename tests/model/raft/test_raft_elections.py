@@ -1,4 +1,4 @@
-"""Elections, Figure 2 row by row (§5.2): who stands, who counts, and who wins."""
+"""The election rules of Figure 2 (§5.2): starting an election, counting votes and becoming leader."""
 
 import pytest
 from scenes import (
@@ -38,18 +38,18 @@ HEARTBEAT = AppendEntries(1, 0, 0, (), 0)
 each_size = pytest.mark.parametrize("size", range(1, 8))
 
 
-# Beginning
+# Initial state
 
 
 @each_size
 def test_initial_state(size: int) -> None:
     """When servers start up, they begin as followers (§5.2), in term 0, without a vote (Figure 2)."""
     servers = raft_group(RaftBounds(servers=size)).initial_locals[:-1]
-    begun = Durable(current_term=0, voted_for=None, log=()), Volatile(Role.FOLLOWER, commit_index=0)
-    assert [Server(name, *begun) for name in group_of(size)] == list(servers)
+    initial = Durable(current_term=0, voted_for=None, log=()), Volatile(Role.FOLLOWER, commit_index=0)
+    assert [Server(name, *initial) for name in group_of(size)] == list(servers)
 
 
-# Standing for election
+# Starting an election
 
 
 @each_size
@@ -62,13 +62,11 @@ def test_requests_votes_from_all_others(size: int) -> None:
 
 
 @pytest.mark.parametrize("server", [follower(term=3, voted_for=N2), candidate(term=3)], ids=role_of)
-def test_stands_in_a_new_term(server: Server) -> None:
-    """To begin an election, a follower increments its current term, becomes a candidate and votes for
-    itself (§5.2); so does a candidate when its time elapses.
-    """
-    standing = after(server, ElectionTimeout())
-    assert Durable(4, N1) == standing.durable
-    assert Volatile(Role.CANDIDATE, votes_granted=frozenset({N1})) == standing.volatile
+def test_timeout_starts_an_election_in_a_new_term(server: Server) -> None:
+    """A follower or candidate that times out increments its term and votes for itself (§5.2)."""
+    new_candidate = after(server, ElectionTimeout())
+    assert Durable(4, N1) == new_candidate.durable
+    assert Volatile(Role.CANDIDATE, votes_granted=frozenset({N1})) == new_candidate.volatile
 
 
 @pytest.mark.parametrize(
@@ -80,29 +78,25 @@ def test_stands_in_a_new_term(server: Server) -> None:
     ],
     ids=str,
 )
-def test_request_includes_the_log(log: tuple[int, ...], expected: RequestVote) -> None:
-    """The RPC includes information about the candidate's log (§5.4.1): its last index and term."""
+def test_request_includes_the_last_log_index_and_term(log: tuple[int, ...], expected: RequestVote) -> None:
+    """The RPC includes information about the candidate's log (§5.4.1)."""
     assert {expected} == {message.payload for message in sent(follower(term=5, log=log), ElectionTimeout())}
 
 
-def test_earlier_votes_are_forgotten() -> None:
-    """The votes of an election that led to nothing do not count in the next."""
-    standing = after(candidate(granted=[N1, N2], refused=[N3]), ElectionTimeout(), Raft(group_of(5)))
-    assert Volatile(Role.CANDIDATE, votes_granted=frozenset({N1})) == standing.volatile
+def test_new_election_discards_earlier_votes() -> None:
+    new_candidate = after(candidate(granted=[N1, N2], refused=[N3]), ElectionTimeout(), Raft(group_of(5)))
+    assert Volatile(Role.CANDIDATE, votes_granted=frozenset({N1})) == new_candidate.volatile
 
 
-def test_standing_forgets_no_commit() -> None:
-    """A server that stands for election knows what is committed, as before."""
+def test_new_election_preserves_the_commit_index() -> None:
     assert commit_index_of(after(follower(log=[1, 1], commit=2), ElectionTimeout())) == 2
 
 
-def test_leader_does_not_stand() -> None:
-    """A leader does not time out."""
+def test_leader_does_not_time_out() -> None:
     assert takes(leader(), ElectionTimeout()) is None
 
 
-def test_group_of_one_elects_itself() -> None:
-    """A server alone has a majority with its own vote, and asks nobody."""
+def test_single_server_elects_itself() -> None:
     outcome = takes(follower(), ElectionTimeout(), Raft((N1,)))
     assert outcome is not None
     assert role_of(outcome.local) is Role.LEADER
@@ -114,9 +108,7 @@ def test_group_of_one_elects_itself() -> None:
 
 @each_size
 def test_majority_elects(size: int) -> None:
-    """A candidate wins an election if it receives votes from a majority of the servers in the full
-    cluster for the same term (§5.2), and not one vote sooner.
-    """
+    """A candidate wins exactly when it has votes from a majority of the full cluster for its term (§5.2)."""
     group = group_of(size)
     rules = Raft(group)
     server = after(follower(N1, term=0), ElectionTimeout(), rules)
@@ -128,8 +120,7 @@ def test_majority_elects(size: int) -> None:
     assert role_of(server) is Role.LEADER
 
 
-def test_vote_counts_once() -> None:
-    """A server's vote counts once, however often its answer arrives."""
+def test_duplicate_vote_counts_once() -> None:
     rules = Raft(group_of(5))
     server = candidate()
     for _ in range(3):
@@ -139,19 +130,17 @@ def test_vote_counts_once() -> None:
 
 @pytest.mark.parametrize("response", [GRANTED, REFUSED], ids=str)
 @pytest.mark.parametrize("server", [candidate(term=2), follower(term=2), leader(term=2)], ids=role_of)
-def test_late_vote_is_not_counted(server: Server, response: RequestVoteResponse) -> None:
-    """Only votes of the term in which it stands count for a candidate: one of an older term is ignored."""
+def test_vote_from_an_older_term_is_ignored(server: Server, response: RequestVoteResponse) -> None:
     assert server == hears(server, response)
 
 
 @pytest.mark.parametrize("response", [GRANTED, REFUSED], ids=str)
 @pytest.mark.parametrize("server", [follower(voted_for=N1), leader()], ids=role_of)
-def test_only_candidates_count(server: Server, response: RequestVoteResponse) -> None:
-    """A vote that arrives when the election is over changes nothing."""
+def test_only_candidates_count_votes(server: Server, response: RequestVoteResponse) -> None:
     assert server == hears(server, response)
 
 
-def test_new_leader() -> None:
+def test_new_leader_initializes_progress() -> None:
     """For each server, nextIndex is initialized to leader last log index + 1, matchIndex to 0 (Figure 2)."""
     elected = hears(candidate(term=1, log=[1, 1], commit=1), GRANTED)
     progress = frozenset(Progress(peer, next_index=3, match_index=0) for peer in (N2, N3))
@@ -159,16 +148,15 @@ def test_new_leader() -> None:
     assert Durable(1, N1, log_of(1, 1)) == elected.durable
 
 
-def test_election_is_remembered_by_the_observer() -> None:
-    """An observer notes the term in which a server was elected, and that once."""
+def test_election_is_recorded_once_in_the_history() -> None:
     assert candidate().history.elected == ()
     assert hears(candidate(), GRANTED).history.elected == (1,)
     assert hears(hears(candidate(), GRANTED), GRANTED, N3).history.elected == (1,)
 
 
 @pytest.mark.parametrize(("size", "refusals"), [(2, 1), (3, 2), (4, 2), (5, 3), (6, 3), (7, 4)], ids=str)
-def test_refused_by_too_many(size: int, refusals: int) -> None:
-    """A candidate that can no longer get a majority gives up, as in etcd; until then it waits."""
+def test_candidate_steps_down_once_it_cannot_win(size: int, refusals: int) -> None:
+    """This follows etcd."""
     group = group_of(size)
     server = candidate()
     for refused, voter in enumerate(group[1 : refusals + 1]):
@@ -177,28 +165,26 @@ def test_refused_by_too_many(size: int, refusals: int) -> None:
     assert follower(voted_for=N1) == server
 
 
-def test_giving_up_frees_no_vote() -> None:
-    """A candidate that gave up has voted for itself all the same."""
+def test_defeated_candidate_keeps_its_vote() -> None:
     lost = hears(hears(candidate(), REFUSED, N2), REFUSED, N3)
     assert RequestVoteResponse(1, vote_granted=False) == answer(lost, RequestVote(1, 0, 0))
 
 
-# In a group
+# Multi-server runs
 
 
 @each_size
-def test_election(size: int) -> None:
-    """In a group of any size, a server that all others vote for leads, and all are in its term."""
+def test_election_succeeds_in_a_group_of_any_size(size: int) -> None:
     system = raft_group(RaftBounds(servers=size, terms=1))
     votes = [
-        sentence
+        description
         for voter in group_of(size)[1:]
-        for sentence in (f"{voter} receives RequestVote(", f"n1 receives {GRANTED} from {voter}")
+        for description in (f"{voter} receives RequestVote(", f"n1 receives {GRANTED} from {voter}")
     ]
-    world = play(system, "n1 times out", *votes)
-    roles = [role_of(server_in(world, name)) for name in group_of(size)]
+    state = play(system, "n1 times out", *votes)
+    roles = [role_of(server_in(state, name)) for name in group_of(size)]
     assert [Role.LEADER] + [Role.FOLLOWER] * (size - 1) == roles
-    assert {1} == {server_in(world, name).durable.current_term for name in group_of(size)}
+    assert {1} == {server_in(state, name).durable.current_term for name in group_of(size)}
 
 
 def test_split_vote() -> None:
@@ -206,16 +192,16 @@ def test_split_vote() -> None:
     start a new election by incrementing its term (§5.2).
     """
     system = raft_group(RaftBounds(terms=2))
-    world = play(system, *(f"{name} times out" for name in THREE))
-    while delivery := next((action for action in system.candidates(world) if action.kind == "deliver"), None):
-        world = play(system, str(delivery), world=world)
-    servers = [server_in(world, name) for name in THREE]
+    state = play(system, *(f"{name} times out" for name in THREE))
+    while delivery := next((action for action in system.candidates(state) if action.kind == "deliver"), None):
+        state = play(system, str(delivery), world=state)
+    servers = [server_in(state, name) for name in THREE]
     assert [(1, name) for name in THREE] == [
         (server.durable.current_term, server.durable.voted_for) for server in servers
     ]
     assert {Role.FOLLOWER} == {role_of(server) for server in servers}
-    world = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", world=world)
-    assert role_of(server_in(world, N2)) is Role.LEADER
+    state = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", world=state)
+    assert role_of(server_in(state, N2)) is Role.LEADER
 
 
 def test_stale_leader_steps_down() -> None:
@@ -223,8 +209,8 @@ def test_stale_leader_steps_down() -> None:
     state (§5.1).
     """
     system = raft_group(RaftBounds(terms=2))
-    world = play(system, "n1 times out", "n2 receives RequestVote(", "n1 receives RequestVoteResponse")
-    assert role_of(server_in(world, N1)) is Role.LEADER
-    world = play(system, "n2 times out", "n1 receives RequestVote(", world=world)
-    assert role_of(server_in(world, N1)) is Role.FOLLOWER
-    assert server_in(world, N1).durable.voted_for == N2
+    state = play(system, "n1 times out", "n2 receives RequestVote(", "n1 receives RequestVoteResponse")
+    assert role_of(server_in(state, N1)) is Role.LEADER
+    state = play(system, "n2 times out", "n1 receives RequestVote(", world=state)
+    assert role_of(server_in(state, N1)) is Role.FOLLOWER
+    assert server_in(state, N1).durable.voted_for == N2

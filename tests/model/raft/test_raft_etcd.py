@@ -1,4 +1,4 @@
-"""Raft as etcd's library has it: one scene for each rule in which that differs from the paper."""
+"""Rules in which etcd's Raft library differs from the paper."""
 
 from attrs import evolve
 from scenes import (
@@ -32,61 +32,61 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 ETCD, PAPER = Etcd(THREE), Raft(THREE)
 
 
-def test_who_knows_the_leader_gives_no_new_vote() -> None:
-    """A server that heard from the leader of its term votes for nobody else in it, unlike the paper's."""
-    led = hears(follower(), append(), N3, ETCD)
+def test_follower_with_a_known_leader_grants_no_new_vote() -> None:
+    server = hears(follower(), append(), N3, ETCD)
     request = RequestVote(1, 0, 0)
-    assert RequestVoteResponse(1, vote_granted=False) == answer(led, request, N2, ETCD)
-    assert RequestVoteResponse(1, vote_granted=True) == answer(led, request, N2, PAPER)
-    voted = evolve(led, durable=evolve(led.durable, voted_for=N2))
+    assert RequestVoteResponse(1, vote_granted=False) == answer(server, request, N2, ETCD)
+    assert RequestVoteResponse(1, vote_granted=True) == answer(server, request, N2, PAPER)
+    voted = evolve(server, durable=evolve(server.durable, voted_for=N2))
     assert RequestVoteResponse(1, vote_granted=True) == answer(voted, request, N2, ETCD)
 
 
-def test_messages_of_an_older_term_get_no_answer() -> None:
-    """What an older term sends is ignored; the paper's server refuses it."""
+def test_stale_messages_are_ignored() -> None:
+    """In the paper, the server replies with a rejection."""
     assert () == sent(follower(term=2), receive(append(1)), ETCD)
     assert AppendEntriesResponse(2, success=False) == answer(follower(term=2), append(1), N2, PAPER)
 
 
-def test_old_entries_are_answered_with_the_commit_index() -> None:
-    """A follower that has committed two entries says so when it gets the first once more."""
-    settled = follower(log=(1, 1), commit=2)
-    assert AppendEntriesResponse(1, success=True, match_index=2) == answer(settled, append(1), N2, ETCD)
-    assert AppendEntriesResponse(1, success=True, match_index=1) == answer(settled, append(1), N2, PAPER)
+def test_committed_entries_are_acknowledged_with_the_commit_index() -> None:
+    server = follower(log=(1, 1), commit=2)
+    assert AppendEntriesResponse(1, success=True, match_index=2) == answer(server, append(1), N2, ETCD)
+    assert AppendEntriesResponse(1, success=True, match_index=1) == answer(server, append(1), N2, PAPER)
 
 
-def test_the_commit_index_survives_a_crash() -> None:
-    """A server goes on with the commit index that it had; the paper's begins at 0."""
-    settled = follower(log=(1, 1), commit=2)
+def test_commit_index_survives_a_crash() -> None:
+    """In the paper, it restarts at 0."""
+    server = follower(log=(1, 1), commit=2)
     for rules, index in ((ETCD, 2), (PAPER, 0)):
-        again = after(after(settled, Crash(), rules), Restart(), rules)
-        assert index == commit_index_of(again)
-        assert 0 == again.durable.commit_index_
+        restarted = after(after(server, Crash(), rules), Restart(), rules)
+        assert index == commit_index_of(restarted)
+        assert 0 == restarted.durable.commit_index_
 
 
-def test_a_servers_first_answer_counts() -> None:
-    """Who refused cannot grant later in the same election, nor the other way round (etcd's RecordVote)."""
+def test_only_the_first_vote_response_counts() -> None:
+    """A voter cannot change its response within an election (etcd's RecordVote)."""
     granted = RequestVoteResponse(1, vote_granted=True)
     refused = candidate(N1, refused=[N2])
     assert refused == hears(refused, granted, N2, PAPER)
     pending = candidate(N1, granted=[N1, N2], refused=[])
-    five = Raft((*THREE, *"45"))  # type: ignore[arg-type]  # any names do
+    five = Raft((*THREE, *"45"))  # type: ignore[arg-type]  # the names do not matter
     assert pending == hears(pending, evolve(granted, vote_granted=False), N2, five)
 
 
 PREVOTE = EtcdPreVote(THREE)
 
 
-def test_a_silent_leader_is_still_known() -> None:
-    """After the time-out, a server votes in newer terms again, and for nobody in its own."""
-    led = after(hears(follower(), append(), N3, PREVOTE), LeaderTimeout(), PREVOTE)
-    assert RequestVoteResponse(1, vote_granted=False) == answer(led, RequestVote(1, 0, 0), N2, PREVOTE)
-    assert RequestVoteResponse(2, vote_granted=True) == answer(led, RequestVote(2, 0, 0), N2, PREVOTE)
-    assert RequestVoteResponse(1, vote_granted=True) == answer(led, RequestVote(1, 0, 0), N2, PreVote(THREE))
+def test_leader_is_remembered_after_its_lease_expires() -> None:
+    """After the timeout, a server grants votes in newer terms, but still not in its current term."""
+    server = after(hears(follower(), append(), N3, PREVOTE), LeaderTimeout(), PREVOTE)
+    assert RequestVoteResponse(1, vote_granted=False) == answer(server, RequestVote(1, 0, 0), N2, PREVOTE)
+    assert RequestVoteResponse(2, vote_granted=True) == answer(server, RequestVote(2, 0, 0), N2, PREVOTE)
+    assert RequestVoteResponse(1, vote_granted=True) == answer(
+        server, RequestVote(1, 0, 0), N2, PreVote(THREE)
+    )
 
 
-def test_a_leader_of_an_older_term_learns_of_the_newer() -> None:
-    """With PreVote, a follower answers it, and refuses nothing; other messages of older terms are ignored."""
+def test_stale_leader_is_sent_the_newer_term() -> None:
+    """With PreVote, stale AppendEntries and pre-vote requests get a reply. Stale vote requests do not."""
     newer = follower(term=2)
     assert AppendEntriesResponse(2, success=True) == answer(newer, append(1), N2, PREVOTE)
     assert PreVoteResponse(2, vote_granted=False) == answer(newer, RequestPreVote(1, 0, 0), N2, PREVOTE)

@@ -1,4 +1,4 @@
-"""What keeps a leader in office: leases, quorums that are checked, pre-votes; and the leader's no-op."""
+"""Leader leases, CheckQuorum, PreVote and the no-op entry of a new leader."""
 
 import pytest
 from attrs import evolve
@@ -43,7 +43,7 @@ from seatrial.properties.raft.pre_vote import (
     term_begins_with_a_candidate,
 )
 
-CHECKS, ASKS = CheckQuorum(THREE), PreVote(THREE)
+CHECK_QUORUM, PRE_VOTE = CheckQuorum(THREE), PreVote(THREE)
 HEARTBEAT = AppendEntries(1, 0, 0, (), 0)
 
 
@@ -51,7 +51,7 @@ def in_lease(server: Server, of: ServerId = N2) -> Server:
     return evolve(server, volatile=evolve(server.running(), leader=of))
 
 
-def asking(
+def pre_candidate(
     *,
     term: int = 1,
     voted_for: ServerId | None = None,
@@ -65,85 +65,82 @@ def asking(
 # Leases
 
 
-def test_whom_a_server_heard_from() -> None:
-    """A server that hears from the leader of its term remembers it; with Raft alone it does not."""
-    assert hears(follower(), HEARTBEAT, N2, CHECKS).running().leader == N2
+def test_follower_records_its_leader_only_with_check_quorum() -> None:
+    assert hears(follower(), HEARTBEAT, N2, CHECK_QUORUM).running().leader == N2
     assert hears(follower(), HEARTBEAT, N2).running().leader is None
 
 
 @pytest.mark.parametrize("event", [LeaderTimeout(), ElectionTimeout()], ids=str)
-def test_time_ends_a_lease(event: object) -> None:
-    """When time runs out, the leader is forgotten."""
-    assert after(in_lease(follower()), event, CHECKS).running().leader is None
+def test_timeout_ends_a_lease(event: object) -> None:
+    assert after(in_lease(follower()), event, CHECK_QUORUM).running().leader is None
 
 
-def test_no_lease_no_end() -> None:
-    """A server that heard from nobody has no lease that could end."""
-    assert takes(follower(), LeaderTimeout(), CHECKS) is None
+def test_lease_timeout_is_disabled_without_a_lease() -> None:
+    assert takes(follower(), LeaderTimeout(), CHECK_QUORUM) is None
 
 
-@pytest.mark.parametrize("server", [in_lease(follower()), leader()], ids=["follows", "leads"])
-@pytest.mark.parametrize("asked", [RequestVote(2, 0, 0), RequestPreVote(2, 0, 0)], ids=["vote", "pre-vote"])
-def test_a_lease_makes_deaf(server: Server, asked: RequestVote | RequestPreVote) -> None:
-    """In a lease, a server ignores who asks for votes in a newer term: no answer, no newer term."""
-    assert server == hears(server, asked, N3, ASKS)
-    assert sent(server, receive(asked, N3), ASKS) == ()
+@pytest.mark.parametrize("server", [in_lease(follower()), leader()], ids=["follower", "leader"])
+@pytest.mark.parametrize(
+    "request_", [RequestVote(2, 0, 0), RequestPreVote(2, 0, 0)], ids=["vote", "pre-vote"]
+)
+def test_vote_requests_are_ignored_during_a_lease(
+    server: Server, request_: RequestVote | RequestPreVote
+) -> None:
+    """The server neither replies nor adopts the newer term."""
+    assert server == hears(server, request_, N3, PRE_VOTE)
+    assert sent(server, receive(request_, N3), PRE_VOTE) == ()
 
 
-def test_a_newer_leader_is_heard_in_a_lease() -> None:
-    """A lease does not keep a server from a leader of a newer term."""
-    heard = hears(in_lease(follower()), AppendEntries(2, 0, 0, (), 0), N3, CHECKS)
-    assert (heard.durable.current_term, heard.running().leader) == (2, N3)
+def test_newer_leader_is_accepted_during_a_lease() -> None:
+    server = hears(in_lease(follower()), AppendEntries(2, 0, 0, (), 0), N3, CHECK_QUORUM)
+    assert (server.durable.current_term, server.running().leader) == (2, N3)
 
 
-def test_a_newer_term_ends_a_lease() -> None:
-    """Whom a server heard from led an earlier term."""
-    heard = hears(in_lease(follower()), RequestVoteResponse(2, vote_granted=False), N3, CHECKS)
-    assert heard.running().leader is None
+def test_newer_term_ends_a_lease() -> None:
+    server = hears(in_lease(follower()), RequestVoteResponse(2, vote_granted=False), N3, CHECK_QUORUM)
+    assert server.running().leader is None
 
 
-# Quorums that are checked
+# CheckQuorum
 
 
 @pytest.mark.parametrize(
-    ("heard", "role"),
+    ("responders", "role"),
     [((), Role.FOLLOWER), ((N2,), Role.LEADER), ((N2, N3), Role.LEADER)],
-    ids=["nobody", "one", "both"],
+    ids=["no peers", "one peer", "both peers"],
 )
-def test_a_leader_checks_its_quorum(heard: tuple[ServerId, ...], role: Role) -> None:
-    """A leader steps down if an election time-out passes without a round of answers from a majority
-    (dissertation, §6.2); it keeps its term and its vote.
+def test_leader_steps_down_without_a_quorum(responders: tuple[ServerId, ...], role: Role) -> None:
+    """A leader steps down if no majority responds within an election timeout (dissertation, §6.2).
+
+    It keeps its term and its vote.
     """
-    checked = after(leader(), QuorumTimeout(frozenset(heard)), CHECKS)
+    checked = after(leader(), QuorumTimeout(frozenset(responders)), CHECK_QUORUM)
     assert (role, Durable(1, N1)) == (role_of(checked), checked.durable)
 
 
-def test_only_a_leader_checks() -> None:
-    """Who does not lead has no quorum to check."""
-    assert takes(follower(), QuorumTimeout(frozenset()), CHECKS) is None
+def test_only_a_leader_checks_its_quorum() -> None:
+    assert takes(follower(), QuorumTimeout(frozenset()), CHECK_QUORUM) is None
 
 
-# Pre-votes: who asks
+# Requesting pre-votes
 
 
-def test_asking_changes_nothing() -> None:
-    """A pre-candidate does not raise its term, and votes for nobody (dissertation, §9.6)."""
-    asked = after(follower(term=3, voted_for=N2), ElectionTimeout(), ASKS)
-    assert Durable(3, N2) == asked.durable
-    assert Volatile(Role.PRE_CANDIDATE, votes_granted=frozenset({N1})) == asked.volatile
+def test_pre_candidate_keeps_its_term_and_vote() -> None:
+    """A pre-candidate neither increments its term nor votes (dissertation, §9.6)."""
+    server = after(follower(term=3, voted_for=N2), ElectionTimeout(), PRE_VOTE)
+    assert Durable(3, N2) == server.durable
+    assert Volatile(Role.PRE_CANDIDATE, votes_granted=frozenset({N1})) == server.volatile
 
 
-def test_asks_about_the_next_term() -> None:
-    """A request for a pre-vote carries the term in which the server would stand, and its log."""
-    outgoing = sent(follower(term=3, log=[1, 2]), ElectionTimeout(), ASKS)
+def test_pre_vote_request_carries_the_next_term_and_last_log_entry() -> None:
+    outgoing = sent(follower(term=3, log=[1, 2]), ElectionTimeout(), PRE_VOTE)
     assert [(N2, RequestPreVote(4, 2, 2)), (N3, RequestPreVote(4, 2, 2))] == [
         (message.destination, message.payload) for message in outgoing
     ]
 
 
-def test_a_majority_of_pre_votes_begins_an_election() -> None:
-    """A server that would win stands: in a new term, with its own vote, and asks for the others'."""
-    outcome = takes(asking(), receive(PreVoteResponse(2, vote_granted=True)), ASKS)
+def test_majority_of_pre_votes_starts_an_election() -> None:
+    outcome = takes(pre_candidate(), receive(PreVoteResponse(2, vote_granted=True)), PRE_VOTE)
     assert outcome is not None
     assert Durable(2, N1) == outcome.local.durable
     assert role_of(outcome.local) is Role.CANDIDATE
@@ -162,30 +159,27 @@ def test_a_majority_of_pre_votes_begins_an_election() -> None:
     ids=str,
 )
 def test_which_pre_votes_count(response: PreVoteResponse, *, counted: bool) -> None:
-    """Those for its next term count, those of earlier rounds (etcd#8288), and refusals in its own."""
-    assert counted == ASKS.counts_pre_vote(response, Role.PRE_CANDIDATE, 1)
-    assert not ASKS.counts_pre_vote(response, Role.CANDIDATE, 1)
+    """Grants for the next term or an earlier round count (etcd#8288), as do current-term rejections."""
+    assert counted == PRE_VOTE.counts_pre_vote(response, Role.PRE_CANDIDATE, 1)
+    assert not PRE_VOTE.counts_pre_vote(response, Role.CANDIDATE, 1)
 
 
-def test_a_refusal_tells_a_newer_term() -> None:
-    """Who asks and is refused by one of a newer term goes on in that term, as a follower."""
-    refused = hears(asking(), PreVoteResponse(5, vote_granted=False), N2, ASKS)
-    assert (5, Role.FOLLOWER) == (refused.durable.current_term, role_of(refused))
+def test_pre_candidate_adopts_the_newer_term_of_a_rejection() -> None:
+    server = hears(pre_candidate(), PreVoteResponse(5, vote_granted=False), N2, PRE_VOTE)
+    assert (5, Role.FOLLOWER) == (server.durable.current_term, role_of(server))
 
 
-def test_a_group_of_one_needs_nobody() -> None:
-    """A server alone asks itself, stands, and leads, in one step."""
+def test_single_server_becomes_leader_in_one_step() -> None:
     assert role_of(after(follower(), ElectionTimeout(), PreVote((N1,)))) is Role.LEADER
 
 
-# Pre-votes: who is asked
+# Granting pre-votes
 
 
-def test_a_pre_vote_is_no_vote() -> None:
-    """To grant a pre-vote changes neither the term nor the vote."""
-    asked = follower(term=1, voted_for=N3)
-    assert PreVoteResponse(2, vote_granted=True) == answer(asked, RequestPreVote(2, 0, 0), N2, ASKS)
-    assert asked == hears(asked, RequestPreVote(2, 0, 0), N2, ASKS)
+def test_granting_a_pre_vote_changes_no_state() -> None:
+    server = follower(term=1, voted_for=N3)
+    assert PreVoteResponse(2, vote_granted=True) == answer(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
+    assert server == hears(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
 
 
 @pytest.mark.parametrize(
@@ -201,74 +195,73 @@ def test_a_pre_vote_is_no_vote() -> None:
     ],
     ids=["older", "same", "same vote", "another vote", "newer", "longer log", "candidate"],
 )
-def test_who_grants(server: Server, *, granted: bool) -> None:
-    """A pre-vote is granted to whom the server could give its vote in that term."""
-    response = answer(server, RequestPreVote(2, 0, 0), N2, ASKS)
-    assert granted == response.vote_granted  # type: ignore[union-attr]  # it is a pre-vote's
+def test_pre_vote_is_granted_if_a_vote_could_be(server: Server, *, granted: bool) -> None:
+    response = answer(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
+    assert granted == response.vote_granted  # type: ignore[union-attr]  # a PreVoteResponse
     assert (2 if granted else server.durable.current_term) == response.term
 
 
-def test_an_old_pre_vote_is_answered() -> None:
-    """One who asks about an old term learns of the newer: to drop it silently is a deadlock (etcd#8501)."""
+def test_stale_pre_vote_request_is_rejected_with_the_newer_term() -> None:
+    """Dropping the request silently can deadlock the group (etcd#8501)."""
     assert PreVoteResponse(7, vote_granted=False) == answer(
-        follower(term=7), RequestPreVote(2, 0, 0), N2, ASKS
+        follower(term=7), RequestPreVote(2, 0, 0), N2, PRE_VOTE
     )
     assert sent(follower(term=7), receive(RequestPreVote(2, 0, 0)), PrevoteDeadlock(THREE)) == ()
 
 
-# What is stated of them
+# Properties of pre-votes
 
 
-class AdoptsWhatIsAsked(PreVote):
-    """A server adopts the term that a pre-vote speaks of."""
+class AdoptsRequestedTerm(PreVote):
+    """A server adopts the term of a pre-vote request."""
 
     def term_told(self, payload: object) -> int:
         return payload.term  # type: ignore[attr-defined, no-any-return]  # a message
 
 
-class VotesForItself(PreVote):
-    """A server that leads answers pre-votes as any other."""
+class IgnoresLease(PreVote):
+    """A leader handles pre-vote requests like any other server."""
 
     def in_lease(self, role: Role, leader: ServerId | None) -> bool:
         return False
 
 
-class RaisesItsTerm(PreVote):
-    """A pre-candidate raises its term."""
+class IncrementsTerm(PreVote):
+    """A pre-candidate increments its term."""
 
     def term_while_asking(self, current_term: int) -> int:
         return current_term + 1
 
 
 @pytest.mark.parametrize(
-    ("protocol", "broken", "steps"),
+    ("protocol", "prop", "steps"),
     [
-        (AdoptsWhatIsAsked, term_begins_with_a_candidate, 2),
-        (VotesForItself, leader_grants_no_pre_vote, 7),
-        (RaisesItsTerm, pre_candidate_keeps_its_term, 1),
+        (AdoptsRequestedTerm, term_begins_with_a_candidate, 2),
+        (IgnoresLease, leader_grants_no_pre_vote, 7),
+        (IncrementsTerm, pre_candidate_keeps_its_term, 1),
     ],
     ids=lambda value: getattr(value, "name", ""),
 )
-def test_each_can_be_violated(protocol: type[PreVote], broken: pre_vote.Finding, steps: int) -> None:
-    """Each has a mutant that violates it, and the correct group survives the same."""
+def test_each_property_kills_a_mutant_and_holds_for_the_correct_protocol(
+    protocol: type[PreVote], prop: pre_vote.Finding, steps: int
+) -> None:
     bounds = RaftBounds(servers=2, terms=1, entries=0, requests=0, in_flight=2)
-    result = search(raft_group(bounds, protocol), [broken])  # type: ignore[list-item]  # a property
+    result = search(raft_group(bounds, protocol), [prop])  # type: ignore[list-item]  # a property
     assert result.violation is not None
     assert steps == len(result.violation.actions)
-    assert search(raft_group(bounds, PreVote), [broken]).verdict is Verdict.HOLDS  # type: ignore[list-item]  # a property
+    assert search(raft_group(bounds, PreVote), [prop]).verdict is Verdict.HOLDS  # type: ignore[list-item]  # a property
 
 
-def test_what_they_object_to() -> None:
-    """What each says of a violation."""
-    led = evolve(leader(), history=History(pre_votes_as_leader=(1,)))
-    assert leader_grants_no_pre_vote(led) == "n1 led term 1 and granted a pre-vote"
-    assert pre_candidate_keeps_its_term(follower(term=1), asking(term=2)) == (
+def test_violation_messages() -> None:
+    server = evolve(leader(), history=History(pre_votes_as_leader=(1,)))
+    assert leader_grants_no_pre_vote(server) == "n1 led term 1 and granted a pre-vote"
+    assert pre_candidate_keeps_its_term(follower(term=1), pre_candidate(term=2)) == (
         "n1 went from term 1 to 2 as a pre-candidate"
     )
-    assert pre_candidate_keeps_its_term(follower(term=1), asking(term=1, voted_for=N1)) == (
+    assert pre_candidate_keeps_its_term(follower(term=1), pre_candidate(term=1, voted_for=N1)) == (
         "n1 voted for itself as a pre-candidate"
     )
-    assert pre_candidate_keeps_its_term(asking(), asking(voted_for=N2)) is None
+    assert pre_candidate_keeps_its_term(pre_candidate(), pre_candidate(voted_for=N2)) is None
     assert term_begins_with_a_candidate((follower(term=2), follower(N2, term=2, voted_for=N3))) == (
         "n1 is in term 2, in which nobody was a candidate"
     )
@@ -284,19 +277,18 @@ def test_leader_unseated() -> None:
     assert leader_unseated(follower(), follower(term=2)) is None
 
 
-# The no-op
+# The no-op entry
 
 
-def test_a_new_leader_appends_a_no_op() -> None:
-    """A new leader appends an entry of its own term, and what it sends begins with that."""
-    voted = hears(candidate(term=2, log=[1]), RequestVoteResponse(2, vote_granted=True), N2, NoOp(THREE))
-    assert (entry(1, 1), Entry(2, NO_OP)) == voted.durable.log
-    known = voted.progress_of(N3)
-    assert known is not None
-    assert known.next_index == 2
+def test_new_leader_appends_a_no_op() -> None:
+    """The entry has the leader's term, and replication starts with it."""
+    elected = hears(candidate(term=2, log=[1]), RequestVoteResponse(2, vote_granted=True), N2, NoOp(THREE))
+    assert (entry(1, 1), Entry(2, NO_OP)) == elected.durable.log
+    progress = elected.progress_of(N3)
+    assert progress is not None
+    assert progress.next_index == 2
 
 
-def test_a_no_op_alone_is_committed() -> None:
-    """In a group of one, the no-op is committed at once."""
-    alone = after(follower(term=1, log=[1]), ElectionTimeout(), NoOp((N1,)))
-    assert alone.running().commit_index == 2
+def test_single_server_commits_its_no_op_immediately() -> None:
+    server = after(follower(term=1, log=[1]), ElectionTimeout(), NoOp((N1,)))
+    assert server.running().commit_index == 2

@@ -1,4 +1,4 @@
-"""When time may run out: under each assumption, with links that are severed, frail, or cut."""
+"""When timeouts are enabled under each timing assumption, with and without link failures."""
 
 import pytest
 from attrs import evolve
@@ -12,114 +12,114 @@ from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
-LEADS = (
+ELECT_N1 = (
     "n1 times out",
     "n2 receives RequestVote(",
     "n1 receives RequestVoteResponse",
 )
-FAR = frozenset((N1, N3))
+N1_N3_LINK = frozenset((N1, N3))
 
 
-def group(timing: Timing, protocol: type = CheckQuorum, **more: object) -> System:
-    return raft_group(RaftBounds(terms=3, timing=timing, **more), protocol)  # type: ignore[arg-type]  # as named
+def group(timing: Timing, protocol: type = CheckQuorum, **bounds: object) -> System:
+    return raft_group(RaftBounds(terms=3, timing=timing, **bounds), protocol)  # type: ignore[arg-type]
 
 
-def times_out(system: System, world: World) -> set[ServerId]:
-    """Return the servers that may stand for election now."""
-    found = set()
-    for action, _, _ in system.actions(world):
+def servers_that_can_time_out(system: System, state: World) -> set[ServerId]:
+    """Return the servers whose election timeout is enabled."""
+    servers = set()
+    for action, _, _ in system.actions(state):
         if action.kind == "time-out":
-            found |= {process for process, event in action.parts if isinstance(event, ElectionTimeout)}
-    return found
+            servers |= {process for process, event in action.parts if isinstance(event, ElectionTimeout)}
+    return servers
 
 
 @pytest.mark.parametrize(
-    ("timing", "begun", "standing", "led"),
+    ("timing", "initially", "during_election", "with_elected_leader"),
     [
         (Timing.ANY, {N1, N2, N3}, {N1, N2, N3}, {N2, N3}),
         (Timing.HEARTBEATS, {N1, N2, N3}, {N1, N2, N3}, set()),
         (Timing.BROADCAST, {N1, N2, N3}, set(), set()),
     ],
 )
-def test_who_may_stand(
-    timing: Timing, begun: set[ServerId], standing: set[ServerId], led: set[ServerId]
+def test_enabled_election_timeouts(
+    timing: Timing,
+    initially: set[ServerId],
+    during_election: set[ServerId],
+    with_elected_leader: set[ServerId],
 ) -> None:
-    """Who leads holds back those it is connected to, and so does, if broadcast is fast, what can arrive."""
+    """HEARTBEATS disables timeouts of servers connected to a leader. BROADCAST also waits for deliveries."""
     system = group(timing)
-    assert begun == times_out(system, system.initial())
-    assert standing == times_out(system, play(system, *LEADS[:1]))
-    assert led == times_out(system, play(system, *LEADS))
+    assert initially == servers_that_can_time_out(system, system.initial())
+    assert during_election == servers_that_can_time_out(system, play(system, *ELECT_N1[:1]))
+    assert with_elected_leader == servers_that_can_time_out(system, play(system, *ELECT_N1))
 
 
-def test_together() -> None:
-    """All stand in one and the same step; then none has the others' votes."""
+def test_simultaneous_timeout_makes_every_server_a_candidate() -> None:
     system = group(Timing.TOGETHER)
-    world = play(system, "all servers time out")
-    assert {Role.CANDIDATE} == {server_in(world, name).running().role for name in (N1, N2, N3)}
-    assert len(world.messages) == 6
+    state = play(system, "all servers time out")
+    assert {Role.CANDIDATE} == {server_in(state, name).running().role for name in (N1, N2, N3)}
+    assert len(state.messages) == 6
 
 
-def test_together_without_the_dead() -> None:
-    """Who is down takes no part; who leads forbids it."""
+def test_simultaneous_timeout_skips_crashed_servers_and_requires_no_leader() -> None:
     system = group(Timing.TOGETHER, down=1)
-    world = play(system, "all servers time out")
-    assert server_in(world, N3).volatile is None
-    assert server_in(world, N1).durable.current_term == 1
-    led = play(group(Timing.HEARTBEATS), *LEADS)
+    state = play(system, "all servers time out")
+    assert server_in(state, N3).volatile is None
+    assert server_in(state, N1).durable.current_term == 1
+    with_elected_leader = play(group(Timing.HEARTBEATS), *ELECT_N1)
     system = group(Timing.TOGETHER)
-    assert system.step(led, named(system, led, "all servers time out")) is None
+    assert (
+        system.step(with_elected_leader, named(system, with_elected_leader, "all servers time out")) is None
+    )
 
 
-def test_severed() -> None:
-    """Who is cut off from the leader for ever is not held back by it, and what is sent there vanishes."""
-    system = group(Timing.HEARTBEATS, severed=(FAR,))
-    world = play(system, *LEADS)
-    assert {N3} == times_out(system, world)
+def test_permanently_severed_link() -> None:
+    """A server cut off from the leader can time out, and messages sent over the link are dropped."""
+    system = group(Timing.HEARTBEATS, severed=(N1_N3_LINK,))
+    state = play(system, *ELECT_N1)
+    assert {N3} == servers_that_can_time_out(system, state)
     assert {N2} == {message.destination for message in play(system, "n1 times out").messages}
     assert system.symmetries == ()
 
 
-def test_cut_and_healed() -> None:
-    """A link that is cut in the run holds nothing back until it is healed."""
+def test_cut_link_enables_timeouts_until_it_heals() -> None:
     system = group(Timing.HEARTBEATS, cuts=1)
-    world = play(system, *LEADS, "the link between n1 and n3 is cut")
-    assert {N3} == times_out(system, world)
-    assert set() == times_out(system, play(system, "the link between n1 and n3 is healed", world=world))
+    state = play(system, *ELECT_N1, "the link between n1 and n3 is cut")
+    assert {N3} == servers_that_can_time_out(system, state)
+    assert set() == servers_that_can_time_out(
+        system, play(system, "the link between n1 and n3 is healed", world=state)
+    )
 
 
-def test_frail() -> None:
-    """Only frail links can be cut."""
-    system = group(Timing.HEARTBEATS, cuts=1, frail=(FAR,))
-    assert {FAR} == {
+def test_only_designated_links_can_be_cut() -> None:
+    system = group(Timing.HEARTBEATS, cuts=1, frail=(N1_N3_LINK,))
+    assert {N1_N3_LINK} == {
         action.parts[0][1].link for kind in system.kinds if kind.name == "cut" for action in kind.static
     }
 
 
-def quorums(system: System, world: World) -> set[frozenset[ServerId]]:
-    return {action.parts[0][1].heard for action, _, _ in system.actions(world) if action.kind == "quorum"}
+def responder_sets(system: System, state: World) -> set[frozenset[ServerId]]:
+    return {action.parts[0][1].heard for action, _, _ in system.actions(state) if action.kind == "quorum"}
 
 
-def test_whom_a_leader_hears() -> None:
-    """At any time a leader may have heard from anyone; where heartbeats arrive, from all that are up and
-    connected.
-    """
-    every = {frozenset(heard) for heard in ((), (N2,), (N3,), (N2, N3))}
-    assert every == quorums(group(Timing.ANY), play(group(Timing.ANY), *LEADS))
+def test_responders_in_a_quorum_check() -> None:
+    """Under ANY, any subset may have responded. Under HEARTBEATS, every running, connected peer has."""
+    all_subsets = {frozenset(responders) for responders in ((), (N2,), (N3,), (N2, N3))}
+    assert all_subsets == responder_sets(group(Timing.ANY), play(group(Timing.ANY), *ELECT_N1))
     timed = group(Timing.HEARTBEATS, cuts=2, crashes=1)
-    world = play(timed, *LEADS)
-    assert {frozenset((N2, N3))} == quorums(timed, world)
-    world = play(timed, "the link between n1 and n3 is cut", world=world)
-    assert {frozenset((N2,))} == quorums(timed, world)
-    world = play(timed, "n2 crashes", world=world)
-    assert {frozenset((N2,)), frozenset()} == quorums(timed, world)
+    state = play(timed, *ELECT_N1)
+    assert {frozenset((N2, N3))} == responder_sets(timed, state)
+    state = play(timed, "the link between n1 and n3 is cut", world=state)
+    assert {frozenset((N2,))} == responder_sets(timed, state)
+    state = play(timed, "n2 crashes", world=state)
+    assert {frozenset((N2,)), frozenset()} == responder_sets(timed, state)
 
 
-def test_leases_end_as_time_runs_out() -> None:
-    """A follower that is connected to its leader stays in the lease; one that is cut off does not."""
+def test_lease_expires_only_when_cut_off_from_the_leader() -> None:
     system = group(Timing.HEARTBEATS, PreVote, cuts=2)
-    world = evolve(system.initial(), locals=with_leader(system, N1).initial_locals)
-    lapsing = "n3, cut off from n1, has not heard"
-    assert not [action for action, _, _ in system.actions(world) if action.kind == "lease"]
-    world = play(system, "the link between n1 and n3 is cut", lapsing, world=world)
-    assert server_in(world, N3).running().leader is None
-    assert server_in(world, N2).running().leader == N1
+    state = evolve(system.initial(), locals=with_leader(system, N1).initial_locals)
+    lease_expiry = "n3, cut off from n1, has not heard"
+    assert not [action for action, _, _ in system.actions(state) if action.kind == "lease"]
+    state = play(system, "the link between n1 and n3 is cut", lease_expiry, world=state)
+    assert server_in(state, N3).running().leader is None
+    assert server_in(state, N2).running().leader == N1

@@ -1,4 +1,4 @@
-"""Votes and terms, Figure 2 row by row (§5.1, §5.2, §5.4.1): to whom a server gives its vote, and its ear."""
+"""The voting and term rules of Figure 2 (§5.1, §5.2, §5.4.1)."""
 
 import pytest
 from attrs import evolve
@@ -29,26 +29,24 @@ from seatrial.model.raft.state import Role, Server, ServerId
 HEARTBEAT = AppendEntries(1, 0, 0, (), 0)
 
 
-# Giving a vote: RequestVote, receiver's implementation
+# Handling RequestVote
 
 
-def test_refuses_an_older_term() -> None:
-    """Reply false if term < currentTerm (RequestVote 1); the answer carries the voter's term, for the
-    candidate to update itself.
-    """
+def test_rejects_an_older_term() -> None:
+    """Reply false if term < currentTerm (RequestVote 1). The reply carries the voter's term."""
     voter, request = follower(term=3, voted_for=N3), RequestVote(2, 9, 2)
     assert RequestVoteResponse(3, vote_granted=False) == answer(voter, request)
     assert voter == hears(voter, request)
 
 
-def test_grants_a_free_vote() -> None:
-    """If votedFor is null, grant the vote (RequestVote 2), and remember to whom."""
+def test_grants_and_records_its_first_vote() -> None:
+    """If votedFor is null, grant the vote (RequestVote 2)."""
     voter, request = follower(term=3), RequestVote(3, 0, 0)
     assert RequestVoteResponse(3, vote_granted=True) == answer(voter, request)
     assert follower(term=3, voted_for=N2) == hears(voter, request)
 
 
-def test_grants_its_vote_again_to_the_same() -> None:
+def test_grants_its_vote_again_to_the_same_candidate() -> None:
     """If votedFor is candidateId, grant the vote (RequestVote 2): a request may arrive twice."""
     voter, request = follower(term=3, voted_for=N2), RequestVote(3, 0, 0)
     assert RequestVoteResponse(3, vote_granted=True) == answer(voter, request)
@@ -66,7 +64,7 @@ def test_votes_once_in_a_term(voter: Server) -> None:
 
 
 @pytest.mark.parametrize(
-    ("own", "last_index", "last_term", "granted"),
+    ("voter_log", "last_index", "last_term", "granted"),
     [
         ((), 0, 0, True),
         ((), 1, 1, True),
@@ -83,46 +81,46 @@ def test_votes_once_in_a_term(voter: Server) -> None:
         ((1, 2), 1, 3, True),
     ],
 )
-def test_log_is_up_to_date(own: tuple[int, ...], last_index: int, last_term: int, granted: bool) -> None:  # noqa: FBT001  # a table
+def test_log_is_up_to_date(
+    voter_log: tuple[int, ...], last_index: int, last_term: int, *, granted: bool
+) -> None:
     """If the logs have last entries with different terms, then the log with the later term is more up to
     date. If the logs end with the same term, then whichever log is longer is more up to date (§5.4.1).
     """
     request = RequestVote(4, last_index, last_term)
-    assert RequestVoteResponse(4, granted) == answer(follower(term=4, log=own), request)
+    assert RequestVoteResponse(4, granted) == answer(follower(term=4, log=voter_log), request)
 
 
-def test_refused_for_its_log_but_followed_in_its_term() -> None:
-    """A candidate whose log is behind gets no vote, but its newer term counts."""
+def test_stale_log_is_rejected_but_newer_term_is_adopted() -> None:
     voter = follower(term=3, voted_for=N3, log=[1, 2])
     assert RequestVoteResponse(4, vote_granted=False) == answer(voter, RequestVote(4, 1, 1))
     assert follower(term=4, log=[1, 2]) == hears(voter, RequestVote(4, 1, 1))
 
 
-def test_new_term_new_vote() -> None:
-    """In a term that it has just learnt of, a server has not voted."""
+def test_newer_term_resets_the_vote() -> None:
     voter = follower(term=3, voted_for=N3)
     assert follower(term=4, voted_for=N2) == hears(voter, RequestVote(4, 0, 0))
 
 
-# Hearing of a leader
+# Discovering a leader or a newer term
 
 
 @pytest.mark.parametrize("server", [follower(voted_for=N3), candidate()], ids=role_of)
-def test_candidate_hears_of_the_leader(server: Server) -> None:
-    """If AppendEntries RPC received from new leader: convert to follower (Figure 2, candidates). The vote
-    that it gave in this term it has given.
+def test_candidate_steps_down_for_a_leader(server: Server) -> None:
+    """If AppendEntries RPC received from new leader: convert to follower (Figure 2, candidates).
+
+    The server keeps the vote that it cast in this term.
     """
     assert follower(voted_for=server.durable.voted_for) == hears(server, HEARTBEAT)
 
 
-def test_candidate_hears_of_the_leader_in_time() -> None:
-    """The leader is recognised even where its entries do not fit."""
-    server, misfit = candidate(), AppendEntries(1, 7, 1, (), 0)
-    assert role_of(hears(server, misfit)) is Role.FOLLOWER
-    assert AppendEntriesResponse(1, success=False) == answer(server, misfit)
+def test_candidate_steps_down_despite_a_log_mismatch() -> None:
+    server, mismatched = candidate(), AppendEntries(1, 7, 1, (), 0)
+    assert role_of(hears(server, mismatched)) is Role.FOLLOWER
+    assert AppendEntriesResponse(1, success=False) == answer(server, mismatched)
 
 
-def test_candidate_hears_of_an_older_leader() -> None:
+def test_candidate_rejects_a_stale_leader() -> None:
     """If the term in the RPC is smaller than the candidate's current term, then the candidate rejects the
     RPC and continues in candidate state (§5.2).
     """
@@ -153,24 +151,22 @@ def test_candidate_hears_of_an_older_leader() -> None:
     ids=role_of,
 )
 def test_newer_term(server: Server, payload: Payload) -> None:
-    """If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower
-    (Figure 2, all servers). Nothing else is lost: neither the log nor what is committed.
+    """If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower.
+
+    See Figure 2, all servers. The log and the commit index are preserved.
     """
     expected = evolve(follower(term=5, log=[1, 4], commit=1), history=server.history)
     assert expected == hears(server, payload)
 
 
-def test_equal_term_changes_no_role() -> None:
-    """A leader that hears of its own term goes on leading."""
+def test_equal_term_does_not_depose_a_leader() -> None:
     assert leader(term=4) == hears(leader(term=4), RequestVoteResponse(4, vote_granted=True))
 
 
-# What the rules say of a vote is done
+# Handlers honour overridden voting rules
 
 
-def test_vote_that_is_kept_in_a_new_term() -> None:
-    """Were the rule that a new term frees the vote another one, a server would do as it says."""
-
+def test_overridden_rule_can_keep_the_vote_in_a_new_term() -> None:
     class KeepsVote(Raft):
         def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:
             return voted_for
@@ -179,10 +175,9 @@ def test_vote_that_is_kept_in_a_new_term() -> None:
     assert follower(term=2, voted_for=N3) == voter
 
 
-@pytest.mark.parametrize("fitting", [HEARTBEAT, AppendEntries(1, 7, 1, (), 0)], ids=["fits", "misfit"])
-def test_vote_that_is_freed_under_a_leader(fitting: AppendEntries) -> None:
-    """Were the rule that recognising a leader frees no vote another one, so it would be, whether or not
-    the leader's entries fit.
-    """
-    server = hears(follower(voted_for=N3), fitting, N2, FreesVoteUnderLeader(THREE))
+@pytest.mark.parametrize(
+    "message", [HEARTBEAT, AppendEntries(1, 7, 1, (), 0)], ids=["matching log", "mismatched log"]
+)
+def test_overridden_rule_can_reset_the_vote_on_append_entries(message: AppendEntries) -> None:
+    server = hears(follower(voted_for=N3), message, N2, FreesVoteUnderLeader(THREE))
     assert follower() == server

@@ -1,4 +1,4 @@
-"""A built-in scenario does not require what the user has switched off."""
+"""Setting a parameter to 0 to disable a feature does not make a built-in scenario vacuous."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from seatrial.core.errors import WrongUsage
 
 
 @pytest.mark.parametrize(
-    ("name", "given", "missing"),
+    ("name", "parameters", "missing"),
     [
         ("ongaro", {"servers": 2, "restarts": 0}, ()),
         ("ongaro", {"servers": 2, "entries": 0}, ()),
@@ -24,14 +24,14 @@ from seatrial.core.errors import WrongUsage
     ],
     ids=str,
 )
-def test_switched_off(name, given, missing):
-    """What a small bound prevents is still missed."""
-    report = check(name, given)
+def test_disabled_feature_is_not_required(name, parameters, missing):
+    """Behaviour that a tight bound prevents is still reported as missing."""
+    report = check(name, parameters)
     assert ("vacuous" if missing else "holds", missing) == (report.verdict, report.idle)
 
 
-def switches():
-    """Yield each parameter that can be set to 0, other than the bounds."""
+def zeroable_parameters():
+    """Yield (scenario, parameter) for each parameter that accepts 0, other than the bounds."""
     for scenario in scenarios():
         for name, default in scenario.complete({}).items():
             if default != 0 and name not in {"terms", "revisions", "entries"}:
@@ -43,9 +43,8 @@ def switches():
 
 
 @pytest.mark.deep
-def test_every_switch():
-    """No built-in scenario becomes vacuous."""
-    reports = ((name, switch, check(name, {switch: 0})) for name, switch in switches())
+def test_no_disabled_feature_makes_a_scenario_vacuous():
+    reports = ((name, parameter, check(name, {parameter: 0})) for name, parameter in zeroable_parameters())
     assert [] == [
-        (name, switch, report.idle) for name, switch, report in reports if report.verdict == "vacuous"
+        (name, parameter, report.idle) for name, parameter, report in reports if report.verdict == "vacuous"
     ]
