@@ -242,8 +242,10 @@ def test_unknown_name_gives_a_short_error(find: Callable[[str], object], message
         (
             "kubernetes-writes",
             "pod-replaced",
-            "it belongs to kubernetes-one-control-plane, kubernetes-no-control-plane, "
-            "kubernetes-stateful-set",
+            (
+                "it belongs to kubernetes-one-control-plane, kubernetes-no-control-plane, "
+                "kubernetes-stateful-set"
+            ),
         ),
         ("raft", "the-pod-runs", "it belongs to kubernetes-topology"),
         ("kubernetes-two-leaders", "election-safety", "it belongs to raft, "),
