@@ -42,7 +42,10 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def survives_crash(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)
-    message = "the mutated rule survives_crash was never called in the visited states, so the mutation had no effect"
+    message = (
+        "the mutated rule survives_crash was never called in the visited states, "
+        "so the mutation had no effect"
+    )
     assert message in output_of(result)
 
 
