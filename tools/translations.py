@@ -70,7 +70,7 @@ def scan(directory: Path) -> Strings:
         _scan_jinja(path.read_text(encoding="utf-8"), strings)
     for path in directory.rglob("*.js"):
         options = {"parse_template_string": True}
-        calls = extract("javascript", BytesIO(path.read_bytes()), {"gettext": None}, options=options)  # type: ignore[arg-type]  # missing from Babel's types
+        calls = extract("javascript", BytesIO(path.read_bytes()), {"gettext": None}, options=options)
         strings.messages.update(str(message) for _, message, _, _ in calls)
     return strings
 
