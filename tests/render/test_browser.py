@@ -1,8 +1,7 @@
-"""The page of a trace in a real browser: stepping, keys, links, languages, themes, small screens, readers.
+"""Browser tests of the HTML pages: navigation, languages, themes, layout and accessibility.
 
-They need Playwright, which `make browser` installs, and a Chromium of the system (on Debian `apt-get
-install chromium`), which may be named in ``SEATRIAL_BROWSER``. Where one of the two is missing they are
-skipped.
+These tests need Playwright (`make browser`) and a system Chromium (`apt-get install chromium` on Debian, or
+set ``SEATRIAL_BROWSER``). They are skipped if either is missing.
 """
 
 import os
@@ -36,79 +35,79 @@ BROWSER = os.environ.get("SEATRIAL_BROWSER") or next(
 )
 
 if BROWSER is None:
-    missing("there is no Chromium: apt-get install chromium, or name one in SEATRIAL_BROWSER")
+    missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
 
 HANG_MILLISECONDS = 600_000
 """Replaces Playwright's timeouts, which a busy machine can exceed."""
 
 PLAIN, LASSO, CLUSTER = "vote-twice", "partial-connectivity-livelock", "trust-cache-after-restart"
-USERS = "postmen"
+USER_MODEL = "postmen"
 ABSENT = "\u2013"
 FIGURE_8 = "commit-old-term-by-count"
-NAMES = (PLAIN, LASSO, CLUSTER, USERS)
+NAMES = (PLAIN, LASSO, CLUSTER, USER_MODEL)
 
 each_page = pytest.mark.parametrize("name", NAMES)
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Write the pages to a folder."""
-    folder = tmp_path_factory.mktemp("pages")
+def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Write the pages under test to a temporary directory."""
+    directory = tmp_path_factory.mktemp("pages")
     for name in (*NAMES, FIGURE_8):
-        page = trace_html(letters_narrative()) if name == USERS else page_of(name)
-        (folder / f"{name}.html").write_text(page, encoding="utf-8")
-    (folder / "play.html").write_text(play_html(make_case("raft", {}, PLAIN)), encoding="utf-8")
-    return folder
+        page = trace_html(letters_narrative()) if name == USER_MODEL else page_of(name)
+        (directory / f"{name}.html").write_text(page, encoding="utf-8")
+    (directory / "play.html").write_text(play_html(make_case("raft", {}, PLAIN)), encoding="utf-8")
+    return directory
 
 
 @pytest.fixture(scope="module")
-def gallery(folder: Path) -> None:
-    """Write the gallery beside the pages."""
-    (folder / "site").mkdir()
+def gallery(directory: Path) -> None:
+    """Write the gallery to the `site` subdirectory."""
+    (directory / "site").mkdir()
     for name, page in site().items():
-        (folder / "site" / name).write_text(page, encoding="utf-8")
+        (directory / "site" / name).write_text(page, encoding="utf-8")
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Any]:
-    """Start the browser, without a window."""
-    with playwright.sync_playwright() as started:
-        browser = started.chromium.launch(executable_path=BROWSER, timeout=HANG_MILLISECONDS)
+    """Launch headless Chromium."""
+    with playwright.sync_playwright() as driver:
+        browser = driver.chromium.launch(executable_path=BROWSER, timeout=HANG_MILLISECONDS)
         yield browser
         browser.close()
 
 
-class Reader:
-    """A reader with a browser window; whatever the page complains of, or would fetch, is noted."""
+class Tab:
+    """A browser tab that records console messages, script errors and external requests in `errors`."""
 
-    def __init__(self, browser: Any, folder: Path, **wishes: Any) -> None:
-        self.folder = folder
-        self.complaints: list[str] = []
+    def __init__(self, browser: Any, directory: Path, **options: Any) -> None:
+        self.directory = directory
+        self.errors: list[str] = []
         self.context = browser.new_context(
             **{
                 "viewport": {"width": 1280, "height": 900},
                 "locale": "en-GB",
                 "reduced_motion": "reduce",
-                **wishes,
+                **options,
             }
         )
         self.context.set_default_timeout(HANG_MILLISECONDS)
         self.page = self.context.new_page()
-        self.page.on("console", lambda said: self.complaints.append(said.text))
-        self.page.on("pageerror", lambda error: self.complaints.append(str(error)))
-        self.page.on("request", self._note)
+        self.page.on("console", lambda message: self.errors.append(message.text))
+        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
+        self.page.on("request", self._check_request)
 
-    def _note(self, request: Any) -> None:
-        if not request.url.startswith(self.folder.as_uri()):
-            self.complaints.append(f"fetches {request.url}")
+    def _check_request(self, request: Any) -> None:
+        if not request.url.startswith(self.directory.as_uri()):
+            self.errors.append(f"external request: {request.url}")
 
-    def opens(self, name: str, fragment: str = "") -> Any:
-        self.page.goto(f"{(self.folder / f'{name}.html').as_uri()}{fragment}")
+    def open(self, name: str, fragment: str = "") -> Any:
+        self.page.goto(f"{(self.directory / f'{name}.html').as_uri()}{fragment}")
         return self.page
 
     @property
     def step(self) -> int:
-        """The step that is shown: one, and the slider, the counter and the diagram agree."""
+        """The current step number, after checking that the slider, counter and diagram agree on it."""
         (number,) = self.page.locator(".step:visible h3 > :first-child").all_inner_texts()
         assert number == self.page.locator("#slider").input_value()
         assert self.page.locator("#where").inner_text().startswith(f"{number} /")
@@ -116,116 +115,106 @@ class Reader:
         return int(number)
 
     @property
-    def sentence(self) -> str:
+    def description(self) -> str:
         return str(self.page.locator(".step.now .sentence").inner_text())
 
 
 @pytest.fixture
-def reader(browser: Any, folder: Path) -> Iterator[Reader]:
-    """Open a window; at the end, nothing was complained of and nothing fetched."""
-    reader = Reader(browser, folder)
-    yield reader
-    assert reader.complaints == []
-    reader.context.close()
+def tab(browser: Any, directory: Path) -> Iterator[Tab]:
+    """Open a tab, and check at teardown that it recorded no errors."""
+    tab = Tab(browser, directory)
+    yield tab
+    assert tab.errors == []
+    tab.context.close()
 
 
-def window(browser: Any, folder: Path, **wishes: Any) -> Reader:
-    """Open a window of another kind."""
-    return Reader(browser, folder, **wishes)
-
-
-# Stepping
+# Navigation
 
 
 @each_page
-def test_from_the_first_step_to_the_last(reader: Reader, name: str) -> None:
-    """The buttons lead through every step, in order, and each shows its own sentence; then they are off."""
-    page = reader.opens(name)
-    narrative = letters_narrative() if name == USERS else narrative_at(name)
+def test_buttons_navigate_all_steps(tab: Tab, name: str) -> None:
+    """Each step shows its description, and the buttons are disabled at either end."""
+    page = tab.open(name)
+    narrative = letters_narrative() if name == USER_MODEL else narrative_at(name)
     seen = []
     assert page.get_by_role("button", name="Previous step").is_disabled()
     for _ in narrative.moments[1:]:
         page.get_by_role("button", name="Next step").click()
-        seen.append(reader.sentence)
+        seen.append(tab.description)
     assert [moment.plain for moment in narrative.moments[1:]] == seen
     assert page.get_by_role("button", name="Next step").is_disabled()
     assert page.get_by_role("button", name="Last step").is_disabled()
     page.get_by_role("button", name="Previous step").click()
-    assert len(narrative.moments) - 2 == reader.step
+    assert len(narrative.moments) - 2 == tab.step
     page.get_by_role("button", name="First step").click()
-    assert 0 == reader.step
+    assert 0 == tab.step
     page.get_by_role("button", name="Last step").click()
-    assert len(narrative.moments) - 1 == reader.step
+    assert len(narrative.moments) - 1 == tab.step
 
 
-def test_keys(reader: Reader) -> None:
-    """The arrow keys, Home and End step, without a click before; beyond the ends nothing happens."""
-    page = reader.opens(PLAIN)
-    walked = []
+def test_keyboard_navigation(tab: Tab) -> None:
+    """Arrow keys, Home and End work without a prior click and stop at either end."""
+    page = tab.open(PLAIN)
+    visited = []
     for key in ("ArrowRight", "ArrowRight", "ArrowLeft", "End", "ArrowRight", "Home", "ArrowLeft"):
         page.keyboard.press(key)
-        walked.append(reader.step)
-    assert [1, 2, 1, 6, 6, 0, 0] == walked
+        visited.append(tab.step)
+    assert [1, 2, 1, 6, 6, 0, 0] == visited
     page.keyboard.press("Control+ArrowRight")
-    assert 0 == reader.step
+    assert 0 == tab.step
 
 
-def test_slider(reader: Reader) -> None:
-    """The slider steps, by its own keys once each, and says where it is."""
-    page = reader.opens(PLAIN)
+def test_slider(tab: Tab) -> None:
+    """An arrow key on the focused slider moves one step, not two."""
+    page = tab.open(PLAIN)
     slider = page.get_by_role("slider", name="Step")
     slider.fill("4")
-    assert 4 == reader.step
+    assert 4 == tab.step
     slider.focus()
     page.keyboard.press("ArrowRight")
-    assert 5 == reader.step
+    assert 5 == tab.step
     page.keyboard.press("Home")
-    assert 0 == reader.step
+    assert 0 == tab.step
     assert "Step 0 of 6" == slider.get_attribute("aria-valuetext")
 
 
-def test_links_to_a_step(reader: Reader) -> None:
-    """A link to a step opens it; where one is, is in the address, and the way back is short."""
-    page = reader.opens(PLAIN, "#step-4")
-    assert 4 == reader.step
+def test_url_fragment_tracks_current_step(tab: Tab) -> None:
+    page = tab.open(PLAIN, "#step-4")
+    assert 4 == tab.step
     page.keyboard.press("ArrowRight")
     assert page.url.endswith("#step-5")
     page.evaluate("location.hash = '#step-2'")
     page.wait_for_function("document.querySelector('#where').textContent.startsWith('2 ')")
-    assert 2 == reader.step
+    assert 2 == tab.step
     page.goto("about:blank")
     page.go_back()
-    assert 2 == reader.step
+    assert 2 == tab.step
 
 
 @pytest.mark.parametrize("fragment", ["#step-", "#step-x", "#stage", "#step--1", "#nothing"])
-def test_links_to_nothing(reader: Reader, fragment: str) -> None:
-    """A link to no step opens the first."""
-    reader.opens(PLAIN, fragment)
-    assert 0 == reader.step
+def test_invalid_fragment_opens_first_step(tab: Tab, fragment: str) -> None:
+    tab.open(PLAIN, fragment)
+    assert 0 == tab.step
 
 
-def test_links_beyond_the_end(reader: Reader) -> None:
-    """A link to a step that is not there opens the last."""
-    reader.opens(PLAIN, "#step-99")
-    assert 6 == reader.step
+def test_out_of_range_fragment_opens_last_step(tab: Tab) -> None:
+    tab.open(PLAIN, "#step-99")
+    assert 6 == tab.step
 
 
-def test_rows_of_the_diagram(reader: Reader) -> None:
-    """A click on a row of the diagram goes there, and so does the link of a lasso to where it returns."""
-    page = reader.opens(PLAIN)
+def test_diagram_rows_and_loop_link_navigate(tab: Tab) -> None:
+    page = tab.open(PLAIN)
     page.locator(".stage .row a").nth(5).click()
-    assert 5 == reader.step
+    assert 5 == tab.step
     narrative = narrative_at(LASSO)
-    page = reader.opens(LASSO, "#step-34")
+    page = tab.open(LASSO, "#step-34")
     page.locator(".step.now .loop a").click()
-    assert narrative.loop == reader.step
+    assert narrative.loop == tab.step
 
 
 @pytest.mark.parametrize("name", [LASSO, CLUSTER])
-def test_the_row_is_in_view(reader: Reader, name: str) -> None:
-    """However long the diagram, the row of the step that is shown is in view."""
-    page = reader.opens(name)
+def test_current_row_scrolls_into_view(tab: Tab, name: str) -> None:
+    page = tab.open(name)
     for key in ("End", "Home", "ArrowRight"):
         page.keyboard.press(key)
         box = page.locator(".stage .scroller").bounding_box()
@@ -234,59 +223,63 @@ def test_the_row_is_in_view(reader: Reader, name: str) -> None:
         assert row["y"] + row["height"] <= box["y"] + box["height"]
 
 
-# What a step shows
+# Step details
 
 
-def test_the_state(reader: Reader) -> None:
-    """After each step, each process is in the state that it is in; what the step changed is marked."""
-    narrative, page = narrative_at("vote-twice"), reader.opens(PLAIN)
+def test_state_table_shows_values_and_highlights_changes(tab: Tab) -> None:
+    narrative, page = narrative_at("vote-twice"), tab.open(PLAIN)
     page.get_by_role("checkbox", name="show fields that never change").check()
     for moment in narrative.moments:
         for state in moment.states:
-            place = [one.id for one in narrative.processes].index(state.process)
-            head = page.locator(f'[data-head="{place}"]')
+            index = [process.id for process in narrative.processes].index(state.process)
+            head = page.locator(f'[data-head="{index}"]')
             assert narrative.name(state.process) == head.inner_text()
-            cells = page.locator(f'td[data-cell^="{place}."]')
+            cells = page.locator(f'td[data-cell^="{index}."]')
             shown = [text for text in cells.all_inner_texts() if text != ABSENT]
             assert sorted(shown) == sorted(state.values.values())
-            marked = page.locator(f'td[data-cell^="{place}."] mark').all_inner_texts()
+            marked = page.locator(f'td[data-cell^="{index}."] mark').all_inner_texts()
             changed = {field.value for field in state.fields if field.changed and not field.is_gone}
             assert changed <= set(marked)
         page.keyboard.press("ArrowRight")
 
 
-def test_the_properties(reader: Reader) -> None:
-    """A property holds until the step in which it breaks, which says why; a witness is reached when it is."""
-    page = reader.opens(PLAIN)
+def test_property_status_follows_current_step(tab: Tab) -> None:
+    page = tab.open(PLAIN)
 
-    def standing(name: str) -> list[str]:
+    def status(name: str) -> list[str]:
         return re.sub(r"\s+", " ", page.locator("li[data-property]", has_text=name).inner_text()).split(
             " ", 2
         )
 
     for expected in (True, True, True, True, True, True, False):
-        assert ("✓" if expected else "✗") == standing("election-safety")[0]
+        assert ("✓" if expected else "✗") == status("election-safety")[0]
         page.keyboard.press("ArrowRight")
-    assert "n1 and n3 were both elected in term 1" in standing("election-safety")[2]
-    assert ("✓", "✗") == (standing("log-matching")[0], standing("one-vote-per-term")[0])
-    assert "✓" == standing("leader-elected")[0]
+    assert "n1 and n3 were both elected in term 1" in status("election-safety")[2]
+    assert ("✓", "✗") == (status("log-matching")[0], status("one-vote-per-term")[0])
+    assert "✓" == status("leader-elected")[0]
     page.keyboard.press("Home")
-    assert "○" == standing("leader-elected")[0]
+    assert "○" == status("leader-elected")[0]
 
 
-def test_the_mistake_is_told_where_it_is_made(reader: Reader) -> None:
-    """The step in which the broken rule decides says what it was asked, and what was right."""
-    page = reader.opens(PLAIN, "#step-5")
-    told = page.locator(".step.now .callout:has(dl)").inner_text()
-    for words in ("Here the mutated rule decides", "vote_is_free", "candidate", "n3", "True", "False"):
-        assert words in told
+def test_mutation_callout_appears_at_its_step(tab: Tab) -> None:
+    """The callout shows the mutated rule, its arguments, its result and the correct result."""
+    page = tab.open(PLAIN, "#step-5")
+    callout = page.locator(".step.now .callout:has(dl)").inner_text()
+    for expected in (
+        "The mutated rule takes effect here",
+        "vote_is_free",
+        "candidate",
+        "n3",
+        "True",
+        "False",
+    ):
+        assert expected in callout
     page.keyboard.press("ArrowLeft")
     assert 0 == page.locator(".step.now .callout").count()
 
 
-def test_what_is_yet_to_come_is_pale(reader: Reader) -> None:
-    """What has not happened yet is in the diagram, and pale."""
-    page = reader.opens(PLAIN)
+def test_future_messages_are_dimmed(tab: Tab) -> None:
+    page = tab.open(PLAIN)
     arrows = page.locator(".stage .scroller .flight")
     assert arrows.count() == page.locator(".stage .scroller .flight.ahead").count() > 0
     page.keyboard.press("End")
@@ -296,9 +289,9 @@ def test_what_is_yet_to_come_is_pale(reader: Reader) -> None:
 # Languages and themes
 
 
-def test_languages(reader: Reader) -> None:
-    """The page speaks English and Chinese, and says to a screen reader which; it remembers the choice."""
-    page = reader.opens(PLAIN, "#step-3")
+def test_language_switch(tab: Tab) -> None:
+    """Switching language updates the text and accessibility attributes, and survives a reload."""
+    page = tab.open(PLAIN, "#step-3")
     assert "What the run shows" == page.locator("h2:visible").nth(1).inner_text()
     page.get_by_role("button", name="繁體中文").click()
     assert ("zh-Hant", "true") == (
@@ -318,19 +311,17 @@ def test_languages(reader: Reader) -> None:
     assert 0 == page.locator(".zh:visible").count()
 
 
-def test_a_chinese_browser(browser: Any, folder: Path) -> None:
-    """Where the browser speaks Chinese, so does the page, from its first sight."""
-    reader = window(browser, folder, locale="zh-TW")
-    page = reader.opens(LASSO)
+def test_language_defaults_to_browser_locale(browser: Any, directory: Path) -> None:
+    tab = Tab(browser, directory, locale="zh-TW")
+    page = tab.open(LASSO)
     assert "zh-Hant" == page.locator("html").get_attribute("lang")
-    assert reader.complaints == []
+    assert tab.errors == []
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_themes(browser: Any, folder: Path, scheme: str) -> None:
-    """The page is as dark as the system wants it; once a button was pressed, as the reader wants it."""
-    reader = window(browser, folder, color_scheme=scheme)
-    page = reader.opens(PLAIN)
+def test_theme_follows_system_until_toggled(browser: Any, directory: Path, scheme: str) -> None:
+    tab = Tab(browser, directory, color_scheme=scheme)
+    page = tab.open(PLAIN)
     toggle = page.get_by_role("button", name="Dark")
 
     def is_dark() -> bool:
@@ -348,82 +339,80 @@ def test_themes(browser: Any, folder: Path, scheme: str) -> None:
     )
     page.reload()
     assert (scheme != "dark") is is_dark()
-    assert reader.complaints == []
+    assert tab.errors == []
 
 
-# What is in sight
+# Layout and lecture mode
 
 
 @pytest.mark.parametrize("size", [(1280, 720), (1400, 900)])
-def test_it_is_all_on_one_screen(browser: Any, folder: Path, size: tuple[int, int]) -> None:
-    """At each step of Figure 8 its sentence, its row and every log are in sight, without scrolling."""
-    reader = window(browser, folder, viewport={"width": size[0], "height": size[1]})
-    page = reader.opens(FIGURE_8)
+def test_figure_8_fits_on_one_screen(browser: Any, directory: Path, size: tuple[int, int]) -> None:
+    """At every step, the description, the diagram row and all logs are visible without scrolling."""
+    tab = Tab(browser, directory, viewport={"width": size[0], "height": size[1]})
+    page = tab.open(FIGURE_8)
     for number in range(27):
-        assert number == reader.step
-        for part in (".step.now h3", ".stage .row.now", ".figures li:last-child"):
-            box = page.locator(part).bounding_box()
-            assert box["y"] >= 0, (number, part)
-            assert box["y"] + box["height"] <= size[1], (number, part)
+        assert number == tab.step
+        for selector in (".step.now h3", ".stage .row.now", ".figures li:last-child"):
+            box = page.locator(selector).bounding_box()
+            assert box["y"] >= 0, (number, selector)
+            assert box["y"] + box["height"] <= size[1], (number, selector)
         page.keyboard.press("ArrowRight")
     assert ["v1", "v2", "v1"] == page.locator(".figures .box").all_inner_texts()
     assert ["v1"] == page.locator(".figures .box.final").all_inner_texts()
-    assert reader.complaints == []
+    assert tab.errors == []
 
 
-def test_the_answer_comes_last(reader: Reader) -> None:
-    """Until the last step the page says what there is to see; then what came of it."""
-    page, finding = reader.opens(PLAIN), "n1 and n3 were both elected in term 1."
+def test_violation_is_hidden_until_last_step(tab: Tab) -> None:
+    page, message = tab.open(PLAIN), "n1 and n3 were both elected in term 1."
     assert "A server ignores that it has already voted in this term." == page.locator("h1").inner_text()
     assert not page.locator(".answer").is_visible()
     page.keyboard.press("End")
-    assert finding == page.locator(".answer").inner_text()
+    assert message == page.locator(".answer").inner_text()
 
 
-def test_a_row_is_beside_its_marks(reader: Reader) -> None:
-    """The row of a step is at the height of the dot that the step leaves on a lane."""
-    page = reader.opens(FIGURE_8)
-    rows = page.evaluate(
+def test_rows_align_with_diagram_marks(tab: Tab) -> None:
+    page = tab.open(FIGURE_8)
+    offsets = page.evaluate(
         """() => Array.from(document.querySelectorAll('.stage g.mark'), (mark) => {
-            const [one, other] = [mark, document.querySelectorAll('.stage .row')[mark.dataset.at]]
-                .map((each) => each.getBoundingClientRect());
-            return one.top + one.height / 2 - other.top - other.height / 2;
+            const [dot, row] = [mark, document.querySelectorAll('.stage .row')[mark.dataset.at]]
+                .map((element) => element.getBoundingClientRect());
+            return dot.top + dot.height / 2 - row.top - row.height / 2;
         })"""
     )
-    assert len(rows) > 20
-    assert max(map(abs, rows)) < 1
+    assert len(offsets) > 20
+    assert max(map(abs, offsets)) < 1
 
 
-def too_small(page: Any) -> list[str]:
-    """Return what has letters of less than 24 pixels."""
-    found: list[str] = page.evaluate(
-        """() => Array.from(document.querySelectorAll('body *')).filter((one) =>
-            one.checkVisibility() && !one.closest('.hidden, .skip, script, style')
-            && Array.from(one.childNodes).some((node) => node.nodeType === 3 && node.data.trim())
-            && parseFloat(getComputedStyle(one).fontSize) * (one.currentCSSZoom ?? 1) < 24
-        ).map((one) => one.outerHTML.slice(0, 90))"""
+def small_text_elements(page: Any) -> list[str]:
+    """Return the visible elements whose font size is below 24 pixels."""
+    elements: list[str] = page.evaluate(
+        """() => Array.from(document.querySelectorAll('body *')).filter((el) =>
+            el.checkVisibility() && !el.closest('.hidden, .skip, script, style')
+            && Array.from(el.childNodes).some((node) => node.nodeType === 3 && node.data.trim())
+            && parseFloat(getComputedStyle(el).fontSize) * (el.currentCSSZoom ?? 1) < 24
+        ).map((el) => el.outerHTML.slice(0, 90))"""
     )
-    return found
+    return elements
 
 
-def test_a_lecture(reader: Reader) -> None:
-    """A presenter's remote steps, every letter is of 24 pixels or more, and Escape leads back."""
-    page = reader.opens(PLAIN)
+def test_lecture_mode(tab: Tab) -> None:
+    """Lecture mode responds to a presenter remote's keys, uses large text and exits on Escape."""
+    page = tab.open(PLAIN)
     page.get_by_role("button", name="Lecture").click()
     for key in ("PageDown", "PageDown", "PageUp"):
         page.keyboard.press(key)
-    assert "n1 times out and becomes a candidate" == reader.sentence
-    assert [] == too_small(page)
+    assert "n1 times out and becomes a candidate" == tab.description
+    assert [] == small_text_elements(page)
     page.keyboard.press("Escape")
     page.wait_for_selector(":root:not(.lecture)")
 
 
-def test_a_lecture_keeps_the_place(reader: Reader) -> None:
-    """The row of the step stays in view when a lecture begins, fills the screen a moment later, and ends."""
-    page = reader.opens(LASSO, "#step-28")
+def test_lecture_mode_keeps_current_row_in_view(tab: Tab) -> None:
+    """The row stays visible on entering lecture mode, on the resize to full screen, and on leaving."""
+    page = tab.open(LASSO, "#step-28")
     in_view = """() => {
-      const place = (one) => document.querySelector(one).getBoundingClientRect();
-      const [row, box] = [".stage .row.now", ".stage .scroller"].map(place);
+      const rect = (selector) => document.querySelector(selector).getBoundingClientRect();
+      const [row, box] = [".stage .row.now", ".stage .scroller"].map(rect);
       return box.top <= row.top && row.bottom <= box.bottom;
     }"""
     page.get_by_role("button", name="Lecture").click()
@@ -435,9 +424,9 @@ def test_a_lecture_keeps_the_place(reader: Reader) -> None:
     page.wait_for_function(in_view)
 
 
-def test_a_run_that_plays_by_itself(reader: Reader) -> None:
-    """It goes on a step every four seconds, and stops at the end."""
-    page = reader.opens(PLAIN, "#step-4")
+def test_autoplay(tab: Tab) -> None:
+    """Autoplay advances one step every four seconds and stops at the end."""
+    page = tab.open(PLAIN, "#step-4")
     page.clock.install(time=0)
     page.clock.pause_at(24 * 3600)  # an installed clock keeps running
     page.get_by_role("button", name="Lecture").click()
@@ -449,80 +438,77 @@ def test_a_run_that_plays_by_itself(reader: Reader) -> None:
     assert "false" == page.locator("#play").get_attribute("aria-pressed")
 
 
-# Other readers
+# Small screens, accessibility and printing
 
 
 @each_page
 @pytest.mark.parametrize("width", [390, 800, 1280])
-def test_nothing_overflows(browser: Any, folder: Path, name: str, width: int) -> None:
-    """On a telephone, a tablet, a desk: no step makes the page wider than the screen."""
-    reader = window(browser, folder, viewport={"width": width, "height": 844})
-    page = reader.opens(name)
+def test_no_horizontal_overflow(browser: Any, directory: Path, name: str, width: int) -> None:
+    tab = Tab(browser, directory, viewport={"width": width, "height": 844})
+    page = tab.open(name)
     page.get_by_role("checkbox", name="show fields that never change").check()
     for _ in range(int(page.locator("#slider").get_attribute("max") or 0) + 1):
         assert width >= page.evaluate("document.documentElement.scrollWidth")
         page.keyboard.press("ArrowRight")
-    assert reader.complaints == []
+    assert tab.errors == []
 
 
 @pytest.mark.parametrize("width", [390, 1280])
-def test_a_long_run_overflows_nothing(browser: Any, folder: Path, width: int) -> None:
-    """A run of 200 steps of seven servers is no wider than the screen, and is stepped through at once."""
-    (folder / "long.html").write_text(trace_html(long_narrative(200)), encoding="utf-8")
-    reader = window(browser, folder, viewport={"width": width, "height": 844})
-    page = reader.opens("long", "#step-150")
-    assert 150 == reader.step
+def test_long_trace_has_no_horizontal_overflow(browser: Any, directory: Path, width: int) -> None:
+    (directory / "long.html").write_text(trace_html(long_narrative(200)), encoding="utf-8")
+    tab = Tab(browser, directory, viewport={"width": width, "height": 844})
+    page = tab.open("long", "#step-150")
+    assert 150 == tab.step
     page.keyboard.press("End")
-    assert 200 == reader.step
+    assert 200 == tab.step
     assert width >= page.evaluate("document.documentElement.scrollWidth")
-    assert reader.complaints == []
+    assert tab.errors == []
 
 
-def test_controls_on_a_telephone(browser: Any, folder: Path) -> None:
-    """On a telephone the controls stay in sight, large enough for a thumb."""
-    reader = window(browser, folder, viewport={"width": 390, "height": 844}, has_touch=True)
-    page = reader.opens(PLAIN)
+def test_controls_stay_visible_and_tappable_on_phone(browser: Any, directory: Path) -> None:
+    tab = Tab(browser, directory, viewport={"width": 390, "height": 844}, has_touch=True)
+    page = tab.open(PLAIN)
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
     box = page.get_by_role("button", name="Next step").bounding_box()
     assert box["height"] >= 40
     assert box["width"] >= 40
     assert box["y"] + box["height"] <= 844
     page.get_by_role("button", name="Next step").tap()
-    assert 1 == reader.step
+    assert 1 == tab.step
 
 
-def test_keyboard_only(reader: Reader) -> None:
-    """With the Tab key alone one comes to everything, sees where one is, and is caught nowhere."""
-    page = reader.opens(PLAIN)
+def test_tab_order_and_focus_outline(tab: Tab) -> None:
+    """The Tab key reaches every control in order, and the focused control is always outlined."""
+    page = tab.open(PLAIN)
     reached = []
     for _ in range(60):
         page.keyboard.press("Tab")
-        told = page.evaluate(
+        focused = page.evaluate(
             """() => {
-                const one = document.activeElement;
-                const style = getComputedStyle(one);
-                const name = one.id || one.dataset.speak || one.className || one.tagName;
+                const el = document.activeElement;
+                const style = getComputedStyle(el);
+                const name = el.id || el.dataset.speak || el.className || el.tagName;
                 return [name, style.outlineStyle, style.outlineWidth];
             }"""
         )
-        if told[0] == "BODY" or told[0] in [name for name, *_ in reached[:1]]:
+        if focused[0] == "BODY" or focused[0] in [name for name, *_ in reached[:1]]:
             break
-        reached.append(told)
+        reached.append(focused)
     names = [name for name, *_ in reached]
     assert "skip" == names[0]
-    for wanted in ("en", "zh-Hant", "theme", "scroller", "on", "end", "slider", "unmoved"):
-        assert wanted in names
+    for expected in ("en", "zh-Hant", "theme", "scroller", "on", "end", "slider", "unmoved"):
+        assert expected in names
     assert names.index("scroller") < names.index("on") < names.index("unmoved")
     assert [name for name, style, size in reached if style == "none" or size == "0px"] == []
     page.get_by_role("button", name="Last step").focus()
     page.keyboard.press("Enter")
-    assert 6 == reader.step
-    assert "back" == page.evaluate("document.activeElement.id"), "the focus is not lost with the button"
+    assert 6 == tab.step
+    assert "back" == page.evaluate("document.activeElement.id"), "focus moves off the disabled button"
 
 
-def test_a_screen_reader(reader: Reader) -> None:
-    """Landmarks, headings, names of controls; and each step is spoken."""
-    page = reader.opens(PLAIN)
+def test_screen_reader_support(tab: Tab) -> None:
+    """The page has landmarks, ordered headings and labelled controls, and announces each step."""
+    page = tab.open(PLAIN)
     for role in ("banner", "main", "contentinfo"):
         assert 1 == page.get_by_role(role).count()
     for name in (
@@ -533,7 +519,7 @@ def test_a_screen_reader(reader: Reader) -> None:
     ):
         assert 1 == page.get_by_role("region", name=name, exact=True).count()
     levels = page.evaluate(
-        "Array.from(document.querySelectorAll('h1, h2, h3'), (one) => Number(one.tagName[1]))"
+        "Array.from(document.querySelectorAll('h1, h2, h3'), (el) => Number(el.tagName[1]))"
     )
     assert 1 == levels.count(1)
     assert all(after - before <= 1 for before, after in pairwise(levels))
@@ -545,9 +531,9 @@ def test_a_screen_reader(reader: Reader) -> None:
     assert "Step 1 of 6: n1 times out and becomes a candidate" == page.locator("#spoken").inner_text()
 
 
-def contrasts(page: Any) -> list[tuple[float, str]]:
-    """Return how each text that is shown stands out from what is behind it, as WCAG has it, least first."""
-    found = page.evaluate(
+def contrast_ratios(page: Any) -> list[tuple[float, str]]:
+    """Return the WCAG contrast ratio of each visible text, lowest first."""
+    ratios = page.evaluate(
         """() => {
             const canvas = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
             const rgba = (colour) => {
@@ -556,12 +542,12 @@ def contrasts(page: Any) -> list[tuple[float, str]]:
                 canvas.fillRect(0, 0, 1, 1);
                 return Array.from(canvas.getImageData(0, 0, 1, 1).data);
             };
-            const light = ([r, g, b]) => [r, g, b].map((part) => part / 255)
+            const luminance = ([r, g, b]) => [r, g, b].map((part) => part / 255)
                 .map((part) => (part <= .04045 ? part / 12.92 : ((part + .055) / 1.055) ** 2.4))
-                .reduce((sum, part, at) => sum + part * [.2126, .7152, .0722][at], 0);
-            const behind = (one) => {
-                for (let at = one; at; at = at.parentElement) {
-                    const colour = rgba(getComputedStyle(at).backgroundColor);
+                .reduce((sum, part, index) => sum + part * [.2126, .7152, .0722][index], 0);
+            const background = (el) => {
+                for (let node = el; node; node = node.parentElement) {
+                    const colour = rgba(getComputedStyle(node).backgroundColor);
                     if (colour[3] === 255) return colour;
                 }
                 return [255, 255, 255];
@@ -569,34 +555,32 @@ def contrasts(page: Any) -> list[tuple[float, str]]:
             const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
             const all = [];
             while (walker.nextNode()) {
-                const one = walker.currentNode.parentElement;
-                const apart = one.closest('svg, script, style, :disabled, .hidden, .skip');
+                const el = walker.currentNode.parentElement;
+                const excluded = el.closest('svg, script, style, :disabled, .hidden, .skip');
                 const text = walker.currentNode.textContent.trim();
-                if (!text || apart || !one.checkVisibility()) continue;
-                const [a, b] = [light(rgba(getComputedStyle(one).color)), light(behind(one))];
+                if (!text || excluded || !el.checkVisibility()) continue;
+                const [a, b] = [luminance(rgba(getComputedStyle(el).color)), luminance(background(el))];
                 all.push([(Math.max(a, b) + .05) / (Math.min(a, b) + .05), text]);
             }
             return all;
         }"""
     )
-    return sorted((ratio, text) for ratio, text in found)
+    return sorted((ratio, text) for ratio, text in ratios)
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("name", [PLAIN, LASSO])
-def test_contrast(browser: Any, folder: Path, name: str, scheme: str) -> None:
-    """Every text stands out from its ground by 4.5 to 1, in both themes, at the step in which it breaks."""
-    reader = window(browser, folder, color_scheme=scheme)
-    page = reader.opens(name)
+def test_text_contrast_meets_wcag_aa(browser: Any, directory: Path, name: str, scheme: str) -> None:
+    tab = Tab(browser, directory, color_scheme=scheme)
+    page = tab.open(name)
     page.keyboard.press("End")
-    least, text = contrasts(page)[0]
-    assert least >= 4.5, text
+    lowest, text = contrast_ratios(page)[0]
+    assert lowest >= 4.5, text
 
 
-def test_without_a_script(browser: Any, folder: Path) -> None:
-    """Without a script the page is the list of all steps, each in full, and the links lead to them."""
-    reader = window(browser, folder, java_script_enabled=False)
-    page = reader.opens(PLAIN)
+def test_all_steps_are_listed_without_javascript(browser: Any, directory: Path) -> None:
+    tab = Tab(browser, directory, java_script_enabled=False)
+    page = tab.open(PLAIN)
     assert 7 == page.locator(".step:visible").count()
     assert not page.locator("#slider").is_visible()
     assert not page.locator("#theme").is_visible()
@@ -604,9 +588,9 @@ def test_without_a_script(browser: Any, folder: Path) -> None:
     assert page.url.endswith("#step-5")
 
 
-def test_on_paper(reader: Reader) -> None:
-    """Printed, every step is there, whatever step was shown, on white, without the controls."""
-    page = reader.opens(CLUSTER)
+def test_print_layout(tab: Tab) -> None:
+    """Printing shows all steps on a white background, without the controls."""
+    page = tab.open(CLUSTER)
     page.get_by_role("button", name="Dark").click()
     page.emulate_media(media="print")
     assert len(narrative_at(CLUSTER).moments) == page.locator(".step:visible").count()
@@ -615,66 +599,62 @@ def test_on_paper(reader: Reader) -> None:
     assert page.pdf().startswith(b"%PDF")
 
 
-def panel(page: Any, name: str) -> list[str]:
-    """Return what the panel says of a property: its sign, how it stands, and what is said of it."""
+def property_row(page: Any, name: str) -> list[str]:
+    """Return the icon, status and message that the panel shows for a property."""
     item = page.locator(".properties li", has_text=name)
-    return [item.locator(part).text_content() for part in (".sign", ".standing", ".finding")]
+    return [item.locator(selector).text_content() for selector in (".sign", ".standing", ".finding")]
 
 
-@pytest.mark.parametrize("how", ["medium", "events"])
-def test_the_panel_on_paper(reader: Reader, how: str) -> None:
-    """Printed, the panel tells how things stand after the last step, and says so; then it is as before."""
-    page = reader.opens(PLAIN)
-    before = panel(page, "election-safety")
+@pytest.mark.parametrize("trigger", ["media", "events"])
+def test_printed_panel_shows_final_status(tab: Tab, trigger: str) -> None:
+    """The property panel switches to the last step for printing and is restored afterwards."""
+    page = tab.open(PLAIN)
+    before = property_row(page, "election-safety")
     assert ["✓", "holds", ""] == before
     assert "at the start" == page.locator(".moment").inner_text()
-    if how == "medium":
+    if trigger == "media":
         page.emulate_media(media="print")
     else:
         page.evaluate("dispatchEvent(new Event('beforeprint'))")
     page.get_by_text("after step 6", exact=True).wait_for()
-    assert ["✗", "violated", narrative_at(PLAIN).finding] == panel(page, "election-safety")
-    if how == "medium":
+    assert ["✗", "violated", narrative_at(PLAIN).finding] == property_row(page, "election-safety")
+    if trigger == "media":
         page.emulate_media(media="screen")
     else:
         page.evaluate("dispatchEvent(new Event('afterprint'))")
     page.get_by_text("at the start", exact=True).wait_for()
-    assert before == panel(page, "election-safety")
+    assert before == property_row(page, "election-safety")
     page.keyboard.press("ArrowRight")
     assert "after step 1" == page.locator(".moment").inner_text()
 
 
-def test_a_liveness_property_that_a_loop_violates(reader: Reader) -> None:
-    """Where the loop closes the panel says that the liveness property is violated."""
+def test_liveness_violation_appears_when_loop_closes(tab: Tab) -> None:
     narrative = narrative_at(LASSO)
-    page = reader.opens(LASSO, f"#step-{narrative.moments[-1].number}")
-    assert ["✗", "violated", "The loop never satisfies it."] == panel(page, narrative.property)
+    page = tab.open(LASSO, f"#step-{narrative.moments[-1].number}")
+    assert ["✗", "violated", "The loop never satisfies it."] == property_row(page, narrative.property)
     page.keyboard.press("ArrowLeft")
-    assert "✗" not in panel(page, narrative.property)
+    assert "✗" not in property_row(page, narrative.property)
 
 
-def test_the_language_that_a_page_opens_in(reader: Reader, folder: Path) -> None:
-    """A page that was made in Chinese opens in Chinese, whatever the browser speaks; and can be changed."""
-    made = trace_html(letters_narrative(), language="zh-Hant")
-    (folder / "chinese.html").write_text(made, encoding="utf-8")
-    page = reader.opens("chinese")
+def test_explicit_language_overrides_browser_locale(tab: Tab, directory: Path) -> None:
+    html = trace_html(letters_narrative(), language="zh-Hant")
+    (directory / "chinese.html").write_text(html, encoding="utf-8")
+    page = tab.open("chinese")
     assert "zh-Hant" == page.evaluate("document.documentElement.lang")
     page.get_by_role("button", name="English").click()
     assert "en" == page.evaluate("document.documentElement.lang")
 
 
-def test_what_moves(browser: Any, folder: Path) -> None:
-    """Who wants no motion gets none."""
-    page = window(browser, folder, reduced_motion="reduce").opens(PLAIN)
+def test_reduced_motion_disables_transitions(browser: Any, directory: Path) -> None:
+    page = Tab(browser, directory, reduced_motion="reduce").open(PLAIN)
     duration = "getComputedStyle(document.querySelector('.stage .flight')).transitionDuration"
     assert "0s" == page.evaluate(duration)
-    assert "0.15s" == window(browser, folder, reduced_motion="no-preference").opens(PLAIN).evaluate(duration)
+    assert "0.15s" == Tab(browser, directory, reduced_motion="no-preference").open(PLAIN).evaluate(duration)
 
 
-def test_a_user_s_own_system(reader: Reader) -> None:
-    """In a system of a user of two processes the loss is told, and drawn, at its step."""
-    page = reader.opens(USERS, "#step-4")
-    assert "lost: hello 2 from anna to bert" == reader.sentence
+def test_user_model_shows_lost_message(tab: Tab) -> None:
+    page = tab.open(USER_MODEL, "#step-4")
+    assert "lost: hello 2 from anna to bert" == tab.description
     assert 1 == page.locator(".stage .scroller .cross.now").count()
     assert ["anna", "bert"] == page.locator(".stage .heads .name").all_text_contents()
 
@@ -683,13 +663,12 @@ def test_a_user_s_own_system(reader: Reader) -> None:
 
 
 @pytest.mark.usefixtures("gallery")
-def test_the_gallery(reader: Reader) -> None:
-    """From the index a click on a card leads to its page, and from there a link back."""
-    page = reader.opens("site/index")
+def test_gallery_navigation(tab: Tab) -> None:
+    page = tab.open("site/index")
     page.locator("article", has_text="duplicate-votes-counted").click()
     page.wait_for_url("**/duplicate-votes-counted.html")
     page.keyboard.press("End")
-    assert 8 == reader.step
+    assert 8 == tab.step
     page.get_by_role("link", name="All traces").click()
     page.wait_for_url("**/index.html")
     page.get_by_role("button", name="繁體中文").click()
@@ -697,33 +676,35 @@ def test_the_gallery(reader: Reader) -> None:
     page.get_by_role("link", name="vote-twice", exact=True).focus()
     page.keyboard.press("Enter")
     page.wait_for_url("**/vote-twice.html")
-    assert "zh-Hant" == page.locator("html").get_attribute("lang"), "the choice goes with the reader"
+    assert "zh-Hant" == page.locator("html").get_attribute("lang"), "the language persists across pages"
 
 
 @pytest.mark.usefixtures("gallery")
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("width", [390, 1280])
 @pytest.mark.parametrize("name", ["index", "lesson-figure-7", "lesson-restart"])
-def test_the_gallery_can_be_read(browser: Any, folder: Path, name: str, width: int, scheme: str) -> None:
-    """No page is wider than the screen, the pictures stay in their frames, and the texts stand out."""
-    reader = window(browser, folder, viewport={"width": width, "height": 844}, color_scheme=scheme)
-    page = reader.opens(f"site/{name}")
-    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
+def test_gallery_layout_and_contrast(
+    browser: Any, directory: Path, name: str, width: int, scheme: str
+) -> None:
+    """Pages fit the screen, thumbnails fit their frames, and text has enough contrast."""
+    tab = Tab(browser, directory, viewport={"width": width, "height": 844}, color_scheme=scheme)
+    page = tab.open(f"site/{name}")
+    page.evaluate("document.querySelectorAll('details').forEach((el) => { el.open = true; })")
     assert width >= page.evaluate("document.documentElement.scrollWidth")
-    spills = """() => Array.from(document.querySelectorAll('.picture'), (frame) => {
-        const [outer, inner] = [frame, frame.firstElementChild].map((one) => one.getBoundingClientRect());
+    count_overflows = """() => Array.from(document.querySelectorAll('.picture'), (frame) => {
+        const [outer, inner] = [frame, frame.firstElementChild].map((el) => el.getBoundingClientRect());
         return inner.top < outer.top || inner.bottom > outer.bottom || inner.width > outer.width;
     }).filter(Boolean).length"""
-    assert 0 == page.evaluate(spills)
-    least, text = contrasts(page)[0]
-    assert least >= 4.5, text
-    assert reader.complaints == []
+    assert 0 == page.evaluate(count_overflows)
+    lowest, text = contrast_ratios(page)[0]
+    assert lowest >= 4.5, text
+    assert tab.errors == []
 
 
 @pytest.mark.usefixtures("gallery")
-def test_filters(reader: Reader) -> None:
-    """Filters leave the traces that match all of them, and no room without any."""
-    page = reader.opens("site/index")
+def test_gallery_filters(tab: Tab) -> None:
+    """Only traces that match every filter remain, and empty sections are hidden."""
+    page = tab.open("site/index")
     page.get_by_label("Property").select_option("leader-completeness")
     page.get_by_label("Source").select_option(index=1)
     page.get_by_label("Search").fill("etcd# disk")
@@ -734,65 +715,62 @@ def test_filters(reader: Reader) -> None:
 
 
 @pytest.mark.usefixtures("gallery")
-def test_a_question(reader: Reader) -> None:
-    """A lesson's question is answered by a click on a step: the model says whether it is this one."""
-    page = reader.opens("site/lesson-election")
+def test_lesson_question_gives_feedback(tab: Tab) -> None:
+    page = tab.open("site/lesson-election")
     page.locator("summary", has_text="n3 times out").click()
     assert "Not yet." in page.locator("details[open]").inner_text()
     page.locator("summary", has_text="n1 votes for n3").click()
     assert "Yes, this step." in page.locator("details[open]").inner_text()
-    page.get_by_role("link", name="The leader copies what clients store").click()
+    page.get_by_role("link", name="The leader replicates client writes").click()
     page.wait_for_url("**/lesson-replication.html")
 
 
-# The page to play with
+# The playground
 
 
-def test_to_go_on_from_a_step(reader: Reader, folder: Path) -> None:
-    """“Try it from here” leads to the page to play with, after the same steps; there one goes on."""
-    again = replay(committed(PLAIN))
-    made = trace_html(narrative_at(PLAIN), play=("play.html", run_in_address(again)))
-    (folder / "tried.html").write_text(made, encoding="utf-8")
-    page = reader.opens("tried", "#step-5")
+def test_try_it_from_here_resumes_in_playground(tab: Tab, directory: Path) -> None:
+    replayed = replay(committed(PLAIN))
+    html = trace_html(narrative_at(PLAIN), play=("play.html", run_in_address(replayed)))
+    (directory / "resumable.html").write_text(html, encoding="utf-8")
+    page = tab.open("resumable", "#step-5")
     page.get_by_role("link", name="Try it from here").click()
     page.wait_for_selector("#said.broken")
-    assert fails(page) == ["one-vote-per-term"]
+    assert violated_properties(page) == ["one-vote-per-term"]
     page.click("text=n1 → vote granted, term 1")
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
 
 
-def fails(page: Any) -> list[str]:
-    """Return the properties that are violated on the page."""
+def violated_properties(page: Any) -> list[str]:
     return [
         text.strip("✗").split()[0] for text in page.locator("#statements .fails button").all_inner_texts()
     ]
 
 
-def test_play_to_a_violation_by_clicks(reader: Reader) -> None:
-    """Two servers time out, and one that votes twice makes both leaders; the link leads there again."""
-    page = reader.opens("play")
+def test_playground_reaches_violation_by_mouse(tab: Tab) -> None:
+    """Two servers time out and a third votes for both. The resulting URL reproduces the run."""
+    page = tab.open("play")
     page.click("[data-place='0'] >> text=time out")
     page.click("text=n1 → RequestVote, term 1 >> nth=0")
     page.click("text=n2 → vote granted, term 1")
     page.click("[data-place='2'] >> text=time out")
-    assert fails(page) == []
+    assert violated_properties(page) == []
     page.click("text=n3 → RequestVote, term 1")
-    assert fails(page) == ["one-vote-per-term"]
-    assert "Here the mutated rule decides" in page.inner_text("#said")
+    assert violated_properties(page) == ["one-vote-per-term"]
+    assert "The mutated rule takes effect here" in page.inner_text("#said")
     page.click("text=n1 → vote granted, term 1")
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
     link = page.url.partition("#")[2]
     page.click("#again")
     assert page.inner_text("#said h2") != "n1 and n3 were both elected in term 1"
-    assert reader.opens("play", f"#{link}").inner_text("#said h2") == "n1 and n3 were both elected in term 1"
+    assert tab.open("play", f"#{link}").inner_text("#said h2") == "n1 and n3 were both elected in term 1"
     page.click("[data-model='1']")
-    assert fails(page) == []
-    assert "not possible" in page.text_content("#notice")
+    assert violated_properties(page) == []
+    assert "cannot continue with this step" in page.text_content("#notice")
 
 
-def test_play_to_a_violation_by_keys(reader: Reader) -> None:
-    """The page shows the way from anywhere; another way taken stays beside the first."""
-    page = reader.opens("play")
+def test_playground_reaches_violation_by_keyboard(tab: Tab) -> None:
+    """Hints lead to a violation from the current state, and a different step forks the history."""
+    page = tab.open("play")
     page.keyboard.press("1")
     page.click("#show")
     page.wait_for_selector(".hint")
@@ -803,7 +781,7 @@ def test_play_to_a_violation_by_keys(reader: Reader) -> None:
     page.click("#ask")
     page.keyboard.press("2")
     assert "What will n2 do?" == page.inner_text("#said h2")
-    assert page.locator("#past .ahead").count() > 1, "nothing was done yet"
+    assert page.locator("#past .ahead").count() > 1, "the step has not been taken yet"
     page.keyboard.press("ArrowRight")
     page.keyboard.press("ArrowLeft")
     assert page.locator("#past .fork").inner_text() == "2/2"
@@ -811,13 +789,13 @@ def test_play_to_a_violation_by_keys(reader: Reader) -> None:
     assert page.inner_text("#said h2") == "n1 times out and becomes a candidate"
 
 
-def test_play_without_bounds(browser: Any, folder: Path) -> None:
-    """A page that is served goes on where a file ends; once its program has ended, it says so."""
+def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
+    """A served page can exceed the bounds of a static one, and reports when the server has stopped."""
     live = LivePage(make_case("raft", {}, PLAIN))
-    reader = window(browser, folder)
+    tab = Tab(browser, directory)
     with PageServer(live.html, live.answer) as server:
         Thread(target=server.serve_forever, daemon=True).start()
-        page = reader.page
+        page = tab.page
         page.goto(server.address)
         for _ in range(5):
             page.click("[data-place='0'] >> text=time out")
@@ -831,15 +809,15 @@ def test_play_without_bounds(browser: Any, folder: Path) -> None:
         assert "both elected in term" in page.inner_text("#said h2")
         server.shutdown()
     page.click("[data-place='1'] >> text=time out")
-    page.locator("#notice", has_text="has ended").wait_for(state="attached")
-    assert "has ended" in page.text_content("#notice")
-    reader.context.close()
+    page.locator("#notice", has_text="has stopped").wait_for(state="attached")
+    assert "has stopped" in page.text_content("#notice")
+    tab.context.close()
 
 
-def test_play_by_touch_in_chinese(browser: Any, folder: Path) -> None:
-    """On a telephone, a class is asked before a step is shown; then the rules are changed."""
-    reader = window(browser, folder, viewport={"width": 390, "height": 844}, has_touch=True, locale="zh-TW")
-    page = reader.opens("play", "#0/0.0.1.4")
+def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
+    """On a phone, "Ask first" delays a step until it is revealed, and the model can be switched."""
+    tab = Tab(browser, directory, viewport={"width": 390, "height": 844}, has_touch=True, locale="zh-TW")
+    page = tab.open("play", "#0/0.0.1.4")
     assert "選舉安全性" in page.inner_text("#statements")
     page.tap("#ask")
     page.tap("[data-message] button >> nth=0")
@@ -849,27 +827,27 @@ def test_play_by_touch_in_chinese(browser: Any, folder: Path) -> None:
     assert before != page.url
     page.tap("[data-model='1']")
     assert "#1/" in page.url
-    assert reader.complaints == []
-    reader.context.close()
+    assert tab.errors == []
+    tab.context.close()
 
 
-def test_a_lecture_that_asks_first(reader: Reader) -> None:
-    """At the first step, too, the question has its answer beside it; only the introduction is left out."""
-    page = reader.opens("play")
+def test_ask_first_in_lecture_mode(tab: Tab) -> None:
+    """Lecture mode hides the introduction, but keeps the button that reveals the first step."""
+    page = tab.open("play")
     page.get_by_role("button", name="Lecture").click()
-    assert "Each button is a step" not in page.inner_text("#said")
+    assert "Each button is an enabled action" not in page.inner_text("#said")
     page.get_by_role("button", name="Ask first").click()
     page.locator("#stage [data-action]").first.click()
     page.get_by_role("button", name="Show it").click()
     assert not page.url.endswith("#0/")
 
 
-def test_a_lecture_that_drives(reader: Reader) -> None:
-    """On the page to play with, too: large letters, the whole cluster in sight, and the remote's keys."""
-    page = reader.opens("play", "#0/0.0.1.4.1.1")
+def test_playground_lecture_mode(tab: Tab) -> None:
+    """Text is large, the whole cluster is visible, and a presenter remote's keys work."""
+    page = tab.open("play", "#0/0.0.1.4.1.1")
     page.get_by_role("button", name="Lecture").click()
     for _ in range(3):
-        assert [] == too_small(page)
+        assert [] == small_text_elements(page)
         hidden = page.locator("#stage").evaluate("(stage) => stage.scrollHeight - stage.clientHeight")
         assert hidden <= 1
         page.keyboard.press("PageUp")
@@ -880,12 +858,11 @@ def test_a_lecture_that_drives(reader: Reader) -> None:
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("width", [390, 1280])
-def test_the_page_to_play_with_can_be_read(browser: Any, folder: Path, width: int, scheme: str) -> None:
-    """It is no wider than the screen, and every text stands out from what is behind it."""
-    reader = window(browser, folder, viewport={"width": width, "height": 844}, color_scheme=scheme)
-    page = reader.opens("play", "#0/0.0.1.4.1.1")
+def test_playground_layout_and_contrast(browser: Any, directory: Path, width: int, scheme: str) -> None:
+    tab = Tab(browser, directory, viewport={"width": width, "height": 844}, color_scheme=scheme)
+    page = tab.open("play", "#0/0.0.1.4.1.1")
     page.wait_for_selector("#said.broken")
     assert width >= page.evaluate("document.documentElement.scrollWidth")
-    least, text = contrasts(page)[0]
-    assert least >= 4.5, text
-    assert reader.complaints == []
+    lowest, text = contrast_ratios(page)[0]
+    assert lowest >= 4.5, text
+    assert tab.errors == []

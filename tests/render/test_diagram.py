@@ -1,7 +1,7 @@
-"""The space-time diagram of a page: who has a lane, and that each message is drawn from end to end.
+"""The space-time diagram: which processes get a lane, and where each message is drawn.
 
-The SVG is read back, and what it shows is held against the trace by rules that are written here anew. Where
-a lane and a row are is measured in the drawing itself.
+The SVG is parsed and compared with the trace by rules implemented independently here. Lane and row positions
+are measured from the drawing itself.
 """
 
 import re
@@ -33,7 +33,7 @@ from seatrial.checker.trace.narrative import Flight, Moment, Process, State
 from seatrial.checker.trace.narrator import Teller, narrate
 from seatrial.core.scenario import Scenario
 
-CROWDED = (
+COMPLEX_TRACES = (
     "vote-twice",
     "partial-connectivity-livelock",
     "duplicate-votes-counted",
@@ -43,10 +43,10 @@ CROWDED = (
     "reconfig-before-own-term-commit",
     "restore-keeps-later-writes",
 )
-"""Traces with many lanes, with many steps, or with much in flight."""
+"""Traces with many lanes, steps or in-flight messages."""
 
-NEAR = 8.0
-"""How far from where it points to the tip of an arrow may be: it does not cover the dot there."""
+TIP_TOLERANCE = 8.0
+"""Maximum distance from an arrow's tip to its target. Arrows stop short so as not to cover the dot."""
 
 RUNS = (
     ("raft-faults", {}),
@@ -61,100 +61,110 @@ Point = tuple[float, float]
 
 
 @frozen
-class Drawn:
-    """A message as it is drawn: what it is, when it was sent and ends, its line, and the tip of its head."""
+class DrawnMessage:
+    """A message as drawn: its outcome, label, first and last step, endpoints and arrow tip."""
 
     fate: str
     text: str
     since: int
     at: int
-    begins: Point
-    ends: Point
+    start: Point
+    end: Point
     tip: Point | None
 
 
 @frozen
 class Drawing:
-    """What a reader sees: where lanes and rows are, messages, crosses and marks with their steps."""
+    """A parsed diagram: lane and row positions, messages, and crosses and dots with their step numbers."""
 
     lanes: tuple[tuple[str, float], ...]
     rows: dict[int, float]
-    drawn: tuple[Drawn, ...]
+    messages: tuple[DrawnMessage, ...]
     crosses: tuple[tuple[int, Point], ...]
     dots: tuple[tuple[int, Point], ...]
     width: float
     height: float
 
 
-def numbers(text: str) -> list[float]:
-    return [float(one) for one in re.findall(r"-?\d+(?:\.\d+)?", text)]
+def parse_numbers(text: str) -> list[float]:
+    return [float(number) for number in re.findall(r"-?\d+(?:\.\d+)?", text)]
 
 
-def read(drawing: str) -> Drawing:
-    """Read a diagram back: its names, its steps, which stand in rows of one height, and its SVG."""
-    heads, svg = (ET.fromstring(one) for one in re.findall(r"<svg.*?</svg>", drawing, re.DOTALL))  # noqa: S314  # this project wrote it
+def parse_drawing(markup: str) -> Drawing:
+    """Parse a diagram's lane headings, its equally tall rows and its SVG."""
+    heads, svg = (ET.fromstring(source) for source in re.findall(r"<svg.*?</svg>", markup, re.DOTALL))  # noqa: S314  # trusted input
     names = list(heads.iter("text"))
-    lanes = [numbers(one.get("d", ""))[0] for one in svg.iter("path") if one.get("class") == "lane"]
-    assert [float(one.get("x", "")) for one in names] == lanes, "a name is over its lane"
-    steps = [int(one) for one in re.findall(r"<b>(\d+)</b>", drawing)]
-    high = float(svg.get("height", "")) / len(steps)
-    assert read_file("style.css").count(f".row {{ height: {high:g}px; }}") == 1, "as high as in the style"
-    rows = {number: high * (place + 0.5) for place, number in enumerate(steps)}
+    lanes = [
+        parse_numbers(element.get("d", ""))[0]
+        for element in svg.iter("path")
+        if element.get("class") == "lane"
+    ]
+    assert [float(element.get("x", "")) for element in names] == lanes, "each name is above its lane"
+    steps = [int(number) for number in re.findall(r"<b>(\d+)</b>", markup)]
+    row_height = float(svg.get("height", "")) / len(steps)
+    assert read_file("style.css").count(f".row {{ height: {row_height:g}px; }}") == 1, (
+        "same height as in the CSS"
+    )
+    rows = {number: row_height * (index + 0.5) for index, number in enumerate(steps)}
     return Drawing(
-        lanes=tuple(("".join(one.itertext()), float(one.get("x", ""))) for one in names),
+        lanes=tuple(("".join(element.itertext()), float(element.get("x", ""))) for element in names),
         rows=rows,
-        drawn=tuple(_drawn(one) for one in svg.iter("g") if str(one.get("class")).startswith("flight")),
-        crosses=tuple(_crosses(svg)),
+        messages=tuple(
+            _parse_message(element)
+            for element in svg.iter("g")
+            if str(element.get("class")).startswith("flight")
+        ),
+        crosses=tuple(_parse_crosses(svg)),
         dots=tuple(
-            (int(one.get("data-at", "")), (float(dot.get("cx", "")), float(dot.get("cy", ""))))
-            for one in svg.iter("g")
-            if one.get("class") == "mark"
-            for dot in one.iter("circle")
+            (int(element.get("data-at", "")), (float(dot.get("cx", "")), float(dot.get("cy", ""))))
+            for element in svg.iter("g")
+            if element.get("class") == "mark"
+            for dot in element.iter("circle")
         ),
         width=float(svg.get("width", "")),
         height=float(svg.get("height", "")),
     )
 
 
-def _drawn(group: ET.Element) -> Drawn:
-    lines = [one for one in group if one.tag in {"line", "path"} and one.get("class") is None]
-    heads = [numbers(one.get("d", "")) for one in group if one.get("class") == "head"]
+def _parse_message(group: ET.Element) -> DrawnMessage:
+    lines = [child for child in group if child.tag in {"line", "path"} and child.get("class") is None]
+    heads = [parse_numbers(child.get("d", "")) for child in group if child.get("class") == "head"]
     (line,) = lines
     if line.tag == "line":
         x1, y1, x2, y2 = (float(line.get(name, "")) for name in ("x1", "y1", "x2", "y2"))
     else:
-        x1, y1, *_, x2, y2 = numbers(line.get("d", ""))
+        x1, y1, *_, x2, y2 = parse_numbers(line.get("d", ""))
     (title,) = group.iter("title")
-    return Drawn(
+    return DrawnMessage(
         fate=str(group.get("class")).removeprefix("flight "),
         text=title.text or "",
         since=int(group.get("data-since", "")),
         at=int(group.get("data-at", "")),
-        begins=(x1, y1),
-        ends=(x2, y2),
+        start=(x1, y1),
+        end=(x2, y2),
         tip=(heads[0][0], heads[0][1]) if heads else None,
     )
 
 
-def _crosses(svg: ET.Element) -> Iterator[tuple[int, Point]]:
-    for one in svg.iter("path"):
-        if one.get("class") == "mark cross":
-            x, y, width, height, *_ = numbers(one.get("d", ""))
-            yield int(one.get("data-at", "")), (x + width / 2, y + height / 2)
+def _parse_crosses(svg: ET.Element) -> Iterator[tuple[int, Point]]:
+    for path in svg.iter("path"):
+        if path.get("class") == "mark cross":
+            x, y, width, height, *_ = parse_numbers(path.get("d", ""))
+            yield int(path.get("data-at", "")), (x + width / 2, y + height / 2)
 
 
 def drawing_of(diagram: Diagram) -> Drawing:
-    """Write a diagram as SVG, and read it back."""
+    """Render a diagram as SVG and parse it."""
     macros: Any = environment().get_template("diagram.svg.jinja").module
-    return read(macros.drawing(diagram))
+    return parse_drawing(macros.drawing(diagram))
 
 
-# What must be drawn
+# Expected drawing
 
 
 @frozen
-class Expected:
-    """A message that must be drawn, from which lane and step to which; `at` is None if it does not arrive."""
+class ExpectedMessage:
+    """A message that must be drawn. `at` is None if it is still in flight when the run ends."""
 
     fate: str
     text: str
@@ -164,103 +174,110 @@ class Expected:
     at: int | None
 
 
-def expected(run: Run) -> list[Expected]:
-    """Return what must be drawn of a run: each flight once, and once more for each time it was read.
+def expected_messages(run: Run) -> list[ExpectedMessage]:
+    """Return the messages to draw: each message once, plus a copy for each time it was read.
 
-    Of the end of a run, nothing of what is in flight before it and after it.
+    For a suffix of a run, messages that stay in flight throughout the suffix are omitted.
     """
     first, last = run.moments[0].number, run.moments[-1].number
-    aside = {one.id for one in run.processes if one.background}
-    found = []
+    background = {process.id for process in run.processes if process.background}
+    messages = []
     for flight in run.flights:
         ends = (flight.source, flight.destination)
         fate = "copy" if flight.copy_of is not None and flight.ending == "received" else flight.ending
-        if flight.sent_after <= last and not set(ends) & aside:
+        if flight.sent_after <= last and not set(ends) & background:
             if flight.ended_at is None and flight.sent_after >= first:
-                found.append(Expected("still", flight.text, *ends, flight.sent_after, None))
+                messages.append(ExpectedMessage("still", flight.text, *ends, flight.sent_after, None))
             elif flight.ended_at is not None and flight.ended_at >= first:
-                found.append(Expected(fate, flight.text, *ends, flight.sent_after, flight.ended_at))
-            found += [
-                Expected("copy", flight.text, *ends, flight.sent_after, moment.number)
+                messages.append(ExpectedMessage(fate, flight.text, *ends, flight.sent_after, flight.ended_at))
+            messages += [
+                ExpectedMessage("copy", flight.text, *ends, flight.sent_after, moment.number)
                 for moment in run.moments
                 if moment.read == flight.id
             ]
-    return found
+    return messages
 
 
-def assert_drawn(run: Run, drawing: Drawing) -> None:
-    """Assert that each message is drawn once: from its sender when it was sent, to what became of it."""
-    names = {one.id: one.name for one in run.processes}
+def assert_messages_drawn(run: Run, drawing: Drawing) -> None:
+    """Assert that each message is drawn exactly once, from its send to its delivery or loss."""
+    names = {process.id: process.name for process in run.processes}
     lanes = dict(drawing.lanes)
-    assert len(lanes) == len(drawing.lanes), "the names of this run tell its processes apart"
+    assert len(lanes) == len(drawing.lanes), "lane names are unique"
     first, last = run.moments[0].number, run.moments[-1].number
     assert list(drawing.rows) == list(range(first, last + 1))
     assert all(above < below for above, below in pairwise(drawing.rows.values()))
-    left = list(drawing.drawn)
-    for one in expected(run):
-        x1, x2 = lanes[names[one.source]], lanes[names[one.destination]]
-        begins = (x1, drawing.rows[one.since] if one.since >= first else 0.0)
-        drawn = next((each for each in left if _is(each, one, begins, x2, drawing)), None)
-        assert drawn is not None, f"{one} is not drawn, but {left}"
-        left.remove(drawn)
-    assert left == [], "nothing else is drawn"
+    unmatched = list(drawing.messages)
+    for expected in expected_messages(run):
+        x1, x2 = lanes[names[expected.source]], lanes[names[expected.destination]]
+        start = (x1, drawing.rows[expected.since] if expected.since >= first else 0.0)
+        drawn = next(
+            (candidate for candidate in unmatched if _matches(candidate, expected, start, x2, drawing)), None
+        )
+        assert drawn is not None, f"{expected} is not among {unmatched}"
+        unmatched.remove(drawn)
+    assert unmatched == [], "nothing else is drawn"
 
 
-def _is(drawn: Drawn, one: Expected, begins: Point, x2: float, drawing: Drawing) -> bool:
-    """Return whether a line is that of a message: where it begins and ends, and what it looks like."""
-    if (drawn.fate, drawn.text, drawn.since) != (one.fate, one.text, one.since) or drawn.begins != begins:
+def _matches(
+    drawn: DrawnMessage, expected: ExpectedMessage, start: Point, x2: float, drawing: Drawing
+) -> bool:
+    """Return whether a drawn line has the endpoints and style of the expected message."""
+    if (drawn.fate, drawn.text, drawn.since) != (
+        expected.fate,
+        expected.text,
+        expected.since,
+    ) or drawn.start != start:
         return False
-    (x1, y1), (x, y) = begins, drawn.ends
-    if one.at is None:
-        # It sets out towards where it goes, and comes not even half of the way to the next lane.
+    (x1, y1), (x, y) = start, drawn.end
+    if expected.at is None:
+        # An in-flight message points at its destination and stops less than halfway to the next lane.
         nearest = min((abs(lane - x1) for _, lane in drawing.lanes if lane != x1), default=1000)
         towards = x == x1 if x1 == x2 else 0 < (x - x1) * (1 if x2 > x1 else -1) < nearest / 2
-        nowhere = drawn.at > max(drawing.rows) and drawn.tip is None
-        return nowhere and towards and y1 < y < drawing.height
-    if drawn.at != one.at:
+        undelivered = drawn.at > max(drawing.rows) and drawn.tip is None
+        return undelivered and towards and y1 < y < drawing.height
+    if drawn.at != expected.at:
         return False
-    if one.fate == "lost":
-        # It ends at a cross, on its way.
-        on_its_way = x1 == x2 or 0.4 <= (x - x1) / (x2 - x1) <= 0.8
-        crosses = [point for at, point in drawing.crosses if at == one.at]
-        return y == drawing.rows[one.at] and on_its_way and (x, y) in crosses and drawn.tip is None
-    arrives = (x2, drawing.rows[one.at])
-    return drawn.tip == drawn.ends and 0 < dist(drawn.ends, arrives) < NEAR
+    if expected.fate == "lost":
+        # A lost message ends at a cross between the two lanes.
+        is_midway = x1 == x2 or 0.4 <= (x - x1) / (x2 - x1) <= 0.8
+        crosses = [point for at, point in drawing.crosses if at == expected.at]
+        return y == drawing.rows[expected.at] and is_midway and (x, y) in crosses and drawn.tip is None
+    target = (x2, drawing.rows[expected.at])
+    return drawn.tip == drawn.end and 0 < dist(drawn.end, target) < TIP_TOLERANCE
 
 
-def assert_marked(run: Run, drawing: Drawing) -> None:
-    """Assert that at each step a dot or a cross is on the lane of each process that does something in it."""
-    names, lanes = {one.id: one.name for one in run.processes}, dict(drawing.lanes)
+def assert_actors_marked(run: Run, drawing: Drawing) -> None:
+    """Assert that each process that acts in a step has a dot or a cross in that step's row."""
+    names, lanes = {process.id: process.name for process in run.processes}, dict(drawing.lanes)
     for before, moment in pairwise(run.moments):
-        for process in {one.id for one in run.processes if one.name in lanes}:
-            place = (lanes[names[process]], drawing.rows[moment.number])
-            went, came = before.state(process).down, moment.state(process).down
-            crossed = (moment.number, place) in drawing.crosses
-            assert not (came and not went) or crossed, f"{process} crashes in {moment.number}"
-            dotted = (moment.number, place) in drawing.dots
+        for process in {member.id for member in run.processes if member.name in lanes}:
+            point = (lanes[names[process]], drawing.rows[moment.number])
+            was_down, is_down = before.state(process).down, moment.state(process).down
+            crossed = (moment.number, point) in drawing.crosses
+            assert not (is_down and not was_down) or crossed, f"{process} crashes in {moment.number}"
+            dotted = (moment.number, point) in drawing.dots
             acts = moment.state(process).changed or process in moment.actors
             assert not acts or dotted or crossed, f"{process} acts in {moment.number}"
-            assert not dotted or acts or went != came or moment.sent
+            assert not dotted or acts or was_down != is_down or moment.sent
 
 
-# Stories
+# Single runs
 
 
 @pytest.mark.parametrize(
     "name", ["vote-twice", "ack-before-fsync", "remove-without-kubelet", "duplicate-votes-counted"]
 )
-def test_the_page_shows_every_message(name: str) -> None:
-    """On the page of a trace each message goes from who sends it, when, to who gets it, when."""
+def test_page_draws_every_message(name: str) -> None:
     narrative, page = narrative_at(name), trace_html(narrative_at(name))
     stage = page[page.index('<section class="stage"') : page.index('<ul class="legend">')]
     run = Run(narrative.processes, narrative.moments, narrative.flights)
-    assert [one for one in expected(run) if one.at is not None]
-    assert_drawn(run, read(stage))
-    assert_marked(run, read(stage))
+    assert [message for message in expected_messages(run) if message.at is not None]
+    assert_messages_drawn(run, parse_drawing(stage))
+    assert_actors_marked(run, parse_drawing(stage))
 
 
-def test_who_does_nothing_has_no_lane() -> None:
-    """The dead worker's kubelet says nothing in the whole trace: it has no lane, and all others have one."""
+def test_idle_process_has_no_lane() -> None:
+    """The failed worker's kubelet takes no part in this trace."""
     narrative = narrative_at("remove-without-kubelet")
     lanes = lay_out(Run(narrative.processes, narrative.moments, narrative.flights)).lanes
     assert "kubelet-w1" in [process.id for process in narrative.processes]
@@ -269,84 +286,86 @@ def test_who_does_nothing_has_no_lane() -> None:
     ]
 
 
-def test_a_scene_by_hand() -> None:
-    """Anna writes three letters: the first arrives, the second is lost on its way, the third arrives."""
+def test_coordinates_of_delivered_and_lost_messages() -> None:
+    """Anna sends three letters, of which the second is lost."""
     narrative = letters_narrative()
     drawing = drawing_of(lay_out(Run(narrative.processes, narrative.moments, narrative.flights)))
     (anna, x1), (bert, x2) = drawing.lanes
     assert ("anna", "bert") == (anna, bert)
     assert x1 < x2
     y = drawing.rows
-    assert ["hello 1", "hello 2", "hello 3"] == [one.text for one in drawing.drawn]
-    assert ["received", "lost", "received"] == [one.fate for one in drawing.drawn]
-    assert [(x1, y[1]), (x1, y[3]), (x1, y[5])] == [one.begins for one in drawing.drawn]
-    first, second, third = drawing.drawn
-    assert dist(first.ends, (x2, y[2])) < NEAR
-    assert dist(third.ends, (x2, y[6])) < NEAR
-    assert (y[4], True) == (second.ends[1], x1 < second.ends[0] < x2)
-    assert ((4, second.ends),) == drawing.crosses
+    assert ["hello 1", "hello 2", "hello 3"] == [message.text for message in drawing.messages]
+    assert ["received", "lost", "received"] == [message.fate for message in drawing.messages]
+    assert [(x1, y[1]), (x1, y[3]), (x1, y[5])] == [message.start for message in drawing.messages]
+    first, second, third = drawing.messages
+    assert dist(first.end, (x2, y[2])) < TIP_TOLERANCE
+    assert dist(third.end, (x2, y[6])) < TIP_TOLERANCE
+    assert (y[4], True) == (second.end[1], x1 < second.end[0] < x2)
+    assert ((4, second.end),) == drawing.crosses
 
 
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
-def test_every_message_of_any_run_is_drawn(scenario: str, parameters: dict[str, int]) -> None:
-    """Whatever happens, each message is drawn once, from end to end; and from any step on."""
+def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, int]) -> None:
+    """Also covers diagrams that start in the middle of a run."""
     system = make_case(scenario, parameters).system
 
     @settings(max_examples=15, deadline=None)
     @given(st.data())
     def draw(data: st.DataObject) -> None:
         narrative = narrate(replay_of_run(scenario, data.draw(runs(system, 25)), **parameters))
-        begin = data.draw(st.integers(0, len(narrative.moments) - 1))
-        run = Run(narrative.processes, narrative.moments[begin:], narrative.flights)
+        offset = data.draw(st.integers(0, len(narrative.moments) - 1))
+        run = Run(narrative.processes, narrative.moments[offset:], narrative.flights)
         drawing = drawing_of(lay_out(run))
-        assert_drawn(run, drawing)
-        assert_marked(run, drawing)
+        assert_messages_drawn(run, drawing)
+        assert_actors_marked(run, drawing)
 
     draw()
 
 
 @settings(max_examples=60, deadline=None)
 @given(st.data())
-def test_every_message_of_any_system_is_drawn(data: st.DataObject) -> None:
-    """In a system that means nothing, too: one that sends to itself, in another's name, and what vanishes."""
+def test_messages_of_random_systems_are_drawn(data: st.DataObject) -> None:
+    """Random systems include messages to self, forged senders and messages that disappear."""
     system = data.draw(scenarios()).build({}, None)
     run = data.draw(runs(system, 12))
-    moments, flights = teller().tell(system, run)
-    processes = tuple(Process(str(one), str(one)) for one in system.processes)
-    assert_followed(system, run, moments, flights)
-    for begin in {0, len(moments) // 2}:
-        shown = Run(processes, moments[begin:], flights)
-        drawing = drawing_of(lay_out(shown))
-        assert_drawn(shown, drawing)
-        assert_marked(shown, drawing)
+    moments, flights = make_narrator().tell(system, run)
+    processes = tuple(Process(str(process), str(process)) for process in system.processes)
+    assert_messages_tracked(system, run, moments, flights)
+    for offset in {0, len(moments) // 2}:
+        suffix = Run(processes, moments[offset:], flights)
+        drawing = drawing_of(lay_out(suffix))
+        assert_messages_drawn(suffix, drawing)
+        assert_actors_marked(suffix, drawing)
 
 
-def teller() -> Teller:
+def make_narrator() -> Teller:
     return Teller(Describer(Scenario("", "", (), lambda *_: None, (one_token,))), ())  # type: ignore[arg-type,return-value]
 
 
-def assert_followed(
+def assert_messages_tracked(
     system: Any, run: Sequence[Any], moments: Sequence[Moment], flights: Sequence[Flight]
 ) -> None:
-    """Assert that at each moment that is in flight which the world has in flight; nothing is sent unseen."""
-    world = system.initial()
+    """Assert that the narrative records every send, and agrees with the network after each step."""
+    state = system.initial()
     for moment in moments:
         if moment.number:
             action = run[moment.number - 1]
-            sends = list(sends_of(system, world, action))
-            world = system.step(world, action)[0]
-            told = [one for one in flights if one.id in (*moment.sent, *moment.resent, moment.duplicated)]
+            sends = list(sends_of(system, state, action))
+            state = system.step(state, action)[0]
+            reported = [
+                flight for flight in flights if flight.id in (*moment.sent, *moment.resent, moment.duplicated)
+            ]
             assert {(m.source, m.destination, str(m.payload)) for m in sends} <= {
-                (one.source, one.destination, one.text) for one in told
+                (flight.source, flight.destination, flight.text) for flight in reported
             }
-        there = Counter((str(m.source), str(m.destination), str(m.payload)) for m in world.messages)
-        said = Counter(
-            (one.source, one.destination, one.text)
-            for one in flights
-            if (one.sent_after if one.copied_at is None else one.copied_at) <= moment.number
-            and (one.ended_at is None or moment.number < one.ended_at)
+        in_network = Counter((str(m.source), str(m.destination), str(m.payload)) for m in state.messages)
+        tracked = Counter(
+            (flight.source, flight.destination, flight.text)
+            for flight in flights
+            if (flight.sent_after if flight.copied_at is None else flight.copied_at) <= moment.number
+            and (flight.ended_at is None or moment.number < flight.ended_at)
         )
-        assert there == said
+        assert in_network == tracked
     for flight in flights:
         ends = [m.number for m in moments if flight.id in (m.received, m.lost)]
         assert ends in ([], [flight.ended_at])
@@ -354,17 +373,17 @@ def assert_followed(
         assert (flight.ending == "still") == (flight.ended_at is None)
 
 
-def sends_of(system: Any, world: Any, action: Any) -> Iterator[Any]:
-    """Yield what the parts of an action send, one after the other."""
-    local = dict(zip(system.processes, world.locals, strict=True))
+def sends_of(system: Any, state: Any, action: Any) -> Iterator[Any]:
+    """Yield the messages that an action's parts send, in order."""
+    local = dict(zip(system.processes, state.locals, strict=True))
     for process, event in action.parts:
         outcome = system.react(process, local[process], event)
         yield from outcome.sends
         local[process] = outcome.local
 
 
-def test_a_loop_and_a_restart_by_hand() -> None:
-    """A run that returns to its second step, and one that is down from step 1 until step 3, and from 4 on."""
+def test_layout_of_loop_and_downtime() -> None:
+    """The run loops back to step 2. Process a is down from step 1 to step 3, and again from step 4."""
     down = (False, True, True, False, True)
     moments = tuple(
         Moment(number, "a step", "step", ("a",), (State("a", "a", (), is_down), State("b", "b", ())), ())
@@ -374,52 +393,53 @@ def test_a_loop_and_a_restart_by_hand() -> None:
     y = [row.y for row in diagram.rows]
     assert y == sorted(set(y))
     assert [False, False, False, True, True] == [row.repeated for row in diagram.rows]
-    assert (y[4], y[2]) == diagram.loop, "from the last step back to that which it is like"
+    assert (y[4], y[2]) == diagram.loop, "from the last step back to the loop's start"
     assert [((y[1], y[3]), (y[4], diagram.height)), ()] == [lane.downs for lane in diagram.lanes]
-    only_up = lay_out(Run((Process("a", "a"),), moments[:4], (), keeps_all=True))
-    assert ((y[1], y[3]),) == only_up.lanes[0].downs
-    assert None is only_up.loop
+    restarted = lay_out(Run((Process("a", "a"),), moments[:4], (), keeps_all=True))
+    assert ((y[1], y[3]),) == restarted.lanes[0].downs
+    assert None is restarted.loop
 
 
-# Beside each other
+# Mutated and correct runs side by side
 
 
-@pytest.mark.parametrize("name", [name for name in CROWDED if not name.startswith("reconfig")])
-def test_two_runs_side_by_side(name: str) -> None:
-    """Both runs have the same lanes, of all who do something there and of no others, and begin in one row."""
+@pytest.mark.parametrize("name", [name for name in COMPLEX_TRACES if not name.startswith("reconfig")])
+def test_side_by_side_diagrams_are_aligned(name: str) -> None:
+    """Both diagrams start at the same row and have the same lanes, for the involved processes only."""
     narrative = narrative_at(name)
-    two = Page(narrative).two_diagrams()
+    diagrams = Page(narrative).two_diagrams()
     divergence = narrative.divergence
-    assert two is not None
+    assert diagrams is not None
     assert divergence is not None
-    ours, theirs = two
-    assert theirs is not None, "the correct run goes on"
-    assert [(one.process, one.x) for one in ours.lanes] == [(one.process, one.x) for one in theirs.lanes]
+    mutated, correct = diagrams
+    assert correct is not None, "the correct run continues"
+    assert [(lane.process, lane.x) for lane in mutated.lanes] == [
+        (lane.process, lane.x) for lane in correct.lanes
+    ]
     acting = {
         name
         for moment in (*narrative.moments[divergence.at :], *divergence.moments)
         for name in (*moment.actors, *moment.others)
     }
-    shown, aside = (
-        {one.process for one in ours.lanes},
-        {one.id for one in narrative.processes if one.background},
+    shown, background = (
+        {lane.process for lane in mutated.lanes},
+        {process.id for process in narrative.processes if process.background},
     )
-    assert acting - aside <= shown
+    assert acting - background <= shown
     used = {flight.source for flight in narrative.flights} | {
         flight.destination for flight in narrative.flights
     }
     assert shown <= acting | used
-    for diagram in (ours, theirs):
+    for diagram in (mutated, correct):
         assert divergence.at - 1 == diagram.rows[0].number
         drawn = {x for arrow in diagram.arrows for x in (arrow.x1, arrow.x2)}
         marked = {mark.x for mark in diagram.marks} | {
             x for line in diagram.lines for x in (line.x1, line.x2)
         }
-        assert drawn | marked, "something is seen in it"
+        assert drawn | marked, "the diagram is not empty"
 
 
-def test_what_does_not_take_part_is_left_out() -> None:
-    """The cluster's two runs differ at one apiserver and one kubelet: no other has a lane beside them."""
-    two = Page(narrative_at("trust-cache-after-restart")).two_diagrams()
-    assert two is not None
-    assert ["apiserver-cp2", "kubelet-w1"] == [lane.process for lane in two[0].lanes]
+def test_side_by_side_diagrams_omit_uninvolved_processes() -> None:
+    diagrams = Page(narrative_at("trust-cache-after-restart")).two_diagrams()
+    assert diagrams is not None
+    assert ["apiserver-cp2", "kubelet-w1"] == [lane.process for lane in diagrams[0].lanes]

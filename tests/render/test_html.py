@@ -1,4 +1,4 @@
-"""The page of a trace: self-contained, small, well-formed, escaped, and the same each time."""
+"""The HTML page of a trace: self-contained, small, well-formed, escaped and deterministic."""
 
 import json
 import os
@@ -37,12 +37,12 @@ LONGEST = "partial-connectivity-livelock"
 NAMES = (
     "vote-twice",  # a plain violation
     LONGEST,
-    "candidate-ignores-same-term-append",  # a lasso, too
+    "candidate-ignores-same-term-append",  # another lasso
     "duplicate-votes-counted",  # with duplicates
     "ack-before-fsync",  # with a crash
-    "trust-cache-after-restart",  # of a cluster, with a crash
-    "remove-without-kubelet",  # of a cluster, with a worker cut off
-    "prevote-raises-term",  # of one step
+    "trust-cache-after-restart",  # Kubernetes, with a crash
+    "remove-without-kubelet",  # Kubernetes, with a partitioned worker
+    "prevote-raises-term",  # a single step
 )
 
 HOSTILE = (
@@ -50,50 +50,48 @@ HOSTILE = (
 )
 
 
-def data_of(page: str) -> dict[str, object]:
-    """Return what the page's script reads."""
-    found = re.search(r'<script type="application/json" id="narrative">(.*?)</script>', page, re.DOTALL)
-    assert found is not None
-    content = json.loads(found[1])
+def embedded_data(page: str) -> dict[str, object]:
+    """Return the JSON data that is embedded for the page's script."""
+    match = re.search(r'<script type="application/json" id="narrative">(.*?)</script>', page, re.DOTALL)
+    assert match is not None
+    content = json.loads(match[1])
     assert isinstance(content, dict)
     return content
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_size(name: str) -> None:
-    """Even the longest trace makes a page of less than 300 KB."""
+def test_page_is_under_300_kb(name: str) -> None:
     assert len(page_of(name).encode()) < 300_000
 
 
-def test_thirty_steps_of_seven_servers() -> None:
-    """Thirty steps of a large group, not shrunk, make a page of less than 300 KB, too."""
+def test_seven_server_page_is_under_300_kb() -> None:
     assert len(trace_html(long_narrative(30)).encode()) < 300_000
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_well_formed(name: str) -> None:
-    """Every element ends, every id is one, and what points to something points to what is there."""
-    read = Read(page_of(name))
-    for _, given in read.elements:
-        for label in (given.get("aria-labelledby") or "").split():
-            assert label in read.ids
-        target = given.get("href")
+def test_page_is_well_formed(name: str) -> None:
+    """Elements are closed, ids are unique, and links and ARIA references resolve."""
+    parsed = Read(page_of(name))
+    for _, attributes in parsed.elements:
+        for label in (attributes.get("aria-labelledby") or "").split():
+            assert label in parsed.ids
+        target = attributes.get("href")
         if target is not None:
             assert target.startswith("#")
-            assert target[1:] in read.ids
+            assert target[1:] in parsed.ids
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_nothing_is_fetched(name: str) -> None:
-    """The page names no other file, and its policy lets it fetch nothing and run no script but its own."""
+def test_page_is_self_contained(name: str) -> None:
+    """The page references no other file, and its CSP allows only its own inline script and style."""
     page = page_of(name)
-    read = Read(page)
+    parsed = Read(page)
     loading = {"src", "srcset", "data", "action", "background", "poster", "xlink:href", "style"}
-    assert set() == {name for _, given in read.elements for name in given} & loading
-    assert {"link", "img", "iframe", "object", "base", "form"} & {tag for tag, _ in read.elements} == set()
+    assert set() == {name for _, attributes in parsed.elements for name in attributes} & loading
+    assert {"link", "img", "iframe", "object", "base", "form"} & {tag for tag, _ in parsed.elements} == set()
     (style,) = re.findall(r"<style>(.*?)</style>", page, re.DOTALL)
     assert not re.search(r"url\(|@import", style)
-    (policy,) = [one["content"] for one in read.all("meta") if one.get("http-equiv")]
+    (policy,) = [meta["content"] for meta in parsed.all("meta") if meta.get("http-equiv")]
     assert policy is not None
     assert policy.startswith("default-src 'none'; ")
     for text in (style, re.findall(r"<script>(.*?)</script>", page, re.DOTALL)[0]):
@@ -101,33 +99,33 @@ def test_nothing_is_fetched(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_without_a_script(name: str) -> None:
-    """Every step is in the page as text, with its sentence, each value that changed, and what was sent."""
-    narrative, read = narrative_at(name), Read(page_of(name))
+def test_steps_are_readable_without_javascript(name: str) -> None:
+    """The static HTML has each step's description, changed values and sent messages."""
+    narrative, parsed = narrative_at(name), Read(page_of(name))
     assert [f"step-{moment.number}" for moment in narrative.moments] == [
-        given["id"] for given in read.all("li") if given.get("id")
+        attributes["id"] for attributes in parsed.all("li") if attributes.get("id")
     ]
-    for moment in narrative.moments[1:]:
-        assert moment.sentence in read.text
+    for previous, moment in pairwise(narrative.moments):
+        assert moment.sentence in parsed.text
         for state in moment.states:
             changed = [field.value for field in state.fields if field.changed and not field.is_gone]
-            if state.is_raw and state.changed:
+            if state.is_raw and state.summary != previous.state(state.process).summary:
                 changed = [state.summary]
-            assert [value for value in changed if value not in read.text and len(value) < LONG] == []
+            assert [value for value in changed if value not in parsed.text and len(value) < LONG] == []
         for flight in map(narrative.flight, moment.sent):
-            assert flight.text in read.text
-        for asked in moment.wrong_answers:
-            assert asked.rule in read.text
-            assert asked.correct in read.text
-    assert narrative.finding[1:] in read.text
-    assert narrative.property_sentence in read.text
-    assert narrative.command in read.text
+            assert flight.text in parsed.text
+        for call in moment.wrong_answers:
+            assert call.rule in parsed.text
+            assert call.correct in parsed.text
+    assert narrative.finding[1:] in parsed.text
+    assert narrative.property_sentence in parsed.text
+    assert narrative.command in parsed.text
     assert narrative.mistake is not None
-    assert narrative.mistake in read.text
+    assert narrative.mistake in parsed.text
 
 
 def test_diagram() -> None:
-    """A lane a process that takes part, an arrow a message, a row a moment; a mark where the rule errs."""
+    """One lane per active process, one arrow per message, one row per step, and a mark at the mutation."""
     page, narrative = page_of("vote-twice"), narrative_at("vote-twice")
     drawing = page[page.index('<section class="stage"') : page.index('<ul class="legend">')]
     assert ["n1", "n2", "n3"] == re.findall(r'<text class="name"[^>]*>(\w+)', drawing)
@@ -138,7 +136,7 @@ def test_diagram() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "drawn"),
+    ("name", "markup"),
     [
         ("duplicate-votes-counted", 'class="flight copy"'),
         ("ack-before-fsync", 'class="lane down"'),
@@ -147,14 +145,12 @@ def test_diagram() -> None:
         (LONGEST, 'class="row looped"'),
     ],
 )
-def test_what_goes_wrong_is_drawn(name: str, drawn: str) -> None:
-    """Duplicates, crashes and loops are drawn, and only where there are some."""
-    assert drawn in page_of(name)
-    assert drawn not in page_of("vote-twice")
+def test_duplicates_crashes_and_loops_are_drawn_only_if_present(name: str, markup: str) -> None:
+    assert markup in page_of(name)
+    assert markup not in page_of("vote-twice")
 
 
-def test_a_lost_letter_is_drawn() -> None:
-    """In a system of a user: a loss ends an arrow with a cross, and is told."""
+def test_lost_message_is_drawn_and_described() -> None:
     page = trace_html(letters_narrative())
     assert 'class="flight lost"' in page
     assert 'class="mark cross" data-at="4"' in page
@@ -162,7 +158,7 @@ def test_a_lost_letter_is_drawn() -> None:
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "told"),
+    ("before", "after", "expected"),
     [
         (None, "x " * 40, (None, "x " * 40)),
         ("short", "shorter", ("short", "shorter")),
@@ -172,20 +168,19 @@ def test_a_lost_letter_is_drawn() -> None:
         (f"{'x ' * 30}, a b c", f"{'x ' * 30}, d b e", ("… , a b c", "… , d b e")),
     ],
 )
-def test_only_the_difference(
-    before: str | None, after: str | None, told: tuple[str | None, str | None]
+def test_long_values_are_abbreviated_to_their_difference(
+    before: str | None, after: str | None, expected: tuple[str | None, str | None]
 ) -> None:
-    """Of two long values is told what differs between them, with a word on each side."""
-    assert told == only_the_difference(before, after)
+    assert expected == only_the_difference(before, after)
 
 
-def cut_narrative() -> Narrative:
-    """Tell a run of a correct group: a link is cut, a message is lost, a server crashes, and all heals."""
+def partition_narrative() -> Narrative:
+    """Return a correct Raft run with a cut link, a lost message and a crash, followed by recovery."""
     scenario = find_scenario("raft-partition")
     parameters = scenario.complete({"cuts": 1, "losses": 1, "crashes": 1, "in-flight": None})
     system = scenario.build(parameters, None)
-    world, run = system.initial(), list[Any]()
-    for begins in (
+    state, run = system.initial(), list[Any]()
+    for prefix in (
         "n1 times out",
         "the link between n1 and n3 is cut",
         "lost: ",
@@ -193,26 +188,26 @@ def cut_narrative() -> Narrative:
         "the link",
         "n2 re",
     ):
-        action, world, _ = next(one for one in system.actions(world) if str(one[0]).startswith(begins))
+        action, state, _ = next(
+            transition for transition in system.actions(state) if str(transition[0]).startswith(prefix)
+        )
         run.append(action)
     violation = Violation("election-safety", "nothing is wrong", tuple(run))
     trace = make_trace("raft-partition", parameters, None, system, violation)
     return narrate(Replay(trace, scenario, system, tuple(run), "nothing is wrong", len(run)))
 
 
-def test_a_cut_link_is_drawn() -> None:
-    """A cut and its healing are lines between two lanes; a crash and a loss are crosses, each at its step."""
-    page = trace_html(cut_narrative())
+def test_partition_and_recovery_are_drawn() -> None:
+    page = trace_html(partition_narrative())
     assert 'class="mark cut" data-at="2"' in page
     assert 'class="mark healed" data-at="5"' in page
     assert ["2", "3", "4"] == sorted(re.findall(r'class="mark cross" data-at="(\d)"', page))
     assert "n1 \u2013 n3 cut off from each other" in Read(page).text
-    assert "n1 \u2013 n3 linked again" in Read(page).text
+    assert "n1 \u2013 n3 reconnected" in Read(page).text
     assert "n2 is up again" in Read(page).text
 
 
-def test_what_is_cut_from_the_beginning_is_drawn() -> None:
-    """A link that is cut before the run is drawn at its beginning, and its ends are named."""
+def test_initial_partition_is_drawn() -> None:
     page = page_of(LONGEST)
     assert 'class="mark cut" data-at="0"' in page
     assert "link cut" in Read(page).text
@@ -220,15 +215,14 @@ def test_what_is_cut_from_the_beginning_is_drawn() -> None:
     assert "cannot reach" not in Read(page_of("vote-twice")).text
 
 
-def test_a_lasso_says_where_it_returns() -> None:
-    """The loop's first step is announced, and the last step names the one after which all is as before."""
+def test_lasso_marks_start_and_end_of_loop() -> None:
     text = Read(page_of(LONGEST)).text
     assert "↻ The following steps repeat forever." in text
     assert re.search(r"↻ \d+ The state is the same as after step \d+ but for every current term \+ 2", text)
 
 
-def test_without_a_script_the_panel_is_of_the_end() -> None:
-    """The panel says of which moment it is; a liveness property that the loop violates is not pending."""
+def test_static_panel_shows_final_status() -> None:
+    """Without JavaScript the panel describes the last step, where a lasso violates its liveness property."""
     assert "after step 6" in Read(page_of("vote-twice")).text
     text = Read(page_of(LONGEST)).text
     assert "The loop never satisfies it." in text
@@ -237,32 +231,26 @@ def test_without_a_script_the_panel_is_of_the_end() -> None:
     )
 
 
-def test_a_lasso_in_chinese() -> None:
-    """Where a lasso returns, and what it violates, are sentences in Chinese, too."""
+def test_lasso_is_translated() -> None:
     assert re.search("此時的狀態與第 [0-9]+ 步之後相同，只差任期加 2，如此永遠循環。", page_of(LONGEST))
     assert "最後會選出 Leader。" == both(a_leader_is_elected.sentence).chinese
 
 
-def test_one_step_is_no_steps() -> None:
-    """A run of one step has a step."""
+def test_single_step_count_is_singular() -> None:
     narrative = narrate(replay(load(TRACES / "claims" / "heartbeats.json")))
     assert "· 1 step 1 步" in Read(trace_html(narrative)).text
 
 
-def test_a_run_that_comes_to_a_stop() -> None:
-    """A lasso of which nothing is repeated says that nothing happens any more, and draws no loop."""
+def test_stuttering_lasso_draws_no_loop() -> None:
     narrative = narrative_at(LONGEST)
     page = trace_html(evolve(narrative, loop=narrative.moments[-1].number))
-    assert (
-        "From here on nothing more happens, and no fairness that is assumed demands a step."
-        in Read(page).text
-    )
+    assert "The system stops here: no fairness assumption requires another step." in Read(page).text
     assert "The state is the same as" not in Read(page).text
     assert 'class="returns" d="M14' not in page
 
 
-def test_a_deadlock() -> None:
-    """A deadlock is told at its last step; where no message is sent, none is in the legend."""
+def test_deadlock_is_reported_at_last_step() -> None:
+    """This model sends no messages, so the legend shows none either."""
     page = trace_html(told(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True, seats=2)))
     last = page[page.index('id="step-2"') :]
     assert "deadlock" in last
@@ -271,29 +259,26 @@ def test_a_deadlock() -> None:
     assert '<g class="flight' not in page
 
 
-def test_a_trace_that_shows_nothing_any_more() -> None:
-    """Where the model no longer does what a trace shows, the page says so first."""
+def test_stale_trace_is_not_presented_as_a_violation() -> None:
     narrative = evolve(narrative_at("vote-twice"), is_there=False)
     text = Read(trace_html(narrative)).text
-    assert "When it was written, the file said: n1 and n3 were both elected in term 1." in text
+    assert "Originally recorded: n1 and n3 were both elected in term 1." in text
     assert "With the current model, election-safety holds." in text
     assert "This violates" not in text
     assert 'class="row breaking"' not in trace_html(narrative)
 
 
-def test_two_runs() -> None:
-    """From the step at which they part, the run is beside that of the right protocol."""
+def test_correct_run_is_shown_from_divergence() -> None:
     text = Read(page_of("vote-twice")).text
-    _, _, beside = text.partition("Where the correct protocol diverges")
-    assert "RequestVoteResponse(term 1, granted)" in beside
-    assert "RequestVoteResponse(term 1, refused)" in beside
-    assert "This step is not possible" in beside
+    _, _, comparison = text.partition("Where the correct protocol diverges")
+    assert "RequestVoteResponse(term 1, granted)" in comparison
+    assert "RequestVoteResponse(term 1, refused)" in comparison
+    assert "This step is not possible" in comparison
     assert "Where the correct protocol diverges" not in Read(trace_html(letters_narrative())).text
 
 
-def test_the_script_has_every_state() -> None:
-    """For each process at each moment the script has the values of its fields."""
-    narrative, content = narrative_at("ack-before-fsync"), data_of(page_of("ack-before-fsync"))
+def test_embedded_data_has_every_state() -> None:
+    narrative, content = narrative_at("ack-before-fsync"), embedded_data(page_of("ack-before-fsync"))
     drawn, states = content["drawn"], content["states"]
     for moment, numbers in zip(narrative.moments, states, strict=True):  # type: ignore[arg-type]
         for state, number in zip(moment.states, numbers, strict=True):
@@ -301,36 +286,36 @@ def test_the_script_has_every_state() -> None:
             assert sorted(values) == sorted(state.values.values())
 
 
-def test_hostile_texts() -> None:
-    """Whatever a model calls its things is text, and nothing else: no element, no script, no template."""
+def test_model_text_is_escaped() -> None:
+    """Names from a model cannot inject elements, scripts or template syntax."""
     narrative = letters_narrative(f"a{HOSTILE}", f"b{HOSTILE}", f"t{HOSTILE}")
     page = trace_html(narrative)
-    read = Read(page)
-    assert 2 == len(read.all("script"))
-    assert [] == read.all("b onclick") + [given for _, given in read.elements if "onclick" in given]
-    assert "{{ 7 * 7 }}" in read.text
-    assert "</script><script>alert(1)" in read.text
+    parsed = Read(page)
+    assert 2 == len(parsed.all("script"))
+    assert [] == parsed.all("b onclick") + [
+        attributes for _, attributes in parsed.elements if "onclick" in attributes
+    ]
+    assert "{{ 7 * 7 }}" in parsed.text
+    assert "</script><script>alert(1)" in parsed.text
     assert not re.search("[\x00-\x08\x0b\x0c\x0e-\x1f]", page)
     assert "\u2028" not in page[page.index('id="narrative"') :]
-    assert data_of(page)["title"]
+    assert embedded_data(page)["title"]
 
 
-def test_half_of_a_surrogate_pair_is_written() -> None:
-    """A text that no encoding has becomes one that UTF-8 has."""
+def test_lone_surrogate_is_replaced() -> None:
     page = trace_html(evolve(letters_narrative(), finding="half \ud800 of it"))
     assert "Half \ufffd of it" in page
     page.encode()
 
 
 def digest() -> str:
-    """Return what is short, and the same only if two pages are the same."""
-    both = page_of("ack-before-fsync") + page_of("remove-without-kubelet")
-    return sha256(both.encode()).hexdigest()
+    """Return a hash of two rendered pages."""
+    html = page_of("ack-before-fsync") + page_of("remove-without-kubelet")
+    return sha256(html.encode()).hexdigest()
 
 
-def test_the_same_each_time() -> None:
-    """The page is the same, byte for byte, whatever Python makes of the hashes of texts."""
-    said = subprocess.run(
+def test_page_is_independent_of_hash_seed() -> None:
+    output = subprocess.run(
         [sys.executable, "-c", "from test_html import digest; print(digest())"],
         cwd=Path(__file__).parent,
         env={**os.environ, "PYTHONHASHSEED": "1", "PYTHONPATH": os.pathsep.join([str(ROOT), str(HERE)])},
@@ -338,13 +323,13 @@ def test_the_same_each_time() -> None:
         text=True,
         check=True,
     ).stdout
-    assert f"{digest()}\n" == said
+    assert f"{digest()}\n" == output
 
 
 @pytest.mark.deep
 @pytest.mark.xdist_group("gallery")
-def test_no_text_is_half_of_each_language() -> None:
-    """On no page has Chinese an English word in it, but names and code; nor English a Chinese one."""
+def test_no_text_mixes_languages() -> None:
+    """Chinese text has no English words except names and code, and English text has no Chinese."""
     for name, page in site().items():
         chinese, english = spoken(page)
         assert [] == sorted({text for text in chinese if FUNCTION_WORDS.search(text)}), name
@@ -354,7 +339,7 @@ def test_no_text_is_half_of_each_language() -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "is_half"),
+    ("text", "is_mixed"),
     [
         ("n1 stands in term 2, while n2 是任期 1 的 Leader", True),
         ("n1 是任期 1 and n2 leads term 2 at the same time 的 Leader", True),
@@ -363,15 +348,15 @@ def test_no_text_is_half_of_each_language() -> None:
         ("a server 當選", True),
     ],
 )
-def test_what_is_half_english(said: str, is_half: bool) -> None:  # noqa: FBT001  # what is expected
-    """An English word in a Chinese text is seen; names, one of which is “a”, are none."""
-    assert is_half is bool(FUNCTION_WORDS.search(said))
-    (chinese, english) = spoken(f'<html lang="en"><p><span class="en" lang="en">so</span>{said}</p></html>')
-    assert (chinese, english) == ([said], [])
+def test_mixed_language_detection(text: str, is_mixed: bool) -> None:  # noqa: FBT001  # a test parameter
+    """English function words are detected in Chinese text, but names such as "a" are not."""
+    assert is_mixed is bool(FUNCTION_WORDS.search(text))
+    (chinese, english) = spoken(f'<html lang="en"><p><span class="en" lang="en">so</span>{text}</p></html>')
+    assert (chinese, english) == ([text], [])
 
 
-def test_what_is_marked() -> None:
-    """What is marked as English is, and what the script writes without a translation; code is neither."""
+def test_text_is_classified_by_language() -> None:
+    """Text is English if it has `lang="en"` or is untranslated script data. Code is ignored."""
     data = {
         "words": {},
         "meanings": {"up": "好", "so so": None},
@@ -386,74 +371,75 @@ def test_what_is_marked() -> None:
     assert (["好", "好", "n1", "是"], ["it", "is", "so so"]) == spoken(page)
 
 
-def test_words_of_the_page() -> None:
-    """Each text that a template or a script has is in the catalogue, too."""
-    texts = re.compile(r'(?:say|words|button|key|legend|filter)\((?:"[\w-]+", )?"([^"]+)"')
-    folder = ROOT / "seatrial/checker/render/html/templates"
-    told = {text for file in folder.iterdir() for text in texts.findall(file.read_text("utf-8"))}
-    assert len(told) > 130
-    assert [text for text in sorted(told) if both(text).chinese is None] == []
+def test_template_strings_are_translated() -> None:
+    pattern = re.compile(r'(?:say|gettext|button|key|legend|filter)\((?:"[\w-]+", )?"([^"]+)"')
+    directory = ROOT / "seatrial/checker/render/html/templates"
+    strings = {text for file in directory.iterdir() for text in pattern.findall(file.read_text("utf-8"))}
+    assert len(strings) > 130
+    assert [text for text in sorted(strings) if both(text).chinese is None] == []
 
 
-# What a page shows of a step
+# State changes
 
 
-PARTED = ("vote-twice", "no-log-check-in-vote", "last-write-wins", "take-lease-at-once")
+DIVERGING_TRACES = ("vote-twice", "no-log-check-in-vote", "last-write-wins", "take-lease-at-once")
 
 
-def differences(page: Page, number: int) -> list[tuple[str, str, str | None, str | None]]:
-    """Return what a page says that a step changed: whose, of which field, from what to what, in English."""
+def changes_at(page: Page, number: int) -> list[tuple[str, str, str | None, str | None]]:
+    """Return a step's changes as (process, field, before, after), in English."""
     return [
-        (one.process, one.field, one.before and one.before.english, one.after and one.after.english)
-        for one in page.steps[number].changes
+        (
+            change.process,
+            change.field,
+            change.before and change.before.english,
+            change.after and change.after.english,
+        )
+        for change in page.steps[number].changes
     ]
 
 
-def test_what_vanishes_vanishes_where_it_does() -> None:
-    """A candidate that is elected has votes no longer from that step on, and nothing changes in the next."""
+def test_removed_field_is_reported_at_its_step() -> None:
+    """A candidate's `votes` field disappears in the step that elects it, not in the next."""
     page = Page(narrative_at("vote-twice"))
     votes = [
-        (number, one)
+        (number, change)
         for number in range(7)
-        for one in differences(page, number)
-        if one[:2] == ("n1", "votes")
+        for change in changes_at(page, number)
+        if change[:2] == ("n1", "votes")
     ]
     assert votes == [(1, ("n1", "votes", None, "{n1}")), (3, ("n1", "votes", "{n1}", None))]
 
 
-@pytest.mark.parametrize("name", PARTED)
-def test_a_step_changes_only_whom_it_changes(name: str) -> None:
-    """A process whose state is after a step what it was before is told no change, and marked at no field."""
-    again = replay(load(TRACES / "zoo" / f"{name}.json"))
-    page = Page(narrate(again))
-    worlds: list[Any] = [again.system.initial()]
-    for action in again.run:
-        worlds.append(again.system.step(worlds[-1], action)[0])  # type: ignore[index]  # it was replayed
-    names, states = [one.name for one in page.narrative.processes], page.data("")["states"]
-    for number, (before, after) in enumerate(pairwise(worlds), start=1):
-        still = {
+@pytest.mark.parametrize("name", DIVERGING_TRACES)
+def test_unchanged_process_shows_no_changes(name: str) -> None:
+    replayed = replay(load(TRACES / "zoo" / f"{name}.json"))
+    page = Page(narrate(replayed))
+    global_states: list[Any] = [replayed.system.initial()]
+    for action in replayed.run:
+        global_states.append(replayed.system.step(global_states[-1], action)[0])  # type: ignore[index]  # the step is enabled
+    names, states = [process.name for process in page.narrative.processes], page.data("")["states"]
+    for number, (before, after) in enumerate(pairwise(global_states), start=1):
+        unchanged = {
             n for n, pair in enumerate(zip(before.locals, after.locals, strict=True)) if pair[0] == pair[1]
         }
-        assert not {names[n] for n in still} & {one[0] for one in differences(page, number)}, number
-        assert [] == [n for n in still if states[number][n] != states[number - 1][n]], number
+        assert not {names[n] for n in unchanged} & {change[0] for change in changes_at(page, number)}, number
+        assert [] == [n for n in unchanged if states[number][n] != states[number - 1][n]], number
 
 
-def test_a_request_is_told_in_a_line() -> None:
-    """What a process waits for is told in the line that its description has, not part by part."""
+def test_pending_request_is_shown_as_a_summary() -> None:
     page = Page(narrative_at("create-over"))
-    assert differences(page, 1) == [("user", "", "has asked for nothing yet", "waits for: delete pod db-0")]
-    (asked,) = page.steps[1].changes
-    assert (asked.before, asked.after) == (
-        Said("has asked for nothing yet", "尚未提出任何請求"),
+    assert changes_at(page, 1) == [("user", "", "no requests yet", "waits for: delete pod db-0")]
+    (change,) = page.steps[1].changes
+    assert (change.before, change.after) == (
+        Said("no requests yet", "尚未提出任何請求"),
         Said("waits for: delete pod db-0", "等待中：刪除 Pod db-0"),
     )
     (user,) = [table for table in page.states.tables() if "user" in [name for _, name in table.processes]]
     fields = {row[0] for row in user.rows}
     assert "waits" in fields
-    assert not {"key", "uid", "force", "evict"} & fields, "the parts of a request"
+    assert not {"key", "uid", "force", "evict"} & fields, "a request's fields are not listed"
 
 
-def test_what_no_line_tells_is_told_by_fields() -> None:
-    """Where a step changes what the line about a process does not tell, the fields are told."""
+def test_fields_are_shown_when_summary_is_unchanged() -> None:
     page = Page(narrative_at("read-without-quorum"))
-    assert ("user", "reads", "none", "no") in differences(page, 7)
+    assert ("user", "reads", "none", "no") in changes_at(page, 7)

@@ -122,7 +122,7 @@ def export(model):
     return exported
 
 
-def holding(case, name="holder", **options):
+def model_holding(case, name="holder", **options):
     @scenario
     def model():
         return System(**{name: Holder(case=case)}, receiver=Receiver(), **options)
@@ -136,25 +136,24 @@ def holding(case, name="holder", **options):
 
 @pytest.mark.parametrize("case", VALUES)
 def test_value_in_a_field_and_in_a_message(case):
-    """A value is written as the user holds it, without the engine's wrappers and fields."""
-    expected, state = VALUES[case][1], export(holding(case))["states"][-1]
+    """A value is exported as the model sees it, without the engine's wrappers and internal fields."""
+    expected, state = VALUES[case][1], export(model_holding(case))["states"][-1]
     payload = {"method": "take", "arguments": {"item": expected, "sender": "holder"}}
     message = {"source": "holder", "destination": "receiver", "payload": payload}
     assert ({"case": "", "held": expected}, {}) == (state["holder"], state["receiver"])
     assert {"#map": [[message, ONE]]} == state["messages"]
 
 
-def test_process_named_messages():
-    """The process keeps its name, and the network gets another."""
-    state = itf_py.trace_from_json(export(holding("dict", "messages"))).states[-1].values
+def test_network_variable_is_renamed_on_collision():
+    state = itf_py.trace_from_json(export(model_holding("dict", "messages"))).states[-1].values
     assert {"#a": {1, 2}} == state["messages"].held
     assert ["take"] == [message.payload.method for message in state["messages_"]]
 
 
 def test_stops_and_ordered_links():
-    """State that the engine keeps for the model appears where the model asks for it."""
+    """Engine-managed state is exported when the model enables the corresponding option."""
     state = (
-        itf_py.trace_from_json(export(holding("bool", stops=1, ordered=True, limits={"messages": 2})))
+        itf_py.trace_from_json(export(model_holding("bool", stops=1, ordered=True, limits={"messages": 2})))
         .states[-1]
         .values
     )

@@ -1,4 +1,4 @@
-"""The page to play with: its engine is the model, and what it says is said in both languages."""
+"""The interactive playground: its JavaScript engine must agree with the Python model."""
 
 import json
 import os
@@ -34,16 +34,16 @@ WALK = """
 const [address, steps, depth] = process.argv.slice(1);
 const readAll = () => JSON.parse(require("fs").readFileSync(0, "utf8"));
 let seed = 7;
-const below = (limit) => { seed = (seed * 48271) % 2147483647; return seed % limit; };
+const randomBelow = (limit) => { seed = (seed * 48271) % 2147483647; return seed % limit; };
 const walk = async (model) => {
   const visited = [];
   let before = null;
   let state = model.start;
-  for (let at = 0, length = 0; at < steps; at += 1) {
+  for (let index = 0, length = 0; index < steps; index += 1) {
     await model.load([state]);
     const all = model.steps(state);
     const open = all.filter((item) => model.fetchStates || !item.exceeds);
-    const chosen = open.length && length < depth ? open[below(open.length)] : null;
+    const chosen = open.length && length < depth ? open[randomBelow(open.length)] : null;
     visited.push({ state, all, results: model.evaluate(state, before), chosen: all.indexOf(chosen) });
     before = chosen && state;
     state = chosen || model.start;
@@ -76,12 +76,12 @@ const walk = async (model) => {
 STEPS, DEPTH = 700, 40
 
 needs_node = pytest.mark.skipif(
-    shutil.which("node") is None, reason="there is no node: apt-get install nodejs"
+    shutil.which("node") is None, reason="Node.js is not installed: apt-get install nodejs"
 )
 
 
-def walks(page: Any, address: str = "", steps: int = STEPS) -> Any:
-    """Return random walks in the engine of a page, one a model; then its actions, and its texts."""
+def random_walks(page: Any, address: str = "", steps: int = STEPS) -> Any:
+    """Run the page's engine in Node.js. Return one random walk per model, the actions and the texts."""
     node = shutil.which("node")
     assert node is not None
     program = [node, "-e", read("engine.js") + WALK, address, str(steps), str(DEPTH)]
@@ -92,26 +92,34 @@ def walks(page: Any, address: str = "", steps: int = STEPS) -> Any:
 
 @needs_node
 @pytest.mark.parametrize(
-    ("scenario", "mutant", "given"),
+    ("scenario", "mutant", "parameters"),
     [
         ("raft", "vote-twice", {}),
         ("raft-faults", None, {}),
         ("seatrial.examples.work_queue:work_queue", None, {}),
     ],
 )
-def test_engine_is_the_model(scenario: str, mutant: str | None, given: Mapping[str, int]) -> None:
-    """Random walks in the page's engine: everywhere the same is possible as in the model, and said of it."""
-    case = make_case(scenario, given, mutant)
+def test_javascript_engine_matches_model(
+    scenario: str, mutant: str | None, parameters: Mapping[str, int]
+) -> None:
+    """On random walks, the engine and the model agree on enabled actions and property results."""
+    case = make_case(scenario, parameters, mutant)
     page = playable(case)
-    told, actions, texts = walks(page)
+    walks, actions, texts = random_walks(page)
     violations = 0
-    for one, walk, shown, model in zip(cases_of(case), told, actions, page["models"], strict=True):
-        table = transition_table(one.system, one.scenario.properties)
+    for variant, walk, model_actions, model in zip(
+        cases_of(case), walks, actions, page["models"], strict=True
+    ):
+        table = transition_table(variant.system, variant.scenario.properties)
         assert table is not None
         bounds = table.bounds
         local_states, messages = table.locals, table.messages
-        violations += walked_the_same(one, walk, (shown, model, texts, bounds), (local_states, messages))
-    assert (violations > 0) == (mutant is not None), "a mistake is met on the way, and only with a mutant"
+        violations += assert_walk_matches_model(
+            variant, walk, (model_actions, model, texts, bounds), (local_states, messages)
+        )
+    assert (violations > 0) == (mutant is not None), (
+        "the walk finds a violation if and only if there is a mutant"
+    )
 
 
 @needs_node
@@ -125,166 +133,167 @@ def test_engine_is_the_model(scenario: str, mutant: str | None, given: Mapping[s
         ("seatrial.examples.work_queue:work_queue", None),
     ],
 )
-def test_a_served_page_is_the_model(scenario: str, mutant: str | None) -> None:
-    """The same, beyond every bound: what the page lacks it asks of the program, and then has it."""
+def test_served_engine_matches_model_beyond_bounds(scenario: str, mutant: str | None) -> None:
+    """A served page fetches the transitions that it lacks from the server."""
     case = make_case(scenario, {}, mutant)
     page = LivePage(case)
     with PageServer(page.html, page.answer) as server:
         Thread(target=server.serve_forever, daemon=True).start()
-        told, actions, texts = walks(page.data(), server.address, steps=100)
+        walks, actions, texts = random_walks(page.data(), server.address, steps=100)
         server.shutdown()
     if ":" not in scenario:
         assert [text for text in texts if None in text] == []
-    for one, walk, shown, model, table in zip(
-        cases_of(case), told, actions, page.data()["models"], page.tables, strict=True
+    for variant, walk, model_actions, model, table in zip(
+        cases_of(case), walks, actions, page.data()["models"], page.tables, strict=True
     ):
         values = [local for _, local in table.local_numbers], [*table.message_numbers]
-        walked_the_same(one, walk, (shown, model, texts, table.bounds), values)
-        assert any(step["exceeds"] for state in walk for step in state["all"]) or one.system.quotient
+        assert_walk_matches_model(variant, walk, (model_actions, model, texts, table.bounds), values)
+        assert any(step["exceeds"] for state in walk for step in state["all"]) or variant.system.quotient
 
 
-def walked_the_same(case: Case, told: list[Any], page: Any, values: Any) -> int:
-    """Compare each state of a walk with the model; return in how many something is violated."""
+def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: Any) -> int:
+    """Compare each state of a walk with the model, and return the number of violating states."""
     inspector = Inspector((*case.scenario.properties, no_failure))
     (actions, model, texts, bounds), (local_states, messages), system = page, values, case.system
 
-    def world_of(state: Any) -> World:
+    def decode_state(state: Any) -> World:
         return World(
             tuple(local_states[number] for number in state["locals"]),
             tuple(messages[number] for number in state["messages"]),
         )
 
-    world, before, violations = system.initial(), None, 0
-    for one in told:
-        assert world_of(one["state"]) == world
-        said = [*inspector.of_world(world), *(inspector.of_step(before, world) if before else ())]
-        findings = [(model["properties"][place]["name"], texts[text][0]) for place, text in one["results"]]
-        assert {(found.stated.name, found.finding) for found in said} == set(findings)
-        violations += any(found.is_violation for found in said)
-        steps = [*system.actions(world)]
+    current, before, violations = system.initial(), None, 0
+    for visit in walk:
+        assert decode_state(visit["state"]) == current
+        results = [*inspector.of_world(current), *(inspector.of_step(before, current) if before else ())]
+        page_results = [
+            (model["properties"][index]["name"], texts[text][0]) for index, text in visit["results"]
+        ]
+        assert {(result.stated.name, result.finding) for result in results} == set(page_results)
+        violations += any(result.is_violation for result in results)
+        steps = [*system.actions(current)]
         expected = [
             (str(action), after, 0 if system.quotient else sum(bounds[name] for name in {*exceeds}))
             for action, after, exceeds in steps
         ]
         assert expected == [
-            (texts[actions[step["action"]]["description"]][0], world_of(step), step["exceeds"])
-            for step in one["all"]
+            (texts[actions[step["action"]]["description"]][0], decode_state(step), step["exceeds"])
+            for step in visit["all"]
         ]
-        chosen = one["chosen"]
-        before, world = (world, steps[chosen][1]) if chosen >= 0 else (None, system.initial())
+        chosen = visit["chosen"]
+        before, current = (current, steps[chosen][1]) if chosen >= 0 else (None, system.initial())
     return violations
 
 
-def test_everything_is_said_in_chinese() -> None:
-    """A page has no text of the model that is English only."""
+def test_all_model_text_is_translated() -> None:
     page = playable(make_case("raft", {}, "vote-twice"))
     assert [text for text in page["texts"] if None in text] == []
 
 
-def test_command(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """The page is one file that needs no other, and small."""
-    with pytest.raises(SystemExit) as ended:
+def test_play_command_writes_small_self_contained_page(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(SystemExit) as exit_info:
         main(["play", "raft", "--mutant", "vote-twice", "-o", str(tmp_path / "page.html")])
-    assert (ended.value.code or 0, capsys.readouterr().out) == (0, f"The page: {tmp_path / 'page.html'}\n")
+    assert (exit_info.value.code or 0, capsys.readouterr().out) == (
+        0,
+        f"Wrote the page to {tmp_path / 'page.html'}\n",
+    )
     page = (tmp_path / "page.html").read_text("utf-8")
     assert len(page) < 120_000
     assert re.findall(r"https?://(?!www.w3.org/2000/svg)|\bsrc=|<link", page) == []
 
 
 @pytest.mark.parametrize(
-    ("scenario", "given", "why"),
+    ("scenario", "parameters", "message"),
     [
         ("raft", {"servers": 5, "in-flight": None}, "more than 1,000 states"),
-        ("raft-split-votes", {}, "grow without end"),
+        ("raft-split-votes", {}, "its counters are unbounded"),
     ],
 )
-def test_what_cannot_be_played(
-    scenario: str, given: dict[str, int | None], why: str, monkeypatch: pytest.MonkeyPatch
+def test_oversized_or_infinite_model_is_rejected(
+    scenario: str, parameters: dict[str, int | None], message: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What is too large, or has no end, is refused in a sentence that says what would help."""
     monkeypatch.setattr("seatrial.checker.search.compiled.transitions.MOST_ASKED", 1_000)
-    with pytest.raises(WrongUsage, match=rf"{scenario} does not fit a file: .*{why}.* \(expected"):
-        play_html(make_case(scenario, given), most=1_000)
+    with pytest.raises(WrongUsage, match=rf"{scenario} does not fit in a file: .*{message}.* [Oo]mit -o"):
+        play_html(make_case(scenario, parameters), most=1_000)
 
 
-def test_who_is_served() -> None:
-    """Only who knows the address is served, by the machine's own name; what cannot be asked is told."""
+def test_server_validates_path_host_and_body() -> None:
 
-    def answer(asked: Any) -> Any:
-        if asked == "wrong":
-            raise WrongUsage("one sentence")
-        return {"asked": asked["states"]}
+    def answer(request: Any) -> Any:
+        if request == "wrong":
+            raise WrongUsage("usage error")
+        return {"echo": request["states"]}
 
     with PageServer(lambda: "the page", answer) as server:
         Thread(target=server.serve_forever, daemon=True).start()
 
-        def ask(body: str | None = None, path: str = server.path, **headers: str) -> tuple[int, str]:
-            there = HTTPConnection(server.host)
-            there.request("GET" if body is None else "POST", path, body, headers)
-            answered = there.getresponse()
-            return answered.status, answered.read().decode()
+        def send(body: str | None = None, path: str = server.path, **headers: str) -> tuple[int, str]:
+            connection = HTTPConnection(server.host)
+            connection.request("GET" if body is None else "POST", path, body, headers)
+            response = connection.getresponse()
+            return response.status, response.read().decode()
 
-        assert ask() == (200, "the page")
-        assert ask('{"states": 3}') == (200, '{"asked": 3}')
-        assert ask('"wrong"') == (409, "one sentence")
-        assert {ask("{}")[0], ask("no JSON")[0]} == {400}
-        assert {ask(path="/")[0], ask("{}", path="/")[0], ask(Host="elsewhere.example")[0]} == {404}
+        assert send() == (200, "the page")
+        assert send('{"states": 3}') == (200, '{"echo": 3}')
+        assert send('"wrong"') == (409, "usage error")
+        assert {send("{}")[0], send("no JSON")[0]} == {400}
+        assert {send(path="/")[0], send("{}", path="/")[0], send(Host="elsewhere.example")[0]} == {404}
         server.shutdown()
 
 
 @pytest.mark.parametrize(
-    ("words", "run"),
+    ("args", "fragment"),
     [
         ("play raft-split-votes", ""),
         (f"replay {ROOT / 'traces/zoo/vote-twice.json'} --play", "#0/0.0.1.4.1.1"),
     ],
 )
-def test_ctrl_c_ends_the_program(words: str, run: str) -> None:
-    """The page is served until the program is interrupted, which then ends as after any success."""
-    program = [sys.executable, "-m", "seatrial", *words.split()]
-    quiet = os.environ | {"BROWSER": "true"}
+def test_ctrl_c_stops_server_with_exit_code_zero(args: str, fragment: str) -> None:
+    program = [sys.executable, "-m", "seatrial", *args.split()]
+    env = os.environ | {"BROWSER": "true"}
     with subprocess.Popen(
         program,
         stdout=subprocess.PIPE,
         text=True,
-        env=quiet,
-        # A shell that starts tests in the background lets them ignore it.
+        env=env,
+        # Background jobs inherit an ignored SIGINT from the shell.
         preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # noqa: PLW1509  # no threads yet
-    ) as served:
-        assert served.stdout is not None
-        address = served.stdout.readline().split()[-1]
-        assert address.endswith(f"/{run}")
-        assert "Ctrl-C" in served.stdout.readline()
-        with urlopen(address) as page:  # noqa: S310  # the address of this machine
+    ) as process:
+        assert process.stdout is not None
+        address = process.stdout.readline().split()[-1]
+        assert address.endswith(f"/{fragment}")
+        assert "Ctrl-C" in process.stdout.readline()
+        with urlopen(address) as page:  # noqa: S310  # a loopback address
             assert b"data-live" in page.read()
-        served.send_signal(signal.SIGINT)
+        process.send_signal(signal.SIGINT)
         try:
-            assert served.wait() == 0
+            assert process.wait() == 0
         finally:
-            served.kill()
+            process.kill()
 
 
-def test_a_link_becomes_a_trace(tmp_path: Path) -> None:
-    """What a reader found on the page replays: the sixth step makes two leaders, and the fifth does not."""
+def test_playground_link_converts_to_replayable_trace(tmp_path: Path) -> None:
+    """The sixth step elects a second leader. After five steps, only the double vote has happened."""
     case = make_case("raft", {}, "vote-twice")
     trace = trace_at("file:///page.html#0/0.0.1.4.1.1", case)
     assert (trace.property, trace.finding) == ("election-safety", "n1 and n3 were both elected in term 1")
     assert replay(trace).finding == trace.finding
     assert trace_at("#0/0.0.1.4.1", case).property == "one-vote-per-term"
-    with pytest.raises(WrongUsage, match="was the page made with --mutant"):
+    with pytest.raises(WrongUsage, match="Was the page made with --mutant"):
         trace_at("#0/0", make_case("raft", {}))
 
 
 @pytest.mark.parametrize(
-    ("link", "why"),
+    ("link", "message"),
     [
-        ("page.html", "expected the address"),
+        ("page.html", "Copy the link from the play page"),
         ("#0/0.z", "step 2 is not possible"),
         ("#0/0.2", "step 2 exceeds the bound on terms"),
-        ("#1/0", "nothing is violated"),
+        ("#1/0", "the last step must violate a property"),
     ],
 )
-def test_links_that_lead_nowhere(link: str, why: str) -> None:
-    """A link that shows nothing is refused in a sentence."""
-    with pytest.raises(WrongUsage, match=f"invalid --run: .*{why}"):
+def test_invalid_playground_link_is_rejected(link: str, message: str) -> None:
+    with pytest.raises(WrongUsage, match=f"invalid --run: .*{message}"):
         trace_at(link, make_case("raft", {}, "vote-twice"))

@@ -1,4 +1,4 @@
-"""Reports, proofs and lists as text: whole transcripts, as a reader sees them; and how wide they are."""
+"""Plain-text reports, proofs and listings: approved output and line wrapping."""
 
 import os
 import sys
@@ -33,7 +33,7 @@ from seatrial.core.scenario import Scenario
 
 @pytest.fixture(autouse=True)
 def no_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Print for a page, and not for the terminal on which the tests may run."""
+    """Use the default width even if the tests run in a terminal."""
     monkeypatch.setattr(sys.stdout, "isatty", lambda: False)
 
 
@@ -54,30 +54,35 @@ TRACE = Trace(
 )
 
 
-def report_of(
+def make_report(
     verdict: Verdict,
     *,
     scenario: Scenario = dining.scenario,
     mutant: str | None = None,
-    asked_for: str | None = None,
+    selected: str | None = None,
     trace: Trace | None = None,
     parameters: Mapping[str, int | None] | None = None,
-    **found: Any,
+    **overrides: Any,
 ) -> Report:
-    """Return the report of a search of the philosophers, made up."""
-    asked = frozenset(stated.name for stated in scenario.properties)
-    numbers = {"engine": "steam", "states": 1, "transitions": 1, "depth": 1, "seconds": 0.0, "asked": asked}
-    checked = tuple(
-        stated for stated in scenario.properties if asked_for in {None, stated.name} or stated.is_witness
-    )
+    """Build a report for the dining philosophers without running a search."""
+    evaluated = frozenset(prop.name for prop in scenario.properties)
+    defaults = {
+        "engine": "steam",
+        "states": 1,
+        "transitions": 1,
+        "depth": 1,
+        "seconds": 0.0,
+        "asked": evaluated,
+    }
+    checked = tuple(prop for prop in scenario.properties if selected in {None, prop.name} or prop.is_witness)
     system = scenario.build({"seats": 2}, None)
-    given = {"seats": 2} if parameters is None else parameters
-    case = Case(scenario, "dining:scenario", given, mutant, checked, system, liveness=scenario.liveness)
-    return Report(case, Result(verdict, **numbers | found), trace)
+    values = {"seats": 2} if parameters is None else parameters
+    case = Case(scenario, "dining:scenario", values, mutant, checked, system, liveness=scenario.liveness)
+    return Report(case, Result(verdict, **defaults | overrides), trace)
 
 
 REPORTS = {
-    "everything holds": report_of(
+    "everything holds": make_report(
         Verdict.HOLDS,
         states=28_048,
         transitions=75_918,
@@ -87,35 +92,35 @@ REPORTS = {
         bounds_reached=("meals", "years"),
         parameters={"seats": 3, "spoons": None},
     ),
-    "one property holds, and the others were not checked": report_of(
-        Verdict.HOLDS, asked_for="no-fork-is-snatched", witnesses={"everybody-eats": ""}
+    "one property holds, and the others were not checked": make_report(
+        Verdict.HOLDS, selected="no-fork-is-snatched", witnesses={"everybody-eats": ""}
     ),
-    "a mutant survives": report_of(Verdict.HOLDS, mutant="dining:JustAsGood"),
-    "a limit ended the search": report_of(
+    "a mutant survives": make_report(Verdict.HOLDS, mutant="dining:JustAsGood"),
+    "a limit ended the search": make_report(
         Verdict.INCOMPLETE, stopped_by="the limit of 7 seconds", seconds=7.0, states=700
     ),
-    "with symmetry, workers and fingerprints": report_of(
+    "with symmetry, workers and fingerprints": make_report(
         Verdict.HOLDS, states=10, stands_for=25, workers=4, collision_probability=0.00012
     ),
-    "a violation": report_of(
+    "a violation": make_report(
         Verdict.VIOLATED,
         trace=TRACE,
         violated=("no-fork-is-snatched",),
         witnesses={"somebody-eats": "p1 eats"},
     ),
-    "two violations at the same depth": report_of(
+    "two violations at the same depth": make_report(
         Verdict.VIOLATED, trace=TRACE, violated=("no-fork-in-two-hands", "no-fork-is-snatched")
     ),
-    "a deadlock beside a violation": report_of(
+    "a deadlock beside a violation": make_report(
         Verdict.DEADLOCK,
         trace=evolve(TRACE, property="deadlock", finding="no action is enabled", steps=TRACE.steps[:1]),
         violated=("deadlock", "no-fork-is-snatched"),
     ),
-    "liveness properties, one of them vacuous": report_of(
+    "liveness properties, one of them vacuous": make_report(
         Verdict.UNDETERMINED,
         scenario=feast.hungry,
         liveness=dict(
-            zip([one.name for one in feast.hungry.liveness], ("holds", "undetermined"), strict=False)
+            zip([prop.name for prop in feast.hungry.liveness], ("holds", "undetermined"), strict=False)
         ),
         uncalled=(feast.hungry.liveness[0].name,),
     ),
@@ -123,19 +128,18 @@ REPORTS = {
 
 
 def test_reports() -> None:
-    """A report tells the verdict first, then what was covered, how each property stands, and the trace."""
-    told = (f"# {name}\n\n{render_report(report)}\n" for name, report in REPORTS.items())
-    assert_approved("reports.txt", "\n".join(told))
+    rendered = (f"# {name}\n\n{render_report(report)}\n" for name, report in REPORTS.items())
+    assert_approved("reports.txt", "\n".join(rendered))
 
 
-def test_a_trace_of_a_deadlock() -> None:
-    """A scene: each of two philosophers takes the left fork first."""
+def test_deadlock_trace() -> None:
+    """Both philosophers take their left fork first."""
     trace = trace_of("dining:scenario", "dining:LeftFirst", deadlock=True)
     assert_approved("deadlock.txt", render_trace(trace, dining.scenario))
 
 
 def test_proofs() -> None:
-    """A lemma is told with its outcome, its sentence, and its counterexample or why there is no answer."""
+    """A proof shows its outcome, the lemma, and a counterexample or the reason it is undecided."""
     lemma = Lemma("halves-meet", "Two halves meet.", "§5.2", bool, str)
     proofs = [
         Proof(
@@ -149,21 +153,25 @@ def test_proofs() -> None:
         Proof(lemma, Outcome.UNKNOWN, 0.0, reason="there was no time"),
     ]
     assert_approved("proofs.txt", "\n\n".join([*map(render_proof, proofs), render_summary(proofs)]))
-    told = proofs_json(proofs)["lemmas"][0]
-    assert told["counterexample"] == {"N": 2, "p": "1/3", "b": True}, "a fraction is a text there"
+    lemma_json = proofs_json(proofs)["lemmas"][0]
+    assert lemma_json["counterexample"] == {"N": 2, "p": "1/3", "b": True}, "fractions become strings"
 
 
-def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Scenarios that have their properties in common are listed together; those of another apart."""
-    poor = evolve(dining.no_fork_in_two_hands, sentence="Forks are not shared.")
-    rich = dining.scenario
-    three = (rich, evolve(rich, name="lunch"), evolve(rich, name="breakfast", properties=(poor,)))
-    monkeypatch.setattr(catalogue, "scenarios", lambda: three)
+def test_listing_groups_scenarios_by_shared_properties(monkeypatch: pytest.MonkeyPatch) -> None:
+    other_property = evolve(dining.no_fork_in_two_hands, sentence="Forks are not shared.")
+    base = dining.scenario
+    scenarios = (
+        base,
+        evolve(base, name="lunch"),
+        evolve(base, name="breakfast", properties=(other_property,)),
+    )
+    monkeypatch.setattr(catalogue, "scenarios", lambda: scenarios)
     monkeypatch.setattr(catalogue, "lemmas", lambda: ())
     monkeypatch.setattr(catalogue, "tables", lambda: ())
     monkeypatch.setattr(catalogue, "examples", dict)
-    assert_approved("list.txt", render_listing())
-    assert [(stated["name"], stated["scenarios"]) for stated in listing_json()["properties"]] == [
+    assert_approved("list.txt", render_listing(verbose=True))
+    assert_approved("list.brief.txt", render_listing())
+    assert [(prop["name"], prop["scenarios"]) for prop in listing_json()["properties"]] == [
         ("no-fork-in-two-hands", ["dining", "lunch"]),
         ("no-fork-is-snatched", ["dining", "lunch"]),
         ("somebody-eats", ["dining", "lunch"]),
@@ -172,36 +180,54 @@ def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     ]
 
 
-def test_standing_as_json() -> None:
-    """As JSON each property, and no witness, is *holds*, *violated* or *unchecked*; a deadlock is none."""
-    two, one = "no-fork-in-two-hands", "no-fork-is-snatched"
-    assert report_of(Verdict.HOLDS).standing() == {two: "holds", one: "holds"}
-    assert report_of(Verdict.HOLDS, asked_for=one).standing() == {two: "unchecked", one: "holds"}
-    assert report_of(Verdict.INCOMPLETE).standing() == {two: "unchecked", one: "unchecked"}
-    assert report_of(Verdict.VIOLATED, violated=(one,)).standing() == {two: "unchecked", one: "violated"}
-    deadlock = report_of(Verdict.DEADLOCK, violated=("deadlock",))
-    assert deadlock.standing() == {two: "unchecked", one: "unchecked"}
+def test_property_status_in_json() -> None:
+    """Each property is holds, violated or unchecked. Witnesses and deadlock are not listed."""
+    shared, snatched = "no-fork-in-two-hands", "no-fork-is-snatched"
+    assert make_report(Verdict.HOLDS).standing() == {shared: "holds", snatched: "holds"}
+    assert make_report(Verdict.HOLDS, selected=snatched).standing() == {
+        shared: "unchecked",
+        snatched: "holds",
+    }
+    assert make_report(Verdict.INCOMPLETE).standing() == {shared: "unchecked", snatched: "unchecked"}
+    assert make_report(Verdict.VIOLATED, violated=(snatched,)).standing() == {
+        shared: "unchecked",
+        snatched: "violated",
+    }
+    deadlock = make_report(Verdict.DEADLOCK, violated=("deadlock",))
+    assert deadlock.standing() == {shared: "unchecked", snatched: "unchecked"}
 
 
-# The width
+# Line wrapping
 
 
-def test_width() -> None:
-    """No line of a trace or of the list is longer than the page is wide, and none ends in a space."""
-    again = replay_of("vote-twice")
-    lines = [*render_trace(again.trace, again.scenario).splitlines(), *render_listing().splitlines()]
+def test_lines_fit_width_without_trailing_whitespace() -> None:
+    replayed = replay_of("vote-twice")
+    lines = [
+        *render_trace(replayed.trace, replayed.scenario).splitlines(),
+        *render_listing(verbose=True).splitlines(),
+    ]
     assert max(map(len, lines)) in range(WIDTH - 10, WIDTH + 1)
     assert [line for line in lines if line != line.rstrip()] == []
 
 
+def test_brief_listing_is_truncated_to_terminal_width(monkeypatch: pytest.MonkeyPatch) -> None:
+    piped = render_listing().splitlines()
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    monkeypatch.setattr(text_lines, "get_terminal_size", lambda: os.terminal_size((WIDTH, 24)))
+    lines = render_listing().splitlines()
+    assert len(lines) == len(piped)
+    assert max(map(len, lines)) in range(WIDTH - 10, WIDTH + 1)
+    assert [line for line in (*lines, *piped) if line != line.rstrip()] == []
+
+
 def test_long_words_are_not_broken() -> None:
-    """A word that is longer than the line stays whole, hyphens and all, so that it can be searched for."""
+    """Long hyphenated names stay on one line so that they can be searched for."""
     word = "-".join(["leader"] * 20)
     assert paragraph(f"a {word} b", "  ") == ["  a", f"    {word}", "    b"]
 
 
-def test_indents() -> None:
-    """A paragraph is indented by what stands before its first line, and the rest by two more or as told."""
+def test_continuation_indent() -> None:
+    """Continuation lines are indented two spaces more than the first line, unless overridden."""
     text = "word " * 30
     for rest, indent in ((None, "..  "), ("", ""), ("    ", "    ")):
         first, *others = paragraph(text, "..", rest)
@@ -210,23 +236,21 @@ def test_indents() -> None:
 
 
 @pytest.mark.parametrize(("terminal", "width"), [(60, 60), (200, WIDTH)])
-def test_narrow_terminal(monkeypatch: pytest.MonkeyPatch, terminal: int, width: int) -> None:
-    """On a terminal that is narrower than the page, the lines are as long as it is wide."""
+def test_width_is_limited_by_terminal(monkeypatch: pytest.MonkeyPatch, terminal: int, width: int) -> None:
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     monkeypatch.setattr(text_lines, "get_terminal_size", lambda: os.terminal_size((terminal, 24)))
-    many = report_of(Verdict.HOLDS, parameters=dict.fromkeys(map(str, range(99)), 0))
-    assert max(map(len, render_report(many).splitlines())) in range(width - 10, width + 1)
+    report = make_report(Verdict.HOLDS, parameters=dict.fromkeys(map(str, range(99)), 0))
+    assert max(map(len, render_report(report).splitlines())) in range(width - 10, width + 1)
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "expected"),
     [
         ("n1 was elected", "n1 was elected."),
-        ("election-safety is so", "election-safety is so."),
-        ("the mistake: it", "The mistake: it."),
+        ("election-safety holds", "election-safety holds."),
+        ("the bug: it", "The bug: it."),
         ("a deadlock, in it", "A deadlock, in it."),
     ],
 )
-def test_an_identifier_has_no_capital(text: str, said: str) -> None:
-    """A sentence begins with a capital, unless it begins with the name of something in the model."""
-    assert said == sentence(text)
+def test_sentence_is_capitalized_unless_it_starts_with_an_identifier(text: str, expected: str) -> None:
+    assert expected == sentence(text)
