@@ -29,15 +29,15 @@ COMMANDS = {
 
 @pytest.fixture
 def restart(monkeypatch):
-    """Return a function that forgets loaded kernels and failed backends, as a new process does."""
+    """Return a function that resets loaded kernels and failed backends, as in a new process."""
 
-    def forget():
+    def reset():
         monkeypatch.delenv(dispatch.VARIABLE, raising=False)
         monkeypatch.setattr(dispatch, "backends", cache(dispatch.Backends))
         for kernel in KERNELS.values():
             monkeypatch.setattr(kernel, "_entries", {})
 
-    return forget
+    return reset
 
 
 def fail(*_):
@@ -64,10 +64,12 @@ def run(capsys, monkeypatch, tmp_path_factory):
     def result_of(name):
         directory = tmp_path_factory.mktemp(name)
         monkeypatch.chdir(directory)
-        ran = typed(capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"]))
-        assert ran.code not in {1, 2}, ran.err
-        output = (directory / "page.html").read_bytes() if name == "play" else without_measurements(ran.json)
-        return (ran.code, output), re.findall(r"warning: .*", ran.err)
+        result = typed(capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"]))
+        assert result.code not in {1, 2}, result.err
+        output = (
+            (directory / "page.html").read_bytes() if name == "play" else without_measurements(result.json)
+        )
+        return (result.code, output), re.findall(r"warning: .*", result.err)
 
     return result_of
 
@@ -87,7 +89,7 @@ def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch
 
 
 @pytest.mark.parametrize(
-    ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "calm")]
+    ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "expand_macro_steps")]
 )
 def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart, monkeypatch):
     expected, _ = run(name)
@@ -101,10 +103,10 @@ def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart,
 
 def test_llvm_cannot_be_imported(tmp_path, run):
     (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
-    words = [*COMMANDS["violated"].split(), "--format", "json"]
-    ran = ended(started(*words, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
-    assert run("violated")[0] == (ran.code, without_measurements(ran.json))
-    assert ran.err.count("seatrial: ") == ran.err.count("cannot load the shared library") == 1
+    args = [*COMMANDS["violated"].split(), "--format", "json"]
+    result = ended(started(*args, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
+    assert run("violated")[0] == (result.code, without_measurements(result.json))
+    assert result.err.count("seatrial: ") == result.err.count("cannot load the shared library") == 1
 
 
 def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):

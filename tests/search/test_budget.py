@@ -101,12 +101,12 @@ REASONS = {hang: " seconds", hang_and_swallow: " seconds", leak: "6,144 MiB", ex
     ("command", "phase"), [(command, phase) for command in COMMANDS for phase in PHASES][:-1]
 )  # simulate has no liveness analysis
 def test_runaway_code_is_incomplete(capsys, monkeypatch, command, phase, misbehave):
-    """The report names the limit, has no counterexample, and leaves the interpreter as it was."""
+    """The report names the limit and has no counterexample, and interpreter settings are restored."""
     monkeypatch.setitem(globals(), "runaway", model(phase, misbehave))
     before = sys.getprofile(), gc.isenabled()
-    ran = typed(capsys, *f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split())
-    assert (20, "incomplete", None) == (ran.code, ran.json["verdict"], ran.json["trace"])
-    assert REASONS[misbehave] in ran.json["stopped_by"]
+    result = typed(capsys, *f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split())
+    assert (20, "incomplete", None) == (result.code, result.json["verdict"], result.json["trace"])
+    assert REASONS[misbehave] in result.json["stopped_by"]
     assert before == (sys.getprofile(), gc.isenabled())
 
 
@@ -142,8 +142,8 @@ def test_violation_survives_an_interrupted_level(engine):
     assert ("violated", 1) == (report.verdict, len(report.trace.actions))
 
 
-def test_a_stopped_search_is_no_evidence_of_vacuity():
-    """A property that a limit kept from being evaluated is not reported as never evaluated."""
+def test_stopped_search_is_not_evidence_of_vacuity():
+    """A property that was skipped because of a limit is not reported as never evaluated."""
     case = make_case("raft", {})
     MACHINE["resident"] = 7 * GIB
     assert look_for(case, [prop.name for prop in case.checked], ()) == ((), None)
@@ -168,8 +168,8 @@ def test_phases_share_a_deadline_that_excludes_compilation():
         assert budget.Budget(Limits(seconds=3)).seconds_left == 2
 
 
-def test_calm_slices_do_not_change_the_result(monkeypatch):
-    """Slicing a level keeps the order of discovery."""
+def test_macro_step_slice_size_does_not_change_the_result(monkeypatch):
+    """Slicing a level preserves the order of discovery."""
     case, results = make_case("raft", {}, "no-log-check-in-vote"), []
     for rows in (1, 10**9):
         monkeypatch.setattr(calm, "ROWS_PER_CALL", rows)
@@ -193,7 +193,7 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     confirm = RuleWatch.confirm
 
     def confirm_slowly(watch):
-        monkeypatch.setattr(watch, "_ask", lambda _: hang())
+        monkeypatch.setattr(watch, "_call_mutated", lambda _: hang())
         confirm(watch)
 
     monkeypatch.setattr(RuleWatch, "confirm", confirm_slowly)
@@ -202,7 +202,7 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     assert "holds" not in report.standing().values()
 
 
-def test_table_is_incomplete_not_wrong(capsys):
+def test_table_is_incomplete_at_the_memory_limit(capsys):
     """A row whose search ran out of memory is not refuted."""
     MACHINE["resident"] = 7 * GIB
     assert typed(capsys, "table", "tolerance").code == 20
@@ -232,10 +232,10 @@ def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
 
 
 def test_simulation_uses_its_whole_time_limit():
-    """Random runs resume after the calm searches, and the report names the limit that was given."""
+    """Random runs resume after the macro-step searches, and the report names the original limit."""
 
     def tick(progress):
-        MACHINE["now"] += bool(progress.frontier)  # a second per batch of runs; calm searches are free
+        MACHINE["now"] += bool(progress.frontier)  # a second per batch of runs; macro steps take no time
 
     report = simulate("raft", {"terms": 1}, Plan(runs=10**6, seconds=6), tell=tick)
     assert "the limit of 6 seconds" == report.simulation.stopped_by

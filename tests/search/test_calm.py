@@ -1,4 +1,4 @@
-"""Calm search: the kernel takes the steps that plain Python takes, and what it finds are real runs."""
+"""Macro-step search: the kernel matches a pure Python implementation, and its counterexamples replay."""
 
 from typing import Any
 
@@ -18,14 +18,19 @@ ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 
 
 def levels(system: System, late: int) -> list[set[calm_by_hand.Calmed]]:
-    """Return the states that the kernel finds step by step, where each looks like no other."""
+    """Return the states that the kernel finds at each depth, without abstraction."""
     search = _Search(system, (), late, lambda value: value)
     search.run(Budget(), untold)
-    found = []
+    result = []
     for level in search.levels:
         states = ((search.tables.world_of(row[: search.width]), int(row[search.width])) for row in level)
-        found.append({calm_by_hand.Calmed(World(w.locals, _sorted(w.messages)), late) for w, late in states})
-    return [level for level in found if level]
+        result.append(
+            {
+                calm_by_hand.Calmed(World(state.locals, _sorted(state.messages)), late)
+                for state, late in states
+            }
+        )
+    return [level for level in result if level]
 
 
 def _sorted(messages: Any) -> Any:
@@ -33,7 +38,7 @@ def _sorted(messages: Any) -> Any:
 
 
 @pytest.mark.parametrize(
-    ("scenario", "given", "late"),
+    ("scenario", "parameters", "late"),
     [
         ("raft", {"terms": 1, "entries": 1, "requests": 1, "in-flight": None}, 0),
         ("raft", {**ONE_ELECTION, "duplicates": 1}, 1),
@@ -41,41 +46,43 @@ def _sorted(messages: Any) -> Any:
         ("kubernetes-two-leaders", {}, 1),
     ],
 )
-def test_takes_the_steps_of_plain_python(scenario: str, given: dict[str, int | None], late: int) -> None:
-    """Step by step, both reach the same states, with the same late messages."""
-    system = make_case(scenario, given).system
+def test_kernel_matches_pure_python(scenario: str, parameters: dict[str, int | None], late: int) -> None:
+    """Both reach the same states at each depth, with the same delayed messages."""
+    system = make_case(scenario, parameters).system
     expected = [
-        {calm_by_hand.Calmed(World(one.world.locals, _sorted(one.world.messages)), one.late) for one in level}
+        {
+            calm_by_hand.Calmed(World(item.world.locals, _sorted(item.world.messages)), item.late)
+            for item in level
+        }
         for level in calm_by_hand.levels(system, late)
     ]
     assert sum(map(len, expected)) > 20
     assert expected == levels(system, late)
 
 
-def test_one_state_is_kept_of_those_that_look_alike() -> None:
-    """Without their names, the states of each depth are fewer; where all look alike, there is one."""
+def test_abstraction_merges_equivalent_states() -> None:
+    """Ignoring names merges some states; a constant abstraction leaves one state per depth."""
     case = make_case("raft", ONE_ELECTION)
-    every, some, one = (
-        search_calmly(case.system, (), 0, look=look)
-        for look in (lambda value: value, lambda _: None, lambda _: "alike")
+    exact, anonymous, constant = (
+        search_calmly(case.system, (), 0, look=abstraction)
+        for abstraction in (lambda value: value, lambda _: None, lambda _: "alike")
     )
-    assert every.stopped_by is some.stopped_by is one.stopped_by is None
-    assert 2 * some.states < every.states
-    assert one.states == one.depth
+    assert exact.stopped_by is anonymous.stopped_by is constant.stopped_by is None
+    assert 2 * anonymous.states < exact.states
+    assert constant.states == constant.depth
 
 
 @pytest.mark.parametrize(("mutant", "late"), [("no-log-check-in-vote", 0), ("stale-term-vote-counted", 1)])
-def test_finds_mutants_without_a_single_run(mutant: str, late: int) -> None:
-    """A violation is shrunk and replayed as that of a run is; a vote that counts too late must be late."""
+def test_finds_mutants_without_random_runs(mutant: str, late: int) -> None:
+    """Counting a stale vote is a bug that needs one delayed message."""
     report = simulate("raft", {"in-flight": None}, Plan(runs=0), mutant=mutant)
     assert Verdict.VIOLATED == report.verdict
     assert report.trace is not None
-    assert [one.violation is not None for one in report.calm] == [False] * late + [True]
-    assert "in the calm search" in render_simulation(report)
+    assert [result.violation is not None for result in report.calm] == [False] * late + [True]
+    assert "in the macro-step search" in render_simulation(report)
 
 
-def test_a_limit_or_an_interrupt_ends_it() -> None:
-    """What ended a calm search is said, and what it found so far."""
+def test_stops_at_a_limit_or_an_interrupt() -> None:
     case = make_case("raft", {"in-flight": None})
     assert "the limit of 10 states" == search_calmly(case.system, (), 0, Limits(states=10)).stopped_by
 

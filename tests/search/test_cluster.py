@@ -1,4 +1,4 @@
-"""A search on several nodes: it finds what one process finds, whoever is lost on the way."""
+"""Distributed search gives the same result as a single process, even when nodes fail."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -16,8 +16,9 @@ from test_engines_agree import SEARCHES, SMALL
 
 from seatrial.checker.case import make_case, stated_in
 from seatrial.checker.check import check
+from seatrial.checker.search.backend import CompiledBackend
 from seatrial.checker.search.cluster import head
-from seatrial.checker.search.cluster import node as nodes_of
+from seatrial.checker.search.cluster import node as node_module
 from seatrial.checker.search.cluster.machines import Lost
 from seatrial.checker.search.cluster.node import Node, Problem, Questions
 from seatrial.checker.search.compiled import search as compiled
@@ -29,12 +30,12 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
 
-class Killed(Exception):  # noqa: N818  # it is no error
-    """The head is gone."""
+class Killed(Exception):  # noqa: N818  # not an error
+    """Simulates the head process being killed."""
 
 
-class Here:
-    """Nodes in this process. The `losses` say after how many calls, each time, one of them is gone."""
+class InProcessCluster:
+    """Three nodes in this process. Each entry of `losses` is the call count at which a node fails."""
 
     def __init__(self, problem: Problem, losses: Sequence[int] = ()) -> None:
         self.nodes, self._problem, self._losses = 3, problem, [*losses]
@@ -43,24 +44,24 @@ class Here:
     def open(self, nodes: int | None) -> None:
         assert nodes in {None, 3}
 
-    def start(self, pieces: Any, parts: Sequence[tuple[str, Json]]) -> None:
+    def start(self, query_batches: Any, parts: Sequence[tuple[str, Json]]) -> None:
         self.close()
-        self.ask = Questions(pieces).ask
+        self.sync_queries = Questions(query_batches).sync_queries
         self._parts = [Part(Path(path), mark) for path, mark in parts]
-        theirs = self._parts or [None] * self.nodes
-        how = self.nodes, self._problem, self.ask
-        self._them = [Node(number, *how, part) for number, part in enumerate(theirs)]
+        node_parts = self._parts or [None] * self.nodes
+        settings = self.nodes, self._problem, self.sync_queries
+        self._nodes = [Node(index, *settings, part) for index, part in enumerate(node_parts)]
         self._calls = 0
 
-    def call(self, node: int, method: str, *given: Any, parts: int = 0) -> Any:
+    def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
         self._calls += 1
         if self._losses and self._calls == self._losses[0]:
             del self._losses[0]
             raise Lost("its machine was switched off")
-        return getattr(self._them[node], method)(*given)
+        return getattr(self._nodes[node], method)(*args)
 
-    def get(self, promises: list[Any]) -> list[Any]:
-        return promises
+    def get(self, futures: list[Any]) -> list[Any]:
+        return futures
 
     def close(self) -> None:
         for part in self._parts:
@@ -68,80 +69,84 @@ class Here:
 
 
 @pytest.fixture(autouse=True)
-def _small(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Share out the second level, in small pieces, and let rows move all the time."""
+def _small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Distribute from the second level on, in small batches, and rebalance constantly."""
     for module, name, value in (
         (head, "LARGE", 2),
         (head, "AT_ONCE", 256),
         (head, "UNEVEN", 1),
-        (nodes_of, "ROWS", 64),
-        (nodes_of, "REMEMBERED", 1),
+        (node_module, "ROWS", 64),
+        (node_module, "REMEMBERED", 1),
     ):
         monkeypatch.setattr(module, name, value)
 
 
-def shared(
+def distributed_search(
     problem: Problem,
     limits: Limits = Limits(),
     losses: Sequence[int] = (),
-    tell: Tell = untold,
+    on_progress: Tell = untold,
     store: Disk | None = None,
 ) -> Result:
     """Search on three nodes."""
-    return head.Head(problem, limits, tell, Here(problem, losses), store=store).run()
+    return head.Head(problem, limits, on_progress, InProcessCluster(problem, losses), store=store).run()
 
 
-def test_deadlock_with_faults() -> None:
-    """Nodes do not count faults as progress either."""
+def test_faults_do_not_mask_a_deadlock() -> None:
     case, limits = make_case(hearsay(crashes=1, losses=1), {}), Limits(deadlock=True)
-    result = shared(Problem(case.system, case.checked, symmetric=False), limits)
+    result = distributed_search(Problem(case.system, case.checked, symmetric=False), limits)
     assert "deadlock" == result.verdict.value
     assert Engine().search(case.system, case.checked, limits).violation == result.violation
 
 
 @pytest.mark.parametrize("case", SMALL[4:20:4])
-def test_agree(case: tuple[str, str | None, dict[str, int | None]]) -> None:
-    """Three nodes find what one process finds, the trace included, though two of them are lost."""
+def test_matches_single_process_after_two_node_failures(
+    case: tuple[str, str | None, dict[str, int | None]],
+) -> None:
     name, mutant, parameters = case
-    system, stated = built(name, mutant, **parameters)
-    expected = comparable(compiled.search(system, stated))
-    assert expected == comparable(shared(Problem(system, stated), losses=[40, 90]))
+    system, properties = built(name, mutant, **parameters)
+    expected = comparable(compiled.search(system, properties))
+    assert expected == comparable(distributed_search(Problem(system, properties), losses=[40, 90]))
 
 
-def test_agree_with_renamed_states_as_one() -> None:
-    system, stated = built("raft", "vote-twice")
-    expected = comparable(compiled.search(system, stated, symmetric=True))
-    assert expected == comparable(shared(Problem(system, stated, symmetric=True)))
+def test_matches_single_process_with_symmetry() -> None:
+    system, properties = built("raft", "vote-twice")
+    expected = comparable(compiled.search(system, properties, symmetric=True))
+    assert expected == comparable(distributed_search(Problem(system, properties, symmetric=True)))
 
 
-def test_kills_of_the_head(tmp_path: Path) -> None:
-    """A run in a folder goes on after each kill, of the head or a node: equal counts, and the same trace."""
-    system, stated = built("raft", "vote-twice")
-    problem = Problem(system, stated)
-    expected, random = comparable(compiled.search(system, stated)), Random(5)  # noqa: S311
-    for turn in range(6):
-        left = random.randrange(2, 12) if turn < 5 else 10**9
+def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
+    """Counts and trace are unchanged after repeated failures of the head and of nodes."""
+    system, properties = built("raft", "vote-twice")
+    problem = Problem(system, properties)
+    expected, random = comparable(compiled.search(system, properties)), Random(5)  # noqa: S311
+    for attempt in range(6):
+        remaining = random.randrange(2, 12) if attempt < 5 else 10**9
 
-        def tell(_: Any) -> None:
-            nonlocal left
-            left -= 1
-            if not left:
+        def on_progress(_: Any) -> None:
+            nonlocal remaining
+            remaining -= 1
+            if not remaining:
                 raise Killed
 
-        mine = Folder(tmp_path / "run", {}, resumes=turn > 0, often=0)
+        checkpoint = Folder(tmp_path / "run", {}, resumes=attempt > 0, often=0)
         try:
-            found = comparable(shared(problem, tell=tell, store=Disk(mine, 2**40), losses=[30]))
+            actual = comparable(
+                distributed_search(
+                    problem, on_progress=on_progress, store=Disk(checkpoint, 2**40), losses=[30]
+                )
+            )
         except Killed:
             continue
         finally:
-            mine.close()
-        assert expected == found
-    assert turn == 5
+            checkpoint.close()
+        assert expected == actual
+    assert attempt == 5
 
 
 def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Nodes rebuild a released checkpoint, follow a renaming, and record what their properties saw."""
-    monkeypatch.setattr(Engine, "_machines", lambda _, problem: Here(problem))
+    """Nodes rebuild a released checkpoint, handle a renamed class, and recheck a changed property."""
+    monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
     path, cluster = released("cluster", tmp_path), Engine(cluster="here")
     resume = partial(check, "tickets:office", folder=partial(Folder, path, resumes=True))
     load_tickets(tmp_path, monkeypatch)
@@ -157,25 +162,24 @@ def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.Monkey
     assert (path / "data-1" / "node-0").is_dir()
 
 
-def test_losses_without_end() -> None:
-    """Where nodes are lost again and again, one sentence says so."""
-    system, stated = built("raft-election")
+def test_gives_up_after_repeated_node_failures() -> None:
+    system, properties = built("raft-election")
     with pytest.raises(WrongUsage, match="lost nodes 4 times in one level"):
-        shared(Problem(system, stated), losses=[9] * 9)
+        distributed_search(Problem(system, properties), losses=[9] * 9)
 
 
-def test_another_model_on_a_machine() -> None:
-    """A machine with another version of the model is refused."""
-    system, stated = built("raft-election")
+def test_node_with_a_different_model_is_rejected() -> None:
+    system, properties = built("raft-election")
     other, _ = built("raft-election", "vote-twice")
-    with pytest.raises(WrongUsage, match="the model answers otherwise there"):
-        head.Head(Problem(system, stated), Limits(), untold, Here(Problem(other, stated))).run()
+    with pytest.raises(WrongUsage, match="the model behaves differently on a node"):
+        head.Head(
+            Problem(system, properties), Limits(), untold, InProcessCluster(Problem(other, properties))
+        ).run()
 
 
-def test_limits() -> None:
-    """A limit ends a shared search, too, soon after it is reached."""
-    system, stated = built("raft")
-    result = shared(Problem(system, stated), Limits(states=5_000))
+def test_stops_soon_after_the_state_limit() -> None:
+    system, properties = built("raft")
+    result = distributed_search(Problem(system, properties), Limits(states=5_000))
     assert result.stopped_by == "the limit of 5,000 states"
     assert 5_000 <= result.states < 8_000
 
@@ -183,34 +187,36 @@ def test_limits() -> None:
 @pytest.mark.skipif(
     find_spec("ray") is None, reason="Ray is not installed: pip install -c constraints.txt -e '.[cluster]'"
 )
-def test_on_ray() -> None:
-    """Processes that Ray starts find the same, though one of them is killed."""
-    from seatrial.checker.search.cluster.on_ray import OnRay, ray  # noqa: PLC0415  # it may not be there
+def test_ray_cluster_survives_a_killed_actor() -> None:
+    from seatrial.checker.search.cluster.on_ray import OnRay, ray  # noqa: PLC0415  # optional dependency
 
-    anew = partial(stated_in, "raft", {}, "vote-twice", "election-safety")
-    problem = Problem(*anew())
-    kinds = [(one.name, one.kind) for one in problem.properties]
-    machines, killed = OnRay("local:3", partial(Problem.again, anew, kinds, symmetric=False)), list[Any]()
+    rebuild = partial(stated_in, "raft", {}, "vote-twice", "election-safety")
+    problem = Problem(*rebuild())
+    kinds = [(prop.name, prop.kind) for prop in problem.properties]
+    machines, killed = OnRay("local:3", partial(Problem.again, rebuild, kinds, symmetric=False)), list[Any]()
 
     def kill(progress: Progress) -> None:
         if progress.depth == 3 and not killed:
             killed.append(machines._actors[1])
             ray.kill(killed[0])
 
-    found = head.Head(problem, Limits(), kill, machines).run()
+    actual = head.Head(problem, Limits(), kill, machines).run()
     assert killed
-    assert comparable(compiled.search(problem.system, problem.properties)) == comparable(found)
+    assert comparable(compiled.search(problem.system, problem.properties)) == comparable(actual)
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize(
-    ("name", "mutant", "killed_by"), [pytest.param(*one.values, id=one.id) for one in SEARCHES]
+    ("name", "mutant", "killed_by"), [pytest.param(*param.values, id=param.id) for param in SEARCHES]
 )
-def test_all(name: str, mutant: str | None, killed_by: str | None, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Three nodes come to what the manifest says of every scenario, and of every mutant."""
+def test_agrees_with_the_manifest(
+    name: str, mutant: str | None, killed_by: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
     expected = manifest.read()[manifest.key_of(name, mutant)]
     if expected["liveness"]:
-        pytest.skip("liveness properties are settled in one memory")
-    monkeypatch.setattr(Engine, "_machines", lambda _, problem: Here(problem, losses=[200]))
+        pytest.skip("distributed search does not check liveness")
+    monkeypatch.setattr(
+        CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem, losses=[200])
+    )
     report = manifest.search(name, mutant, killed_by, Engine(cluster="here"))
     assert expected == manifest.outcome_of(report)

@@ -1,4 +1,4 @@
-"""The store on disk: it finds what the one in memory finds, with little memory, and after any kill."""
+"""The disk store gives the same result as the in-memory store, under memory pressure and after crashes."""
 
 from functools import partial
 from pathlib import Path
@@ -8,7 +8,7 @@ from typing import Any
 import manifest
 import pytest
 from engines import built, comparable
-from test_engines_agree import OUTCOMES, SMALL, is_plain
+from test_engines_agree import OUTCOMES, SMALL, has_no_quotient
 
 from seatrial.checker.search import folder
 from seatrial.checker.search.compiled import search as compiled
@@ -16,69 +16,73 @@ from seatrial.checker.search.compiled.store.disk import Disk
 from seatrial.checker.search.folder import Folder
 from seatrial.checker.search.verdict import Limits, Result
 
-ENOUGH, NONE = 2**40, 1
-"""Bytes: all fingerprints may be in memory, or none but those of the first batches."""
+AMPLE_MEMORY, MINIMAL_MEMORY = 2**40, 1
+"""Memory limits in bytes: all fingerprints fit, or they spill to disk after the first batches."""
 
 
-class Killed(Exception):  # noqa: N818  # it is no error
-    """The program is gone."""
+class Killed(Exception):  # noqa: N818  # not an error
+    """Simulates the process being killed."""
 
 
-def on_disk(path: Path, memory: int, *case: Any, kills: int = 0, seed: int = 0, **given: Any) -> Result:
-    """Search a case in a folder; a run that is killed is followed by one that knows the files only.
+def search_on_disk(
+    path: Path, memory: int, *case: Any, kills: int = 0, seed: int = 0, **parameters: Any
+) -> Result:
+    """Search with checkpoints in `path`, stopping `kills` times and resuming from the files alone.
 
-    Every other run is ended by a Ctrl-C instead, after which the folder is written to once more.
+    Stops alternate between a kill and Ctrl-C, which writes a final checkpoint.
     """
-    random = Random(seed)  # noqa: S311  # it is for a test
-    for turn in range(kills + 1):
-        left = random.randrange(1, 7) if turn < kills else 10**9
+    random = Random(seed)  # noqa: S311  # not used for security
+    for attempt in range(kills + 1):
+        remaining = random.randrange(1, 7) if attempt < kills else 10**9
 
-        def tell(_: Any, end: type = KeyboardInterrupt if turn % 2 else Killed) -> None:
-            nonlocal left
-            left -= 1
-            if not left:
-                raise end
+        def on_progress(_: Any, exception: type = KeyboardInterrupt if attempt % 2 else Killed) -> None:
+            nonlocal remaining
+            remaining -= 1
+            if not remaining:
+                raise exception
 
-        system, stated = built(*case, **given)
-        mine = Folder(path, {}, resumes=turn > 0, often=0)
+        system, properties = built(*case, **parameters)
+        checkpoint = Folder(path, {}, resumes=attempt > 0, often=0)
         try:
-            result = compiled.search(system, stated, tell=tell, store=Disk(mine, memory))
-            mine.end(result.verdict.value)
+            result = compiled.search(system, properties, tell=on_progress, store=Disk(checkpoint, memory))
+            checkpoint.end(result.verdict.value)
             if not result.interrupted:
                 return result
         except Killed:
             continue
         finally:
-            mine.close()
-    raise AssertionError("the last is not killed")
+            checkpoint.close()
+    raise AssertionError("the last attempt must run to completion")
 
 
 @pytest.mark.parametrize(
-    ("memory", "case"), [((ENOUGH, NONE)[number % 2], case) for number, case in enumerate(SMALL[1:20:2])]
+    ("memory", "case"),
+    [((AMPLE_MEMORY, MINIMAL_MEMORY)[index % 2], case) for index, case in enumerate(SMALL[1:20:2])],
 )
-def test_agree(
+def test_matches_in_memory_search_after_two_kills(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     memory: int,
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
-    """The answers are those of a search in memory, the trace included, though it was killed twice."""
-    monkeypatch.setattr(folder, "DEAREST", 0)  # so that each batch is followed by a checkpoint
+    monkeypatch.setattr(folder, "DEAREST", 0)  # save a checkpoint after every batch
     name, mutant, parameters = case
     expected = comparable(compiled.search(*built(name, mutant, **parameters)))
-    found = on_disk(tmp_path / "run", memory, name, mutant, kills=2, **parameters)
-    assert expected == comparable(found)
+    actual = search_on_disk(tmp_path / "run", memory, name, mutant, kills=2, **parameters)
+    assert expected == comparable(actual)
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("memory", [ENOUGH, NONE])
+@pytest.mark.parametrize("memory", [AMPLE_MEMORY, MINIMAL_MEMORY])
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), [*manifest.searches()])
 def test_agrees_with_the_manifest(
     tmp_path: Path, scenario: str, mutant: str | None, killed_by: str | None, memory: int
 ) -> None:
-    """Every scenario and every hunt comes to the same on disk: counts, verdict, witnesses, the trace's id."""
-    if not is_plain(scenario):
-        pytest.skip("the reference engine searches it, in memory only")
-    opens = partial(Folder, tmp_path / "run", resumes=False)
-    report = manifest.search(scenario, mutant, killed_by, limits=Limits(memory=memory), folder=opens)
+    """Counts, verdict, witnesses and trace id match for every scenario and mutant."""
+    if not has_no_quotient(scenario):
+        pytest.skip("needs the reference engine, which has no disk store")
+    open_checkpoint = partial(Folder, tmp_path / "run", resumes=False)
+    report = manifest.search(
+        scenario, mutant, killed_by, limits=Limits(memory=memory), folder=open_checkpoint
+    )
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)

@@ -1,4 +1,4 @@
-"""The compiled engine and the reference search give the same answers, the trace included."""
+"""The compiled and reference engines give identical results, including the trace."""
 
 import manifest
 import pytest
@@ -16,8 +16,8 @@ from seatrial.core.process import Event, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 
 OUTCOMES = manifest.read()
-FEW, MANY = 3_000, 200_000
-"""Up to so many states the reference search is soon done; up to so many `make deep` waits for it."""
+MAX_STATES, MAX_STATES_DEEP = 3_000, 200_000
+"""The largest state spaces that the reference engine searches by default, and in `make deep`."""
 
 SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
     ("raft", None, {"requests": 0}),
@@ -44,61 +44,60 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
     ("kubernetes-partition", None, {"revisions": 1, "cuts": 1}),
     ("kubernetes-on-raft", None, {"terms": 1, "crashes": 0}),
 ]
-"""Parameters under which the reference search is soon done, though there is something to see."""
+"""Nontrivial cases that the reference engine finishes quickly."""
 
 
 @pytest.mark.parametrize(("name", "mutant", "parameters"), SMALL)
-def test_agree(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
-    """At small bounds the engines agree in everything, for any number of workers."""
-    system, stated = built(name, mutant, **parameters)
-    expected = comparable(reference.search(system, stated))
+def test_agree_at_small_bounds(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
+    system, properties = built(name, mutant, **parameters)
+    expected = comparable(reference.search(system, properties))
     assert expected["stopped_by"] is None
     for workers in (1, 2):
-        assert expected == comparable(compiled.search(system, stated, workers=workers))
+        assert expected == comparable(compiled.search(system, properties, workers=workers))
 
 
 @pytest.mark.parametrize("honest", [True, False])
-def test_agree_on_steps_of_two_processes_that_depend_on_both(*, honest: bool) -> None:
-    """A ticket lock: what a thread does depends on the memory, and the other way round."""
+def test_agree_on_joint_actions(*, honest: bool) -> None:
+    """In a ticket lock, a thread's step depends on the shared memory, and vice versa."""
     system = ticket_lock(3, 4, honest=honest)
     expected = comparable(reference.search(system, [one_inside]))
     assert expected["verdict"] is (Verdict.HOLDS if honest else Verdict.VIOLATED)
     for workers in (1, 2):
         assert expected == comparable(compiled.search(system, [one_inside], workers=workers))
-    walked = walk(system, [one_inside], Plan(runs=50, steps=20))
-    assert (walked.violation is None) is honest
+    simulation = walk(system, [one_inside], Plan(runs=50, steps=20))
+    assert (simulation.violation is None) is honest
     assert compiled.search(system, [one_inside], symmetric=True).states < expected["states"]
 
 
 @pytest.mark.parametrize("passes_at", [{0, 2}, {1, 3}, {0, 1, 3}])
-def test_agree_on_an_event_that_is_passed_at_times_only(passes_at: set[int]) -> None:
-    """One counts, and passes on an event at some numbers only; the other counts what it gets."""
+def test_agree_on_a_conditionally_passed_event(passes_at: set[int]) -> None:
+    """Anna passes an event to Bert only at some counts. Bert adds 1 if he receives it, and 10 if not."""
 
     def react(process: ProcessId, local: Count, event: Event) -> Outcome | None:
         if process == BERT:
             return Outcome(Count(local.number + (10 if event is None else 1)))
-        more = Outcome(Count(local.number + 1), passes=Tick() if local.number in passes_at else None)
-        return more if local.number < 4 else None
+        outcome = Outcome(Count(local.number + 1), passes=Tick() if local.number in passes_at else None)
+        return outcome if local.number < 4 else None
 
     both = Action("tick", ((ANNA, Tick()), (BERT, Passed())))
-    system = System(PEOPLE, (Count(), Count()), react, (ActionKind("tick", "one counts", (both,)),))
+    system = System(PEOPLE, (Count(), Count()), react, (ActionKind("tick", "Anna counts", (both,)),))
     last = len(passes_at) + 10 * (4 - len(passes_at))
     for engine in (reference, compiled):
         assert engine.search(system, [below(last)]).verdict is Verdict.VIOLATED
         assert engine.search(system, [below(last + 1)]).verdict is Verdict.HOLDS
 
 
-def is_plain(name: str) -> bool:
-    """Return whether a scenario has no quotient: one that has is for the reference search only."""
+def has_no_quotient(name: str) -> bool:
+    """Return whether a scenario has no quotient. Only the reference engine supports quotients."""
     scenario = find_scenario(name)
     return scenario.build(scenario.complete({}), None).quotient is None
 
 
 SEARCHES = [
-    pytest.param(*key, id=name, marks=[pytest.mark.deep] * (OUTCOMES[name]["states"] > FEW))
+    pytest.param(*key, id=name, marks=[pytest.mark.deep] * (OUTCOMES[name]["states"] > MAX_STATES))
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
-    if OUTCOMES[name]["states"] <= MANY and is_plain(key[0])
+    if OUTCOMES[name]["states"] <= MAX_STATES_DEEP and has_no_quotient(key[0])
 ]
 
 
@@ -106,7 +105,7 @@ SEARCHES = [
 def test_reference_search_agrees_with_the_manifest(
     scenario: str, mutant: str | None, killed_by: str | None
 ) -> None:
-    """The manifest, which the compiled engine wrote, is what the reference search comes to."""
+    """The manifest was generated by the compiled engine."""
     report = manifest.search(scenario, mutant, killed_by, Engine(REFERENCE))
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)
 
@@ -115,13 +114,12 @@ def test_reference_search_agrees_with_the_manifest(
 @pytest.mark.parametrize("workers", [2, 3])
 @pytest.mark.parametrize("scenario", ["raft-faults", "raft-partition", "kubernetes-proxy"])
 def test_workers_agree_with_the_manifest(scenario: str, workers: int) -> None:
-    """Many workers come to what one does, where there is much to do."""
+    """Parallel and single-threaded searches agree on large state spaces."""
     report = manifest.search(scenario, engine=Engine(workers=workers))
     assert OUTCOMES[scenario] == manifest.outcome_of(report)
 
 
-def test_end_with_the_level_in_which_a_witness_is_reached() -> None:
-    """With `until`, both engines stop after the same level."""
-    system, stated = built("raft")
-    expected = comparable(reference.search(system, stated, until="entry-committed"))
-    assert expected == comparable(compiled.search(system, stated, until="entry-committed"))
+def test_until_stops_both_engines_at_the_same_level() -> None:
+    system, properties = built("raft")
+    expected = comparable(reference.search(system, properties, until="entry-committed"))
+    assert expected == comparable(compiled.search(system, properties, until="entry-committed"))

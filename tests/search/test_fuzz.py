@@ -1,4 +1,4 @@
-"""Raft and the cluster, fuzzed: larger than what can be exhausted, with more faults."""
+"""Fuzz Raft and Kubernetes with bounds too large for exhaustive search."""
 
 from collections.abc import Mapping
 
@@ -21,8 +21,8 @@ from seatrial.properties.kubernetes.scenarios import (
 from seatrial.properties.raft.scenarios import RAFT
 
 
-def storm(servers: int) -> Mapping[str, int | None]:
-    """Return bounds far beyond what can be exhausted."""
+def large_bounds(servers: int) -> Mapping[str, int | None]:
+    """Return Raft bounds far too large for exhaustive search."""
     return {
         "servers": servers,
         "terms": 6,
@@ -39,35 +39,35 @@ def storm(servers: int) -> Mapping[str, int | None]:
 
 
 class TestThreeServers(Fuzz):
-    """Three servers keep the properties of Raft, whatever goes wrong."""
+    """Three servers satisfy Raft's properties under all faults."""
 
     scenario = RAFT
-    parameters = storm(servers=3)
+    parameters = large_bounds(servers=3)
 
 
 @pytest.mark.deep
 class TestFourServers(Fuzz):
-    """Four servers keep the properties of Raft, whatever goes wrong: half of them is no majority."""
+    """Four servers satisfy Raft's properties under all faults. Half of them is not a majority."""
 
     scenario = RAFT
-    parameters = storm(servers=4)
+    parameters = large_bounds(servers=4)
 
 
 @pytest.mark.deep
 class TestFiveServers(Fuzz):
-    """Five servers keep the properties of Raft, whatever goes wrong."""
+    """Five servers satisfy Raft's properties under all faults."""
 
     scenario = RAFT
-    parameters = storm(servers=5)
+    parameters = large_bounds(servers=5)
 
 
-def bounds(**given: int) -> Mapping[str, int]:
-    """Return bounds by the names of parameters."""
-    return {name.replace("_", "-"): value for name, value in given.items()}
+def bounds(**values: int) -> Mapping[str, int]:
+    """Convert keyword arguments to scenario parameters."""
+    return {name.replace("_", "-"): value for name, value in values.items()}
 
 
 class TestFiveMembers(Fuzz):
-    """Five members keep what was acknowledged."""
+    """Five members lose no acknowledged write."""
 
     scenario = WRITES
     parameters = bounds(members=5, deaths=8, returns=8)
@@ -75,14 +75,14 @@ class TestFiveMembers(Fuzz):
 
 @pytest.mark.deep
 class TestFiveMembersCutOff(Fuzz):
-    """Five members keep what was acknowledged, while they die, and are cut off and healed."""
+    """Five members lose no acknowledged write under failures and partitions."""
 
     scenario = PARTITION
     parameters = bounds(members=5, deaths=4, cuts=6)
 
 
 class TestOneControlPlane(Fuzz):
-    """Workers go on through many deaths of the only control-plane host."""
+    """Workers keep running through repeated failures of the only control-plane host."""
 
     scenario = ONE_CONTROL_PLANE
     parameters = bounds(revisions=20, deaths=5, returns=5, failures=9, containers=3)
@@ -97,7 +97,7 @@ class TestThreeSchedulers(Fuzz):
 
 
 class TestStatefulSet(Fuzz):
-    """A StatefulSet's pod is at one place, however often a kubelet crashes."""
+    """A StatefulSet's pod runs at most once, despite repeated kubelet crashes."""
 
     scenario = STATEFUL
     parameters = bounds(revisions=30, crashes=6)
@@ -105,7 +105,7 @@ class TestStatefulSet(Fuzz):
 
 @pytest.mark.deep
 class TestSilentStatefulSet(Fuzz):
-    """A StatefulSet's pod is at one place, however often its node falls silent."""
+    """A StatefulSet's pod runs at most once, although its node repeatedly becomes unreachable."""
 
     scenario = STATEFUL_SILENT
     parameters = bounds(revisions=40, cuts=6)
@@ -113,7 +113,7 @@ class TestSilentStatefulSet(Fuzz):
 
 @pytest.mark.deep
 class TestSilentNode(Fuzz):
-    """Pods are evicted and replaced, each with an address of its own."""
+    """Pods are evicted and replaced, each with a unique address."""
 
     scenario = SILENT_NODE
     parameters = bounds(revisions=40, cuts=6)
@@ -128,21 +128,21 @@ class TestDeadWorker(Fuzz):
 
 
 class TestAddresses(Fuzz):
-    """Sandboxes end and start on one node, again and again, and never share an address."""
+    """Sandboxes repeatedly stop and start on one node, and never share an address."""
 
     scenario = ADDRESSES
     parameters = bounds(revisions=60, requests=12)
 
 
 class TestProxy(Fuzz):
-    """A proxy changes its rules when it is told to, however often it is cut off."""
+    """A proxy updates its rules when notified, despite repeated partitions."""
 
     scenario = PROXY
     parameters = bounds(revisions=12, cuts=8)
 
 
 class TestOnRaft(Fuzz):
-    """An apiserver on a Raft group of five loses nothing that it acknowledged."""
+    """An apiserver on a five-server Raft group loses no acknowledged write."""
 
     scenario = ON_RAFT
     parameters = bounds(servers=5, terms=5, requests=4, crashes=3, in_flight=30)

@@ -1,4 +1,4 @@
-"""Ctrl-C, held back."""
+"""Deferring Ctrl-C until the end of a critical section."""
 
 import os
 import signal
@@ -11,17 +11,16 @@ from seatrial.checker.search.resources import held_back
 pytestmark = pytest.mark.usefixtures("ctrl_c")
 
 
-def press() -> None:
+def send_sigint() -> None:
     os.kill(os.getpid(), signal.SIGINT)
 
 
-def test_waits_for_the_end_of_the_block() -> None:
-    """What is in the block is done in full; then the interrupt is raised."""
+def test_interrupt_is_raised_after_the_block() -> None:
     done = []
 
     @held_back()
     def work() -> None:
-        press()
+        send_sigint()
         done.append("the rest")
 
     with pytest.raises(KeyboardInterrupt):
@@ -29,15 +28,14 @@ def test_waits_for_the_end_of_the_block() -> None:
     assert done == ["the rest"]
 
 
-def test_the_second_does_not_wait() -> None:
-    """Who presses twice means it."""
+def test_second_interrupt_is_raised_immediately() -> None:
     done = []
 
     @held_back()
     def work() -> None:
-        press()
+        send_sigint()
         done.append("between")
-        press()
+        send_sigint()
         done.append("the rest")
 
     with pytest.raises(KeyboardInterrupt):
@@ -45,30 +43,27 @@ def test_the_second_does_not_wait() -> None:
     assert done == ["between"]
 
 
-def test_leaves_no_trace() -> None:
-    """After the block, Ctrl-C is what it was."""
+def test_signal_handler_is_restored() -> None:
     before = signal.getsignal(signal.SIGINT)
     with held_back():
         assert signal.getsignal(signal.SIGINT) != before
     assert signal.getsignal(signal.SIGINT) == before
 
 
-def test_an_error_in_the_block_is_raised() -> None:
-    """An error of the block's own is not hidden."""
-    with pytest.raises(ValueError, match="own"), held_back():
-        raise ValueError("its own")
+def test_exception_in_the_block_propagates() -> None:
+    with pytest.raises(ValueError, match="in the block"), held_back():
+        raise ValueError("raised in the block")
 
 
-def test_in_a_thread() -> None:
-    """Outside of the main thread nothing is done."""
-    seen = []
+def test_does_nothing_outside_the_main_thread() -> None:
+    handlers = []
 
-    def look() -> None:
+    def record_handler() -> None:
         with held_back():
-            seen.append(signal.getsignal(signal.SIGINT))
+            handlers.append(signal.getsignal(signal.SIGINT))
 
     before = signal.getsignal(signal.SIGINT)
-    thread = Thread(target=look)
+    thread = Thread(target=record_handler)
     thread.start()
     thread.join()
-    assert seen == [before]
+    assert handlers == [before]

@@ -1,8 +1,8 @@
-"""Systems whose states others have counted: the engines must count the same.
+"""Compare the engines' state counts with independently obtained counts.
 
-Some counts are published, and each system says which specification it follows. Where the source is TLC's, so
-are the steps and the depth: TLC counts the initial state as generated, and as a level. Other counts are those
-of a search that shares nothing with the engines (`engines` in tests/support).
+Some counts are published; each system names the specification that it follows. Counts from TLC include
+generated states and levels, both of which include the initial state. The other counts come from a naive
+search that shares no code with the engines (`engines` in tests/support).
 """
 
 from collections.abc import Callable
@@ -47,7 +47,7 @@ ENGINES: tuple[Callable[..., Result], ...] = (reference.search, compiled.search)
 
 @frozen
 class Known:
-    """What is known of a system: the states, and where published, the steps and the levels; and by whom."""
+    """A system's published state count, its source and, if available, generated states and levels."""
 
     system: System
     properties: tuple[Property, ...]
@@ -74,13 +74,12 @@ KNOWN = {
 }
 
 SYMMETRIC = {3: 80, 5: 314, 6: 553}
-"""Two-phase commit up to exchanging the resource managers, as TLC counts it with SYMMETRY."""
+"""TLC's state counts for two-phase commit with SYMMETRY, by number of resource managers."""
 
 
 @pytest.mark.parametrize("search", ENGINES, ids=lambda search: search.__module__.split(".")[1])
 @pytest.mark.parametrize("known", KNOWN.values(), ids=KNOWN)
-def test_known_counts(known: Known, search: Callable[..., Result]) -> None:
-    """The states are as many as published, and so are the steps and the levels where they are."""
+def test_published_counts(known: Known, search: Callable[..., Result]) -> None:
     result = search(known.system, known.properties)
     assert (result.verdict, result.states) == (Verdict.HOLDS, known.states)
     assert known.generated in {None, result.transitions + 1}
@@ -88,8 +87,7 @@ def test_known_counts(known: Known, search: Callable[..., Result]) -> None:
 
 
 @pytest.mark.parametrize("search", ENGINES, ids=lambda search: search.__module__.split(".")[1])
-def test_jugs_are_solved_in_six(search: Callable[..., Result]) -> None:
-    """The shortest way to 4 gallons takes six steps."""
+def test_jugs_are_solved_in_six_steps(search: Callable[..., Result]) -> None:
     result = search(jugs(), (not_solved,))
     assert result.violation is not None
     assert [str(action) for action in result.violation.actions] == [
@@ -102,49 +100,48 @@ def test_jugs_are_solved_in_six(search: Callable[..., Result]) -> None:
     ]
 
 
-def test_two_phase_commit_among_six() -> None:
-    """Among six resource managers there are 50,816 states, says a remark at the foot of TwoPhase.tla."""
+def test_two_phase_commit_with_six_resource_managers() -> None:
+    """The count comes from a comment at the end of TwoPhase.tla."""
     assert compiled.search(two_phase_commit(6), CONSISTENCY).states == 50_816
 
 
 @pytest.mark.parametrize("count", [3, 5, pytest.param(6, marks=pytest.mark.deep)])
 def test_two_phase_commit_with_symmetry(count: int) -> None:
-    """Up to exchanging the resource managers there are as many states as TLC counts."""
     result = compiled.search(two_phase_commit(count), CONSISTENCY, symmetric=True)
     assert (result.verdict, result.states) == (Verdict.HOLDS, SYMMETRIC[count])
 
 
-def resources_sorted(world: World, *, by_all: bool) -> tuple[object, ...]:
-    """Return a world with its resource managers sorted: by their states only, or by all there is of each."""
-    manager: Manager = world.locals[-1]
-    resources: tuple[Resource, ...] = world.locals[:-1]
-    told = {message.source for message in world.messages if message.payload == "prepared"}
+def sorted_state(state: World, *, by_all_fields: bool) -> tuple[object, ...]:
+    """Return a state with its resource managers sorted, by all their fields or only by `state`."""
+    manager: Manager = state.locals[-1]
+    resources: tuple[Resource, ...] = state.locals[:-1]
+    announced = {message.source for message in state.messages if message.payload == "prepared"}
     rank = ["working", "prepared", "committed", "aborted"]
-    each = [(rank.index(one.state), one.id in manager.prepared, one.id in told) for one in resources]
-    return (manager.state, *sorted(each, key=None if by_all else lambda one: one[0]))
+    keys = [(rank.index(item.state), item.id in manager.prepared, item.id in announced) for item in resources]
+    return (manager.state, *sorted(keys, key=None if by_all_fields else lambda item: item[0]))
 
 
-def depth_first(system: System, *, by_all: bool) -> int:
-    """Count what a depth-first search visits that takes worlds for the same which, sorted, are equal."""
-    waiting = [system.initial()]
-    seen = {resources_sorted(waiting[0], by_all=by_all)}
-    while waiting:
-        for _, after, _ in system.actions(waiting.pop()):
-            one = resources_sorted(after, by_all=by_all)
-            if one not in seen:
-                seen.add(one)
-                waiting.append(after)
+def count_depth_first(system: System, *, by_all_fields: bool) -> int:
+    """Count the states that a depth-first search visits if it identifies them by `sorted_state`."""
+    stack = [system.initial()]
+    seen = {sorted_state(stack[0], by_all_fields=by_all_fields)}
+    while stack:
+        for _, after, _ in system.actions(stack.pop()):
+            key = sorted_state(after, by_all_fields=by_all_fields)
+            if key not in seen:
+                seen.add(key)
+                stack.append(after)
     return len(seen)
 
 
-def test_two_phase_commit_with_less_symmetry() -> None:
-    """Stateright publishes 665 for five: it sorts by state only, and so counts some states more than once.
+def test_two_phase_commit_with_partial_symmetry() -> None:
+    """Stateright publishes 665 for five: it sorts only by `state`, so it counts some states repeatedly.
 
-    Resource managers in the same state stay in the order that they had, whatever else tells them apart;
-    how many states remain depends on the order of the search. Sorted by all, they are 314.
+    Resource managers with equal `state` keep their order even if they differ otherwise, so the count depends
+    on the search order. Sorting by all fields gives 314.
     """
-    assert depth_first(two_phase_commit(5), by_all=False) == 665
-    assert depth_first(two_phase_commit(5), by_all=True) == SYMMETRIC[5]
+    assert count_depth_first(two_phase_commit(5), by_all_fields=False) == 665
+    assert count_depth_first(two_phase_commit(5), by_all_fields=True) == SYMMETRIC[5]
 
 
 @pytest.mark.parametrize(
@@ -165,8 +162,7 @@ def test_two_phase_commit_with_less_symmetry() -> None:
     ],
     ids=lambda bounds: f"{bounds.servers} servers, {bounds.terms} terms",
 )
-def test_counts_agree(bounds: RaftBounds) -> None:
-    """A search that shares nothing with this one counts as many worlds and as many steps."""
+def test_raft_counts_match_naive_search(bounds: RaftBounds) -> None:
     system = raft_group(bounds)
     result = search(system, [election_safety])
     assert result.verdict is Verdict.HOLDS
@@ -186,20 +182,18 @@ def test_counts_agree(bounds: RaftBounds) -> None:
     ],
     ids=["ring", "counters", "bounded", "token", "tokens", "bag", "copies"],
 )
-def test_counts_of_toys_agree(system: System) -> None:
-    """The same, where there is no Raft."""
+def test_toy_counts_match_naive_search(system: System) -> None:
     result = search(system, [in_flight])
     assert engines.count(system) == (result.states, result.transitions)
 
 
-def test_dumb_search_can_disagree() -> None:
-    """The second search depends on the model: with other bounds it counts otherwise."""
+def test_naive_search_depends_on_the_model() -> None:
     assert engines.count(counters(2, 3)) == (12, 17)
     assert engines.count(counters(2, 2)) != engines.count(counters(2, 3))
 
 
 @pytest.mark.parametrize(
-    ("protocol", "stated", "bounds", "steps", "states"),
+    ("protocol", "prop", "bounds", "steps", "states"),
     [
         (QuorumHalf, election_safety, RaftBounds(terms=1, entries=0, requests=0), 2, 19),
         (VoteTwice, election_safety, RaftBounds(terms=1, entries=0, requests=0), 6, 568),
@@ -215,16 +209,16 @@ def test_dumb_search_can_disagree() -> None:
     ids=["quorum-half", "vote-twice", "ack-before-fsync"],
 )
 def test_trace_is_the_shortest(
-    protocol: type[Raft], stated: Property, bounds: RaftBounds, steps: int, states: int
+    protocol: type[Raft], prop: Property, bounds: RaftBounds, steps: int, states: int
 ) -> None:
-    """No shorter run violates the property: so says a search that knows nothing of the other."""
-    system, check = raft_group(bounds, protocol), cache(stated.check)
+    """The naive search finds no shorter counterexample."""
+    system, check = raft_group(bounds, protocol), cache(prop.check)
 
     def is_bad(local_states: dict[Any, Any]) -> bool:
         servers = [local for local in local_states.values() if isinstance(local, Server)]
         return any(check(a, b) is not None for a, b in product(servers, repeat=2))
 
-    result = search(system, [stated])
+    result = search(system, [prop])
     assert result.violation is not None
     assert (steps, states) == (len(result.violation.actions), result.states)
     assert steps == engines.distance(system, is_bad)

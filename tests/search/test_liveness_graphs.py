@@ -1,4 +1,4 @@
-"""Liveness on graphs drawn at random, against a checker that tries every set of worlds."""
+"""Check liveness on random graphs, and compare with a brute-force checker that tries every set of states."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -19,8 +19,8 @@ ACTIONS = "abcd"
 
 
 @frozen
-class Letter:
-    """A message: those under one name are of one class, on one link."""
+class FakeMessage:
+    """A message. Messages with the same name are in the same class and on the same link."""
 
     name: str
     copy: str
@@ -29,11 +29,11 @@ class Letter:
 
 
 @frozen
-class Labelled:
-    """An action of a drawn graph: it is about a message where it shares what it is owed with another."""
+class FakeAction:
+    """An action of a generated graph. It has a message if it shares a fairness unit with another action."""
 
     kind: str
-    message: Letter | None
+    message: FakeMessage | None
     parts: tuple[tuple[str, str], ...] = ()
 
     def __str__(self) -> str:
@@ -43,19 +43,19 @@ class Labelled:
 
 
 @frozen
-class NoSystem:
-    """What a graph that is drawn has for a system."""
+class FakeSystem:
+    """A placeholder for the system of a generated graph."""
 
 
 @frozen
-class Drawn:
-    """A graph, a liveness property about it, and a fairness: all that is to be settled.
+class GraphCase:
+    """A graph, a liveness property and its fairness assumptions.
 
-    `shares` says that a and b are one for the fairness; in the plain graph both are called a.
+    If `shares_unit` is set, actions a and b form one fairness unit, which the brute-force checker calls a.
     """
 
     graph: Plain
-    shares: bool
+    shares_unit: bool
     when: str
     goal: frozenset[int]
     trigger: frozenset[int]
@@ -63,162 +63,166 @@ class Drawn:
     strong: frozenset[str]
 
     def unit(self, action: str) -> str:
-        """Return what an action is called for the fairness."""
-        return "a" if self.shares and action == "b" else action
+        """Return the name of an action's fairness unit."""
+        return "a" if self.shares_unit and action == "b" else action
 
-    def plain(self) -> Plain:
-        """Return the graph as the plain checker has it: its actions are what fairness is owed to."""
-        steps = {(source, self.unit(action), to) for source, action, to in self.graph.steps}
-        forbidden = {(world, self.unit(action)) for world, action in self.graph.forbidden}
+    def simple_graph(self) -> Plain:
+        """Return the graph for the brute-force checker, with steps labelled by fairness unit."""
+        steps = {(source, self.unit(action), target) for source, action, target in self.graph.steps}
+        forbidden = {(state, self.unit(action)) for state, action in self.graph.forbidden}
         return Plain(self.graph.size, tuple(sorted(steps)), tuple(sorted(forbidden)))
 
-    def actions(self) -> list[Labelled]:
+    def actions(self) -> list[FakeAction]:
         """Return the actions of the graph, each once."""
         return [
-            Labelled(self.unit(action), Letter("a", action) if self.shares and action in "ab" else None)
+            FakeAction(
+                self.unit(action), FakeMessage("a", action) if self.shares_unit and action in "ab" else None
+            )
             for action in ACTIONS
         ]
 
 
-def graph_of(drawn: Drawn) -> Graph:
-    """Return a graph as arrays; what can be asked of it are sets of worlds."""
-    plain = drawn.graph
-    steps = sorted(plain.steps, key=lambda step: step[0])
-    counts = np.bincount([source for source, _, _ in steps], minlength=plain.size)
-    levels = np.zeros(plain.size, np.int32)
-    found = frozenset([0])
-    while (more := found | {to for source, _, to in plain.steps if source in found}) != found:
-        levels[sorted(more - found)] = levels.max() + 1
-        found = more
+def graph_of(case: GraphCase) -> Graph:
+    """Convert a case to the array representation that the real checker uses."""
+    simple = case.graph
+    steps = sorted(simple.steps, key=lambda step: step[0])
+    counts = np.bincount([source for source, _, _ in steps], minlength=simple.size)
+    levels = np.zeros(simple.size, np.int32)
+    reached = frozenset([0])
+    while (
+        expanded := reached | {target for source, _, target in simple.steps if source in reached}
+    ) != reached:
+        levels[sorted(expanded - reached)] = levels.max() + 1
+        reached = expanded
 
-    def ask(_: LivenessProperty, goal: Any) -> Array:
-        return np.array([goal(world) is None for world in range(plain.size)])
+    def evaluate(_: LivenessProperty, goal: Any) -> Array:
+        return np.array([goal(state) is None for state in range(simple.size)])
 
     return Graph(
-        system=NoSystem(),  # type: ignore[arg-type]  # nothing is asked of it
+        system=FakeSystem(),  # type: ignore[arg-type]  # never used
         starts=np.concatenate([[0], np.cumsum(counts)]).astype(np.int64),
-        targets=np.array([to for _, _, to in steps], np.int32),
+        targets=np.array([target for _, _, target in steps], np.int32),
         labels=np.array([ACTIONS.index(action) for _, action, _ in steps], np.int32),
         levels=levels,
         forbidden=np.array(
-            [(world, ACTIONS.index(action)) for world, action in plain.forbidden], np.int64
+            [(state, ACTIONS.index(action)) for state, action in simple.forbidden], np.int64
         ).reshape(-1, 2),
-        actions=drawn.actions(),  # type: ignore[arg-type]  # a stub
-        ask=ask,
+        actions=case.actions(),  # type: ignore[arg-type]  # a stub
+        ask=evaluate,
     )
 
 
-def liveness_of(drawn: Drawn) -> LivenessProperty:
+def liveness_of(case: GraphCase) -> LivenessProperty:
     return LivenessProperty(
         "drawn",
-        "What was drawn comes about.",
+        "The generated goal is reached.",
         "",
-        When(drawn.when),
+        When(case.when),
         object,
-        Fairness("drawn", weak=tuple(drawn.weak), strong=tuple(drawn.strong)),
-        lack=lambda world: None if world in drawn.goal else "it is lacking",  # type: ignore[comparison-overlap]  # a stub
-        trigger=lambda world: "it is triggered" if world in drawn.trigger else None,  # type: ignore[comparison-overlap]  # a stub
+        Fairness("drawn", weak=tuple(case.weak), strong=tuple(case.strong)),
+        lack=lambda state: None if state in case.goal else "the goal is false",  # type: ignore[comparison-overlap]  # a stub
+        trigger=lambda state: "it is triggered" if state in case.trigger else None,  # type: ignore[comparison-overlap]  # a stub
     )
 
 
-def told(numbers: Sequence[int], graph: Graph, drawn: Drawn) -> list[Step]:
-    """Return steps by their numbers as the plain checker has them."""
+def decode_steps(indices: Sequence[int], graph: Graph, case: GraphCase) -> list[Step]:
+    """Convert step indices to the brute-force checker's (source, unit, target) triples."""
     sources = graph.sources()
-    return [(int(sources[n]), drawn.unit(ACTIONS[graph.labels[n]]), int(graph.targets[n])) for n in numbers]
+    return [(int(sources[i]), case.unit(ACTIONS[graph.labels[i]]), int(graph.targets[i])) for i in indices]
 
 
 @st.composite
-def drawn_cases(draw: st.DrawFn) -> Drawn:
-    """Draw a graph in which all worlds are reachable, a liveness property and a fairness."""
+def graph_cases(draw: st.DrawFn) -> GraphCase:
+    """Generate a graph whose states are all reachable, a liveness property and fairness assumptions."""
     size = draw(st.integers(1, 6))
-    worlds = st.integers(0, size - 1)
+    states = st.integers(0, size - 1)
     actions = st.sampled_from(ACTIONS)
-    tree = {(draw(st.integers(0, to - 1)), draw(actions), to) for to in range(1, size)}
-    steps = draw(st.sets(st.tuples(worlds, actions, worlds), max_size=10)) | tree
-    # An action leads to one world from each: so it is in a system.
-    once = {(source, action): to for source, action, to in sorted(steps - tree)}
-    once |= {(source, action): to for source, action, to in tree}
-    reached = Plain(size, tuple((source, action, to) for (source, action), to in once.items()))
-    size = max(reached.reachable([0], frozenset(range(size)))) + 1
-    kept = reached.reachable([0], frozenset(range(size)))
-    number = {world: place for place, world in enumerate(sorted(kept))}
-    final = tuple((number[s], action, number[to]) for s, action, to in reached.steps if s in kept)
-    worlds = st.integers(0, len(kept) - 1)
-    forbidden = draw(st.sets(st.tuples(worlds, actions), max_size=3))
-    taken = {(source, action) for source, action, _ in final}
+    tree = {(draw(st.integers(0, target - 1)), draw(actions), target) for target in range(1, size)}
+    steps = draw(st.sets(st.tuples(states, actions, states), max_size=10)) | tree
+    # As in a real system, an action has at most one successor per state.
+    targets = {(source, action): target for source, action, target in sorted(steps - tree)}
+    targets |= {(source, action): target for source, action, target in tree}
+    draft = Plain(size, tuple((source, action, target) for (source, action), target in targets.items()))
+    size = max(draft.reachable([0], frozenset(range(size)))) + 1
+    reachable = draft.reachable([0], frozenset(range(size)))
+    index_of = {state: index for index, state in enumerate(sorted(reachable))}
+    renumbered = tuple(
+        (index_of[s], action, index_of[target]) for s, action, target in draft.steps if s in reachable
+    )
+    states = st.integers(0, len(reachable) - 1)
+    forbidden = draw(st.sets(st.tuples(states, actions), max_size=3))
+    taken = {(source, action) for source, action, _ in renumbered}
     strong = draw(st.frozensets(actions))
-    return Drawn(
-        Plain(len(kept), final, tuple(sorted(forbidden - taken))),
+    return GraphCase(
+        Plain(len(reachable), renumbered, tuple(sorted(forbidden - taken))),
         draw(st.booleans()),
         draw(st.sampled_from([when.value for when in When])),
-        goal=draw(st.frozensets(worlds)),
-        trigger=draw(st.frozensets(worlds, min_size=1)),
+        goal=draw(st.frozensets(states)),
+        trigger=draw(st.frozensets(states, min_size=1)),
         weak=draw(st.frozensets(actions)) - strong,
         strong=strong,
     )
 
 
-def expected_of(drawn: Drawn) -> str:
-    """Return how the property stands, by trying everything."""
-    return standing(drawn.plain(), drawn.when, drawn.goal, drawn.trigger, drawn.weak, drawn.strong)
+def expected_status(case: GraphCase) -> str:
+    """Return the property's status according to the brute-force checker."""
+    return standing(case.simple_graph(), case.when, case.goal, case.trigger, case.weak, case.strong)
 
 
 @settings(max_examples=10 * settings().max_examples)
-@given(drawn_cases())
-def test_agrees_with_trying_everything(drawn: Drawn) -> None:
-    """The standing of a property is what trying every set of states gives, and what shows it does so."""
-    event(f"{drawn.when}: {expected_of(drawn)}")
-    assert_agrees(drawn)
+@given(graph_cases())
+def test_agrees_with_brute_force(case: GraphCase) -> None:
+    event(f"{case.when}: {expected_status(case)}")
+    assert_agrees(case)
 
 
-def assert_agrees(drawn: Drawn) -> None:
-    """Assert that the graph's own checker says the same, and that what it shows for it is so."""
-    graph, stated, plain = graph_of(drawn), liveness_of(drawn), drawn.plain()
-    given_to = (plain, drawn.when, drawn.goal, drawn.trigger, drawn.weak, drawn.strong)
-    answer = answer_of(graph, stated, Owed.CLASSES if drawn.shares else Owed.ACTIONS)
-    assert expected_of(drawn) == answer.standing
-    if answer.loop is not None:
-        run = told(answer.run, graph, drawn)
-        stem, loop = run[: answer.loop], run[answer.loop :]
-        assert objection_to(*given_to, stem, loop) is None
-    elif answer.standing == "undetermined":
-        owed = frozenset(world for world, action in plain.forbidden if action in drawn.weak | drawn.strong)
-        is_open = frozenset(range(plain.size)) - (drawn.goal if drawn.when == "eventually" else frozenset())
-        run = told(answer.run, graph, drawn)
-        worlds = [0, *(to for _, _, to in run)]
-        assert [source for source, _, _ in run] == worlds[:-1]
-        assert set(worlds) <= is_open
-        assert worlds[-1] in owed
-        assert len(run) == nearest(plain, owed, is_open)
+def assert_agrees(case: GraphCase) -> None:
+    """Assert that the real checker gives the expected status and a valid counterexample."""
+    graph, prop, simple = graph_of(case), liveness_of(case), case.simple_graph()
+    problem = (simple, case.when, case.goal, case.trigger, case.weak, case.strong)
+    result = answer_of(graph, prop, Owed.CLASSES if case.shares_unit else Owed.ACTIONS)
+    assert expected_status(case) == result.standing
+    if result.loop is not None:
+        run = decode_steps(result.run, graph, case)
+        stem, loop = run[: result.loop], run[result.loop :]
+        assert objection_to(*problem, stem, loop) is None
+    elif result.standing == "undetermined":
+        at_bound = frozenset(state for state, action in simple.forbidden if action in case.weak | case.strong)
+        undecided = frozenset(range(simple.size)) - (case.goal if case.when == "eventually" else frozenset())
+        run = decode_steps(result.run, graph, case)
+        states = [0, *(target for _, _, target in run)]
+        assert [source for source, _, _ in run] == states[:-1]
+        assert set(states) <= undecided
+        assert states[-1] in at_bound
+        assert len(run) == nearest(simple, at_bound, undecided)
     else:
-        assert answer.standing == "holds"
+        assert result.standing == "holds"
 
 
-each_standing = pytest.mark.parametrize("standing", ["holds", "violated", "undetermined"])
+each_status = pytest.mark.parametrize("status", ["holds", "violated", "undetermined"])
 each_kind = pytest.mark.parametrize("when", [when.value for when in When])
 
 
-@each_standing
+@each_status
 @each_kind
-def test_agrees_on_one_state(when: str, standing: str) -> None:
-    """In a graph of one state, each kind of property has each standing: by its goal, and by a bound."""
-    is_bounded = standing == "undetermined"
-    drawn = Drawn(
+def test_agrees_on_one_state(when: str, status: str) -> None:
+    """Every kind of property can have every status in a graph with a single state."""
+    is_bounded = status == "undetermined"
+    case = GraphCase(
         Plain(1, (), ((0, "a"),) * is_bounded),
-        shares=False,
+        shares_unit=False,
         when=when,
-        goal=frozenset([0] * (standing == "holds")),
+        goal=frozenset([0] * (status == "holds")),
         trigger=frozenset([0]),
         weak=frozenset("a" * is_bounded),
         strong=frozenset(),
     )
-    assert standing == expected_of(drawn)
-    assert_agrees(drawn)
+    assert status == expected_status(case)
+    assert_agrees(case)
 
 
 @pytest.mark.deep
-@each_standing
+@each_status
 @each_kind
-def test_what_is_drawn_is_not_all_alike(when: str, standing: str) -> None:
-    """Each standing of each kind of property is drawn: the agreement is about all of them."""
-    find(drawn_cases(), lambda drawn: (drawn.when, expected_of(drawn)) == (when, standing))
+def test_strategy_generates_every_kind_and_status(when: str, status: str) -> None:
+    find(graph_cases(), lambda case: (case.when, expected_status(case)) == (when, status))

@@ -1,4 +1,4 @@
-"""The systems of benchmarks/peers are those of seatrial: TLC and Stateright count the same states."""
+"""TLC and Stateright count the same states as seatrial on the models in benchmarks/peers."""
 
 import sys
 from pathlib import Path
@@ -20,23 +20,21 @@ SMALL = (
 pytestmark = [pytest.mark.deep, pytest.mark.parametrize("space", SMALL, ids=str)]
 
 
-def assert_same(space: peers.Space, command: list[str]) -> None:
+def assert_same_counts(space: peers.Space, command: list[str]) -> None:
     ours, theirs = check(space.scenario, space.limits).result, peers.run(command)
     assert (theirs.states, theirs.transitions) == (ours.states, ours.transitions)
 
 
-def test_tlc_counts_the_same(space: peers.Space, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """TLC finds that the properties hold, in as many states and transitions."""
+def test_tlc_counts_match(space: peers.Space, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     jar = peers.find_tlc()
     if jar is None:
-        pytest.skip("TLC is not installed; benchmarks/peers.py says how to get it")
+        pytest.skip("TLC is not installed; see benchmarks/peers.py")
     monkeypatch.setattr(peers, "BUILD", tmp_path)
-    assert_same(space, peers.tlc(space, jar))
+    assert_same_counts(space, peers.tlc(space, jar))
 
 
-def test_stateright_counts_the_same(space: peers.Space) -> None:
-    """So does Stateright."""
+def test_stateright_counts_match(space: peers.Space) -> None:
     command = peers.stateright(space)
     if not Path(command[0]).exists():
-        pytest.skip("the program that uses Stateright is not built; benchmarks/peers.py does it")
-    assert_same(space, command)
+        pytest.skip("the Stateright models are not built; run benchmarks/peers.py")
+    assert_same_counts(space, command)

@@ -1,4 +1,4 @@
-"""Proving: what is proved, refuted by the smallest case, vacuous, or unknown."""
+"""Proving lemmas with Z3: proved, refuted with a minimal counterexample, vacuous or unknown."""
 
 from collections.abc import Callable, Mapping
 from fractions import Fraction
@@ -20,10 +20,10 @@ P = z3.Real("p")
 
 def lemma(
     claim: Callable[[], Any],
-    told: Callable[[Mapping[str, Any]], str] = str,
+    describe: Callable[[Mapping[str, Any]], str] = str,
     expected: str = "proved",
 ) -> Lemma:
-    return Lemma("a-lemma", "A sentence.", "", claim, told, expected)
+    return Lemma("a-lemma", "A description.", "", claim, describe, expected)
 
 
 def proof_of(formula: object, seconds: float = 10) -> Proof:
@@ -31,49 +31,43 @@ def proof_of(formula: object, seconds: float = 10) -> Proof:
 
 
 def test_proved() -> None:
-    """What has no counterexample is proved."""
     proof = proof_of(z3.Implies(X > 2, X * X > 4))
     assert (proof.outcome, proof.counterexample, proof.told) == (Outcome.PROVED, {}, None)
     assert str(proof) == "a-lemma is proved"
 
 
-def test_refuted_by_the_smallest() -> None:
-    """That a majority survives f failures if N >= 2f is refuted by one failure of two members."""
+def test_counterexample_is_minimal() -> None:
+    """The claim that N >= 2f members survive f failures fails first for N = 2 and f = 1."""
     claim = z3.Implies(z3.And(N >= 1, F >= 0, F <= N, N >= 2 * F), quorum.is_quorum(N - F, N))
     assert proof_of(claim).counterexample == {"N": 2, "f": 1}
 
 
-def test_smallest_without_signs() -> None:
-    """A small number is one near zero, and among those of the least sum the first by name is least."""
+def test_minimization_uses_absolute_values() -> None:
+    """Ties in the sum are broken by minimizing the variables in alphabetical order."""
     assert proof_of(X > -3).counterexample == {"x": -3}
     assert proof_of(X + Y != 5).counterexample == {"x": 0, "y": 5}
 
 
-def test_told() -> None:
-    """A counterexample is told in the lemma's own words."""
-    proof = prove(lemma(lambda: X < 7, told=lambda found: f"there is {found['x']}"))
+def test_lemma_describes_its_counterexample() -> None:
+    proof = prove(lemma(lambda: X < 7, describe=lambda values: f"there is {values['x']}"))
     assert str(proof) == "a-lemma is refuted: there is 7"
 
 
-def test_real_numbers() -> None:
-    """A real number is given as a fraction."""
+def test_real_values_are_fractions() -> None:
     assert {"p": Fraction(1, 3)} == proof_of(P * 3 != 1).counterexample
 
 
-def test_irrational_numbers() -> None:
-    """A number that is no fraction is given as one that is near it."""
+def test_irrational_values_are_approximated() -> None:
     root = proof_of(z3.Implies(P > 0, P * P != 2)).counterexample["p"]
     assert float(root) ** 2 == pytest.approx(2)
 
 
-def test_truth_values() -> None:
-    """A variable can be true or false, and whether a counterexample needs it or not, it is given."""
+def test_boolean_variables() -> None:
     a, b = z3.Bools("a b")
     assert proof_of(z3.Implies(b, z3.And(b, a))).counterexample == {"a": False, "b": True}
 
 
-def test_nothing_symbolic() -> None:
-    """A claim without variables is true or false."""
+def test_claim_without_variables() -> None:
     assert proof_of(quorum.is_quorum(2, 3)).outcome == Outcome.PROVED
     assert proof_of(quorum.is_quorum(1, 3)).outcome == Outcome.REFUTED
 
@@ -87,36 +81,32 @@ def test_nothing_symbolic() -> None:
     ],
 )
 def test_vacuous(claim: object, premise: str) -> None:
-    """A lemma whose premise nothing meets is vacuous, not proved, wherever in it the premise stands."""
+    """An unsatisfiable premise anywhere in the claim makes the lemma vacuous, not proved."""
     proof = proof_of(claim)
     assert proof.outcome == Outcome.VACUOUS
-    assert f"nothing meets its premise: {premise}" == proof.reason
+    assert f"its premise is unsatisfiable: {premise}" == proof.reason
 
 
-def test_unknown() -> None:
-    """What takes too long is unknown: neither proved nor refuted."""
+def test_timeout_is_unknown() -> None:
     fermat = z3.Implies(z3.And(X > 0, Y > 0, Z > 0), X * X * X + Y * Y * Y != Z * Z * Z)
     proof = proof_of(fermat, seconds=0.2)
     assert proof.outcome == Outcome.UNKNOWN
     assert str(proof).startswith("a-lemma is unknown: Z3 gave up: ")
 
 
-def test_no_formula() -> None:
-    """A claim that is no formula is refused, by the lemma's name."""
-    with pytest.raises(TypeError, match=r"the claim of a-lemma is N \+ 1; expected a Z3 formula"):
+def test_claim_must_be_a_formula() -> None:
+    with pytest.raises(TypeError, match=r"lemma a-lemma returned N \+ 1; return a Z3 formula"):
         proof_of(N + 1)
 
 
-def test_as_expected() -> None:
-    """Whether an outcome is as expected is the lemma's to say."""
+def test_outcome_is_compared_with_the_lemmas_expectation() -> None:
     assert prove(lemma(lambda: X * X >= 0)).as_expected
     assert not prove(lemma(lambda: X > 0)).as_expected
     assert prove(lemma(lambda: X > 0, expected="refuted")).as_expected
     assert not prove(lemma(lambda: X * X >= 0, expected="refuted")).as_expected
 
 
-def test_same_answer_after_other_lemmas() -> None:
-    """The answer depends on the lemma alone, not on what was proved before it."""
+def test_result_is_independent_of_earlier_proofs() -> None:
     claim = z3.Implies(z3.And(P > 0, P < 1, X > 3), P * X > 1)
     first = proof_of(claim)
     assert prove(majorities_intersect).as_expected

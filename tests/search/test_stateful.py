@@ -1,4 +1,4 @@
-"""The state machine out of any system: its rules, how deep its runs get, and what becomes of a failure."""
+"""The generated Hypothesis state machine: its rules, the depth of its runs, and failure reports."""
 
 import json
 import os
@@ -13,13 +13,14 @@ import pytest
 from attrs import evolve
 from hypothesis import HealthCheck, Phase, settings
 from hypothesis.stateful import run_state_machine_as_test
-from test_fuzz import storm
+from sampling import sample
+from test_fuzz import large_bounds
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
 from seatrial.checker.fuzz import Fuzz
 from seatrial.checker.pytest_plugin import summary
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.state_machine import Machine, Run, Violated, machine_of, sample
+from seatrial.checker.search.state_machine import Machine, Run, Violated, machine_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
 from seatrial.checker.trace.replay import replay
@@ -51,25 +52,25 @@ BROKEN_FROM_THE_START = evolve(HONEST_TOKEN, name="broken", properties=(nobody_h
 
 
 def group(servers: int) -> System:
-    return RAFT.build(RAFT.complete(storm(servers)), None)
+    return RAFT.build(RAFT.complete(large_bounds(servers)), None)
 
 
-def fuzz(folder: Path, **members: Any) -> type[Fuzz]:
-    """Return a test class like a user's own."""
-    return type("TestMine", (Fuzz,), {"traces": folder, "settings": THOROUGH, **members})
+def fuzz(directory: Path, **members: Any) -> type[Fuzz]:
+    """Return a `Fuzz` subclass such as a user would write."""
+    return type("TestMine", (Fuzz,), {"traces": directory, "settings": THOROUGH, **members})
 
 
 def failure_of(case: type[Fuzz]) -> tuple[Violated, str]:
-    """Run a test class that fails; return how, and what it says beside."""
+    """Run a test class that must fail, and return the exception and its notes."""
     with pytest.raises(Violated) as failed:
         case().test_keeps_its_properties()
     return failed.value, "\n".join(failed.value.__notes__)
 
 
-def machines(system: System, steps: int, visit: Any, **options: Any) -> None:
-    """Run a machine, and visit it after each step."""
+def run_machine(system: System, steps: int, visit: Any, **options: Any) -> None:
+    """Run a state machine, calling `visit` after each rule application."""
 
-    class Visited(machine_of(system, RAFT.properties, **options)):  # type: ignore[misc]  # made at run time
+    class Visited(machine_of(system, RAFT.properties, **options)):  # type: ignore[misc]  # created at run time
         def take(self, kind: str, chosen: Any) -> None:
             before = self.applications
             super().take(kind, chosen)
@@ -94,7 +95,7 @@ def machines(system: System, steps: int, visit: Any, **options: Any) -> None:
 
 
 def test_one_rule_for_each_kind() -> None:
-    """The machine has exactly one rule for each kind of action, mild first."""
+    """The rules are ordered from least to most disruptive."""
     machine = machine_of(group(3), RAFT.properties)
     names = [name for name in dir(machine) if name.startswith("rule_")]
     assert [kind.replace("-", "_") for kind in KINDS] == [re.sub(r"^rule_\d+_", "", name) for name in names]
@@ -102,36 +103,31 @@ def test_one_rule_for_each_kind() -> None:
     assert {"take"} == {rule.function.__name__ for rule in machine.setup_state().rules}
 
 
-def test_a_rule_is_off_unless_its_kind_is_enabled_within_the_bounds() -> None:
-    """A rule's precondition is that an action of its kind is enabled and within the bounds.
-
-    Where no action is, the first rule is on, and takes none.
-    """
+def test_rule_requires_an_enabled_action_within_the_bounds() -> None:
+    """If no action is enabled, the first rule is active and does nothing."""
     system = group(3)
 
     def visit(machine: Machine, *_: object) -> None:
-        offered = {action.kind for action, _, beyond in system.actions(machine.world) if not beyond}
+        enabled = {action.kind for action, _, exceeded in system.actions(machine.world) if not exceeded}
         rules = machine.setup_state().rules
-        on = {kind for kind, rule in zip(KINDS, rules, strict=True) if rule.preconditions[0](machine)}
-        assert offered == set(machine.menu)
-        assert (offered or {"deliver"}) == on
+        active = {kind for kind, rule in zip(KINDS, rules, strict=True) if rule.preconditions[0](machine)}
+        assert enabled == set(machine.menu)
+        assert (enabled or {"deliver"}) == active
 
-    machines(system, 30, visit, rests=dict.fromkeys(KINDS, 0))
+    run_machine(system, 30, visit, rests=dict.fromkeys(KINDS, 0))
 
 
-def test_a_rule_takes_actions_of_its_kind() -> None:
-    """A rule takes actions of its kind, and as many as it may at most."""
-
+def test_rule_takes_a_limited_burst_of_its_kind() -> None:
     def visit(machine: Machine, kind: str, chosen: Any) -> None:
         assert {action.kind for action in chosen} <= {kind}
         assert len(chosen) <= {"deliver": 20, "send": 3}.get(kind, 2)
         assert f"[{'; '.join(map(str, chosen))}]" == repr(chosen)
 
-    machines(group(3), 30, visit, bursts={"send": 3})
+    run_machine(group(3), 30, visit, bursts={"send": 3})
 
 
-def test_a_kind_rests() -> None:
-    """After it was taken, a kind is off for as long as was drawn, unless all that is enabled rests."""
+def test_cooldown() -> None:
+    """A kind is disabled for its drawn cooldown, unless every enabled kind is cooling down."""
     last: dict[str, int] = {}
 
     def visit(machine: Machine, kind: str, _: object) -> None:
@@ -144,29 +140,26 @@ def test_a_kind_rests() -> None:
         assert machine.wakes[kind] == machine.applications + machine.rests[kind]
         assert machine.rests["deliver"] == 0
 
-    machines(group(3), 30, visit)
+    run_machine(group(3), 30, visit)
     assert set(last) >= {"deliver", "time-out", "crash"}
 
 
 def test_every_action_is_enabled_and_within_the_bounds() -> None:
-    """A run takes what is enabled, and nothing that goes beyond a bound."""
     system = group(5)
     runs = sample(system, RAFT.properties, runs=4, steps=60, seed=1)
     assert runs
     for run in runs:
-        world = system.initial()
+        state = system.initial()
         for action in run.actions:
-            stepped = system.step(world, action)
-            assert stepped is not None
-            assert () == stepped[1]
-            world = stepped[0]
-        seen = Inspector(RAFT.properties).of_run(system, run.actions)
-        assert run.witnesses == {one.stated.name for one in seen}
+            step_result = system.step(state, action)
+            assert step_result is not None
+            assert () == step_result[1]
+            state = step_result[0]
+        observations = Inspector(RAFT.properties).of_run(system, run.actions)
+        assert run.witnesses == {observation.stated.name for observation in observations}
 
 
-def test_the_same_seed_makes_the_same_runs() -> None:
-    """The same seed makes the same runs, and another makes others."""
-
+def test_seed_determines_the_runs() -> None:
     def runs(seed: int) -> list[Run]:
         return sample(group(3), RAFT.properties, runs=5, steps=20, seed=seed)
 
@@ -174,27 +167,26 @@ def test_the_same_seed_makes_the_same_runs() -> None:
     assert runs(1) != runs(2)
 
 
-def test_a_run_that_has_nothing_left_to_do_idles() -> None:
-    """A system that comes to an end is fuzzed like any other, up to its end, and that is no error."""
+def test_run_idles_in_a_terminal_state() -> None:
     runs = sample(FINITE.build({}, None), FINITE.properties, runs=9, steps=40, seed=1)
     assert 6 == median(len(run.actions) for run in runs) == max(len(run.actions) for run in runs)
 
 
-# How deep
+# Depth of runs
 
 
 @pytest.mark.parametrize(
-    ("servers", "least_share", "least_actions"),
+    ("servers", "min_share", "min_actions"),
     [
         pytest.param(3, 0.4, 60, id="3 servers", marks=pytest.mark.deep),
         pytest.param(5, 0.25, 90, id="5 servers", marks=pytest.mark.deep),
     ],
 )
-def test_runs_are_deep(servers: int, least_share: float, least_actions: int) -> None:
-    """In a good share of runs a leader is elected, an entry committed and a fault suffered.
+def test_runs_are_deep(servers: int, min_share: float, min_actions: int) -> None:
+    """Many runs elect a leader, commit an entry and include a fault.
 
-    Measured over many seeds, it is 58 to 78 % of the runs of 3 servers
-    with 81 to 132 actions, and 37 to 68 % of those of 5 with 141 to 193.
+    Measured over many seeds: 58 to 78% of runs with 3 servers (81 to 132 actions), and 37 to 68% of runs
+    with 5 servers (141 to 193 actions).
     """
     runs = sample(group(servers), RAFT.properties, runs=30, steps=80, seed=1)
     deep = [
@@ -202,81 +194,81 @@ def test_runs_are_deep(servers: int, least_share: float, least_actions: int) -> 
         for run in runs
         if run.witnesses >= {"leader-elected", "entry-committed"} and FAULTS & set(run.kinds())
     ]
-    assert least_share <= len(deep) / len(runs)
-    assert least_actions <= median(len(run.actions) for run in runs)
+    assert min_share <= len(deep) / len(runs)
+    assert min_actions <= median(len(run.actions) for run in runs)
     assert set(KINDS) == set().union(*(run.kinds() for run in runs))
 
 
-# What goes wrong
+# Failures
 
 
-FOUND = ("quorum-half", "vote-twice", "ack-before-fsync")
-"""Mistakes that a storm shows within a few dozen runs. Simulation finds the others, too."""
+SHALLOW_MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync")
+"""Mutants that fuzzing finds within a few dozen runs. Simulation also finds the others."""
 
 
 @pytest.mark.parametrize(
-    "hunt", [hunt for hunt in RAFT.hunts if hunt.mutant.name in FOUND], ids=lambda hunt: hunt.mutant.name
+    "mutation",
+    [mutation for mutation in RAFT.hunts if mutation.mutant.name in SHALLOW_MUTANTS],
+    ids=lambda mutation: mutation.mutant.name,
 )
-def test_finds_each_mutant(hunt: Any, tmp_path: Path) -> None:
-    """Each mutant fails, and its trace is a run of it that ends in what the property objects to."""
-    case = fuzz(tmp_path, scenario=RAFT, mutant=hunt.mutant.name, parameters=storm(3))
-    violated, told = failure_of(case)
+def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
+    """Each mutant fails, and its saved trace is a valid run that ends in the violation."""
+    case = fuzz(tmp_path, scenario=RAFT, mutant=mutation.mutant.name, parameters=large_bounds(3))
+    violated, notes = failure_of(case)
     path = next(tmp_path.iterdir())
     trace = load(path)
     assert f"{trace.id}.json" == path.name
-    assert f"Trace {trace.id}, " in told
-    assert told.endswith(f"To replay it: seatrial replay {path}")
+    assert f"Trace {trace.id}, " in notes
+    assert notes.endswith(f"To replay it: seatrial replay {path}")
     assert f"{trace.property}: {trace.finding}" == str(violated)
 
-    system = RAFT.build(RAFT.complete(storm(3)), hunt.mutant.protocol)
-    before = world = system.initial()
-    for wanted in trace.actions:
+    system = RAFT.build(RAFT.complete(large_bounds(3)), mutation.mutant.protocol)
+    before = state = system.initial()
+    for encoded in trace.actions:
         enabled = {
-            str(encode_action(action)): after for action, after, beyond in system.actions(world) if not beyond
+            str(encode_action(action)): after
+            for action, after, exceeded in system.actions(state)
+            if not exceeded
         }
-        before, world = world, enabled[str(dict(wanted))]
-    stated = [one for one in RAFT.properties if one.name == trace.property]
-    inspector = Inspector(stated)
-    seen = (*inspector.of_step(before, world), *inspector.of_world(world))
-    assert trace.finding == seen[0].finding == replay(trace).finding
+        before, state = state, enabled[str(dict(encoded))]
+    properties = [prop for prop in RAFT.properties if prop.name == trace.property]
+    inspector = Inspector(properties)
+    observations = (*inspector.of_step(before, state), *inspector.of_world(state))
+    assert trace.finding == observations[0].finding == replay(trace).finding
 
 
-def test_the_correct_protocol_writes_nothing(tmp_path: Path) -> None:
-    """What keeps its properties leaves no trace; that Raft does is in test_fuzz."""
-    fuzz(tmp_path, scenario=RAFT, parameters=storm(3), settings=QUICK)().test_keeps_its_properties()
+def test_passing_test_writes_no_trace(tmp_path: Path) -> None:
+    fuzz(tmp_path, scenario=RAFT, parameters=large_bounds(3), settings=QUICK)().test_keeps_its_properties()
     assert [] == list(tmp_path.iterdir())
 
 
 def test_a_mutant_can_be_a_class_and_a_scenario_a_name(tmp_path: Path) -> None:
-    """A scenario may be named, a mutant may be its class, and what is not given is what its hunt uses."""
+    """Parameters default to those of the mutant's mutation test."""
     failure_of(fuzz(tmp_path, scenario="raft", mutant=VoteTwice))
     trace = load(next(tmp_path.iterdir()))
-    hunted_with = next(hunt.parameters for hunt in RAFT.hunts if hunt.mutant.protocol is VoteTwice)
+    defaults = next(mutation.parameters for mutation in RAFT.hunts if mutation.mutant.protocol is VoteTwice)
     assert ("raft", "vote-twice") == (trace.scenario, trace.mutant)
-    assert hunted_with.items() <= trace.parameters.items()
+    assert defaults.items() <= trace.parameters.items()
 
 
-def test_a_system_of_ones_own(tmp_path: Path) -> None:
-    """Any system can be fuzzed: two who pass a token, and one who keeps a copy."""
+def test_user_defined_system(tmp_path: Path) -> None:
     fuzz(tmp_path, scenario=HONEST_TOKEN, settings=QUICK)().test_keeps_its_properties()
-    violated, told = failure_of(fuzz(tmp_path, scenario=COPIED_TOKEN, settings=QUICK))
+    violated, notes = failure_of(fuzz(tmp_path, scenario=COPIED_TOKEN, settings=QUICK))
     assert "one-token: both have the token" == str(violated)
     assert ["pass", "deliver"] == [action.kind for action in violated.violation.actions]
     trace = load(next(tmp_path.iterdir()))
     assert f"{__name__}:COPIED_TOKEN" == trace.scenario
-    assert f"To replay it (where Python can import {__name__}): seatrial replay" in told
+    assert f"To replay it (where Python can import {__name__}): seatrial replay" in notes
     assert "both have the token" == replay(trace).finding
 
 
-def test_the_initial_world_counts(tmp_path: Path) -> None:
-    """What a property objects to before anything has happened is a failure, with an empty trace."""
-    violated, told = failure_of(fuzz(tmp_path, scenario=BROKEN_FROM_THE_START, settings=QUICK))
+def test_violation_in_the_initial_state(tmp_path: Path) -> None:
+    violated, notes = failure_of(fuzz(tmp_path, scenario=BROKEN_FROM_THE_START, settings=QUICK))
     assert Violation("nobody-has-it", "somebody has the token", ()) == violated.violation
-    assert ", 0 steps" in told
+    assert ", 0 steps" in notes
 
 
-def test_a_step_counts(tmp_path: Path) -> None:
-    """What a property objects to in a step is a failure."""
+def test_violation_of_a_step_property(tmp_path: Path) -> None:
     scenario = evolve(
         FINITE, build=lambda *_: counters(3, amounts=(1, -1)), properties=(never_back,), name="back and forth"
     )
@@ -285,35 +277,33 @@ def test_a_step_counts(tmp_path: Path) -> None:
     assert 1 == len(violated.violation.actions)
 
 
-def test_a_scenario_without_a_name_is_not_mistaken_for_one(tmp_path: Path) -> None:
-    """A scenario that is found nowhere says so; it has never the name of another."""
+def test_unimportable_scenario_is_marked_unnamed(tmp_path: Path) -> None:
+    """Its trace must not refer to a built-in scenario with the same name."""
     scenario = evolve(COPIED_TOKEN, name="raft")
     failure_of(fuzz(tmp_path, scenario=scenario, settings=QUICK))
     assert "unnamed:raft" == json.loads(next(tmp_path.iterdir()).read_text(encoding="utf-8"))["scenario"]
 
 
-def test_a_fuzz_of_nothing() -> None:
-    """A test class without a scenario is told what it lacks."""
+def test_missing_scenario_is_rejected() -> None:
     with pytest.raises(WrongUsage, match="TestMine has nothing to fuzz"):
         type("TestMine", (Fuzz,), {})().test_keeps_its_properties()
 
 
-def test_a_setting_that_is_misspelt() -> None:
-    """A class attribute that nearly is a setting would be ignored, and the test pass: it is refused."""
+def test_misspelled_setting_is_rejected() -> None:
+    """Otherwise the attribute would be ignored and the test would pass."""
     with pytest.raises(WrongUsage, match="no setting 'parameter'"):
         type("TestMine", (Fuzz,), {"scenario": "raft", "parameter": {}})().test_keeps_its_properties()
 
 
-def test_parameters_are_checked() -> None:
-    """A parameter that does not exist is refused before anything is run."""
+def test_unknown_parameter_is_rejected() -> None:
     with pytest.raises(WrongUsage, match="there is no parameter of raft 'server'; did you mean"):
         type(
             "TestMine", (Fuzz,), {"scenario": RAFT, "parameters": {"server": 3}}
         )().test_keeps_its_properties()
 
 
-def test_an_error_of_the_model_is_a_counterexample(tmp_path: Path) -> None:
-    """An exception in the model violates `no-failure`, and leaves the trace that leads to it."""
+def test_model_exception_is_a_counterexample(tmp_path: Path) -> None:
+    """The exception violates `no-failure`, and its trace is saved."""
 
     def react(process: object, local: Count, event: object) -> None:
         raise ZeroDivisionError("the model is wrong")
@@ -324,7 +314,7 @@ def test_an_error_of_the_model_is_a_counterexample(tmp_path: Path) -> None:
     assert 1 == len(list(tmp_path.iterdir()))
 
 
-# As a user meets it
+# The pytest plugin
 
 
 MY_SYSTEM = """
@@ -334,9 +324,9 @@ from seatrial.core import Scenario
 from seatrial.model.raft.rules import Raft
 
 numbers = itertools.count(1)
-stated = (one_token, in_flight)
-honest = Scenario("honest", "Two pass a token.", (), lambda *_: passing(), stated)
-copied = Scenario("copied", "One keeps a copy.", (), lambda *_: passing(keeps=True), stated)
+properties = (one_token, in_flight)
+honest = Scenario("honest", "Two pass a token.", (), lambda *_: passing(), properties)
+copied = Scenario("copied", "One keeps a copy.", (), lambda *_: passing(keeps=True), properties)
 
 class Counts(Raft):
     def vote_quorum(self):
@@ -360,18 +350,18 @@ class TestTooMany(Fuzz):
 """
 
 
-def test_a_users_own_tests(tmp_path: Path) -> None:
-    """A few lines fuzz a scenario: what fails shows its trace, and a file that replays; a summary ends it.
+def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
+    """A failure shows its trace and a replayable file, and pytest ends with a summary.
 
-    What is wrong is told in one sentence, without frames and without a word of Hypothesis.
+    Usage errors are one line each, without stack frames or Hypothesis output.
     """
     (tmp_path / "my_system.py").write_text(MY_SYSTEM)
     (tmp_path / "test_mine.py").write_text(MY_TESTS)
     path = os.pathsep.join(map(str, (ROOT, ROOT / "tests" / "support", tmp_path)))
 
-    def run(*words: str) -> subprocess.CompletedProcess[str]:
+    def run(*args: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [sys.executable, "-m", *words],
+            [sys.executable, "-m", *args],
             cwd=tmp_path,
             env=os.environ | {"PYTHONPATH": path},
             text=True,
@@ -392,26 +382,28 @@ def test_a_users_own_tests(tmp_path: Path) -> None:
     ):
         assert line in out
 
-    refused = [line for line in out.splitlines() if re.match("E +seatrial.core.errors.WrongUsage", line)]
-    assert 3 == len(refused), out
-    for line, words in zip(
-        refused,
+    errors = [line for line in out.splitlines() if re.match("E +seatrial.core.errors.WrongUsage", line)]
+    assert 3 == len(errors), out
+    for line, expected in zip(
+        errors,
         (
-            "vote_quorum of the mutant my_system:Counts returned 1 and then 3 to the same question; a rule",
+            "vote_quorum of the mutant my_system:Counts returned 1 and then 3 for the same arguments; a rule",
             "there is no scenario 'rafft'; did you mean raft or ",
             "there is no parameter of raft 'sservers'; did you mean servers or ",
         ),
         strict=True,
     ):
-        assert words in line
+        assert expected in line
     for word in ("state.take", "checker/", "hypothesis/", "Falsifying", "Flaky"):
         assert word not in out.partition("= FAILURES =")[2].partition("= Hypothesis Statistics =")[0]
 
-    told = out.partition("= fuzzed by seatrial =")[2]
+    summary_text = out.partition("= fuzzed by seatrial =")[2]
     assert re.search(
-        r"^my_system:honest: [\d,]+ runs, [\d,]+ steps; witnesses reached: in-flight$", told, re.MULTILINE
+        r"^my_system:honest: [\d,]+ runs, [\d,]+ steps; witnesses reached: in-flight$",
+        summary_text,
+        re.MULTILINE,
     )
-    assert "my_system:copied: " in told
+    assert "my_system:copied: " in summary_text
 
     command = re.search(r"seatrial replay seatrial-traces/ST-\w{10}\.json --import my_system", out)
     assert command is not None
@@ -420,27 +412,25 @@ def test_a_users_own_tests(tmp_path: Path) -> None:
     assert 12 == replayed.returncode
 
 
-def test_summary() -> None:
-    """The closing summary has one line a scenario, whatever the number of tests that fuzzed it."""
-
+def test_summary_has_one_line_per_scenario() -> None:
     def fuzzed(scenario: str, reached: list[str], missed: list[str], idle: str = "") -> dict[str, Any]:
         witnesses = {"reached": reached, "not reached": missed}
         kinds = {"taken": sorted({*"xyz"} - {*idle}), "never taken": [*idle]}
         return {"scenario": scenario, "runs": 600, "steps": 70, **witnesses, **kinds}
 
-    some = [
+    records = [
         fuzzed("raft", ["a"], ["b", "c"], idle="xy"),
         fuzzed("mine", [], []),
         fuzzed("raft", ["b"], ["a", "c"], idle="yz"),
     ]
-    assert list(summary(some)) == [
+    assert list(summary(records)) == [
         "raft: 1,200 runs, 140 steps; witnesses reached: a, b; not reached: c; never taken: y",
         "mine: 600 runs, 70 steps",
     ]
 
 
 def test_profiles() -> None:
-    """Of the three profiles, `ci` is the same every time, `deep` is long; none has a deadline."""
+    """Only `ci` is deterministic, `deep` runs longest, and no profile has a deadline."""
     profiles = {name: settings.get_profile(name) for name in ("dev", "ci", "deep")}
     assert {"ci"} == {name for name, profile in profiles.items() if profile.derandomize}
     assert {None} == {profile.deadline for profile in profiles.values()}

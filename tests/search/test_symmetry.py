@@ -1,4 +1,4 @@
-"""Symmetry: states that differ in interchangeable names only are counted once, and all else stays."""
+"""Symmetry reduction merges states that differ only in interchangeable ids, and preserves the result."""
 
 from typing import Any
 
@@ -16,11 +16,11 @@ from seatrial.core.scenario import Hunt
 from seatrial.core.system import Action, ActionKind, System, World
 
 OUTCOMES = manifest.read()
-HUNTS = [
-    pytest.param(hunt, id=name, marks=[pytest.mark.deep] * (OUTCOMES[f"raft {name}"]["states"] > 10_000))
-    for hunt in find_scenario("raft").hunts
-    for name in [hunt.mutant.name]
-    if hunt.late is None
+MUTATIONS = [
+    pytest.param(mutation, id=name, marks=[pytest.mark.deep] * (OUTCOMES[f"raft {name}"]["states"] > 10_000))
+    for mutation in find_scenario("raft").hunts
+    for name in [mutation.mutant.name]
+    if mutation.late is None
 ]
 
 
@@ -33,71 +33,65 @@ HUNTS = [
         ("raft-faults", {"servers": 2}),
     ],
 )
-def test_symmetry_keeps_verdict_and_depth(name: str, parameters: dict[str, int | None]) -> None:
-    """With renamed worlds counted once there are fewer states, as deep, with the same verdict."""
-    system, stated = built(name, **parameters)
-    all_of_them = compiled.search(system, stated)
-    canonical = compiled.search(system, stated, symmetric=True)
-    assert all_of_them.verdict == canonical.verdict
-    assert all_of_them.depth == canonical.depth
-    assert sorted(all_of_them.witnesses) == sorted(canonical.witnesses)
-    assert all_of_them.states > canonical.states
+def test_symmetry_preserves_verdict_and_depth(name: str, parameters: dict[str, int | None]) -> None:
+    system, properties = built(name, **parameters)
+    full = compiled.search(system, properties)
+    canonical = compiled.search(system, properties, symmetric=True)
+    assert full.verdict == canonical.verdict
+    assert full.depth == canonical.depth
+    assert sorted(full.witnesses) == sorted(canonical.witnesses)
+    assert full.states > canonical.states
 
 
 def distances(system: System) -> dict[World, int]:
-    """Return each reachable world, and in how many steps it is reached, in the order of discovery."""
-    known = {system.initial(): 0}
-    worlds = [system.initial()]
-    for world in worlds:  # the list grows while it is gone through
-        for _, after, beyond in system.actions(world):
-            if not beyond and after not in known:
-                known[after] = known[world] + 1
-                worlds.append(after)
-    return known
+    """Return each reachable state's distance from the initial state, in order of discovery."""
+    distance = {system.initial(): 0}
+    queue = [system.initial()]
+    for state in queue:  # the list grows during iteration
+        for _, after, exceeded in system.actions(state):
+            if not exceeded and after not in distance:
+                distance[after] = distance[state] + 1
+                queue.append(after)
+    return distance
 
 
-def orbits(system: System) -> int:
-    """Count the reachable worlds up to renaming, one by one, with every permutation written out."""
+def count_orbits(system: System) -> int:
+    """Count the reachable states up to symmetry, by applying every permutation to every state."""
     from seatrial.checker.search.compiled.symmetry import renamings  # noqa: PLC0415  # only here
 
-    place = {process: number for number, process in enumerate(system.processes)}
+    index_of = {process: index for index, process in enumerate(system.processes)}
 
-    def image(world: Any, renaming: Any) -> Any:
-        local_states = list(world.locals)
-        for process, local in zip(system.processes, world.locals, strict=True):
-            local_states[place[renaming.process(process)]] = renaming.of(local)
-        return system.world(tuple(local_states), tuple(renaming.of(message) for message in world.messages))
+    def image(state: Any, renaming: Any) -> Any:
+        local_states = list(state.locals)
+        for process, local in zip(system.processes, state.locals, strict=True):
+            local_states[index_of[renaming.process(process)]] = renaming.of(local)
+        return system.world(tuple(local_states), tuple(renaming.of(message) for message in state.messages))
 
-    names = renamings(system, symmetric=True)
-    seen = distances(system)
-    classes = set()
-    for world in seen:
-        images = frozenset(image(world, renaming) for renaming in names)
-        assert images <= seen.keys(), (
-            "a renaming leads out of the reachable worlds: the ids are not interchangeable"
-        )
-        classes.add(images)
-    return len(classes)
+    permutations = renamings(system, symmetric=True)
+    reachable = distances(system)
+    orbits = set()
+    for state in reachable:
+        images = frozenset(image(state, renaming) for renaming in permutations)
+        assert images <= reachable.keys(), "a permuted state is unreachable: the ids are not interchangeable"
+        orbits.add(images)
+    return len(orbits)
 
 
 def test_symmetry_counts_orbits() -> None:
-    """The states under symmetry are the classes of worlds that renamings make of each other."""
-    system, stated = built("raft", terms=1, requests=1)
-    assert orbits(system) == compiled.search(system, stated, symmetric=True).states
+    system, properties = built("raft", terms=1, requests=1)
+    assert count_orbits(system) == compiled.search(system, properties, symmetric=True).states
 
 
-@pytest.mark.parametrize("hunt", HUNTS)
-def test_symmetry_keeps_the_length_of_traces(hunt: Hunt) -> None:
-    """A mutant is killed in as many steps as without."""
-    system, stated = built("raft", hunt.mutant.name)
-    killer = [one for one in stated if one.name == hunt.killed_by]
+@pytest.mark.parametrize("mutation", MUTATIONS)
+def test_symmetry_preserves_trace_length(mutation: Hunt) -> None:
+    system, properties = built("raft", mutation.mutant.name)
+    killer = [prop for prop in properties if prop.name == mutation.killed_by]
     result = compiled.search(system, killer, symmetric=True)
     assert result.violation is not None
-    assert OUTCOMES[f"raft {hunt.mutant.name}"]["depth"] == len(result.violation.actions)
+    assert OUTCOMES[f"raft {mutation.mutant.name}"]["depth"] == len(result.violation.actions)
 
 
-def test_symmetry_refuses_a_property_that_is_not_symmetric() -> None:
-    """A property that speaks of one server by name is refused with a sentence."""
+def test_asymmetric_property_is_rejected() -> None:
     from seatrial.model.raft.state import Server  # noqa: PLC0415  # only here
 
     @always(Shape.ONE, Server, cites="")
@@ -106,12 +100,12 @@ def test_symmetry_refuses_a_property_that_is_not_symmetric() -> None:
         return "n1 leads" if server.id == "n1" and server.leads() else None
 
     system, _ = built("raft")
-    with pytest.raises(WrongUsage, match="n1-never-leads tells interchangeable ids or values apart"):
+    with pytest.raises(WrongUsage, match="n1-never-leads distinguishes interchangeable ids or values"):
         compiled.search(system, [n1_never_leads], symmetric=True)
 
 
-def test_the_first_state_is_renamed_too() -> None:
-    """Here the violation is in a renaming of the first state, so no new state would show it."""
+def test_initial_state_is_checked_for_symmetry() -> None:
+    """The violating state is a permutation of the initial state, so it is never found as a new state."""
     a, b = ProcessId("a"), ProcessId("b")
 
     @always(Shape.ALL, int, cites="")
@@ -122,21 +116,20 @@ def test_the_first_state_is_renamed_too() -> None:
     swap = ActionKind("swap", "the token is passed", (Action("swap", ((a, "flip"), (b, "flip"))),))
     system = System((a, b), (1, 0), lambda _, has, __: Outcome(1 - has), (swap,), symmetries=((a, b),))
     assert compiled.search(system, [a_has_the_token]).violation is not None
-    with pytest.raises(WrongUsage, match="a-has-the-token tells interchangeable ids or values apart"):
+    with pytest.raises(WrongUsage, match="a-has-the-token distinguishes interchangeable ids or values"):
         compiled.search(system, [a_has_the_token], symmetric=True)
 
 
-def test_symmetry_needs_something_to_rename() -> None:
-    """A system without interchangeable ids cannot be searched under symmetry."""
-    system, stated = built("raft")
+def test_symmetry_needs_interchangeable_ids() -> None:
+    system, properties = built("raft")
     with pytest.raises(WrongUsage, match="no interchangeable ids"):
-        compiled.search(evolve(system, symmetries=()), stated, symmetric=True)
+        compiled.search(evolve(system, symmetries=()), properties, symmetric=True)
 
 
-def test_orbits_are_told_only_of_a_symmetric_beginning() -> None:
-    """Where one server is down from the start, the canonical states stand for some that are not reachable."""
-    system, stated = built("raft", down=1, requests=1)
-    assert compiled.search(system, stated, symmetric=True).stands_for is None
-    system, stated = built("raft", requests=1)
-    canonical = compiled.search(system, stated, symmetric=True)
-    assert compiled.search(system, stated).states == canonical.stands_for
+def test_unreduced_count_needs_a_symmetric_initial_state() -> None:
+    """If one server starts down, the canonical states also represent unreachable states."""
+    system, properties = built("raft", down=1, requests=1)
+    assert compiled.search(system, properties, symmetric=True).stands_for is None
+    system, properties = built("raft", requests=1)
+    canonical = compiled.search(system, properties, symmetric=True)
+    assert compiled.search(system, properties).states == canonical.stands_for

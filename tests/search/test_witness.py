@@ -1,4 +1,4 @@
-"""A witness that is asked for by name: the shortest run that shows it, or that there is none."""
+"""Selecting a witness with --property reports the shortest run that reaches it, or that none does."""
 
 from collections.abc import Callable
 from functools import partial
@@ -22,79 +22,78 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
 
 
 def test_the_shortest_run_is_shown(run: Run, tmp_path: Path) -> None:
-    """The report says that it is reached, and tells the run; the exit code is 0."""
     file = tmp_path / "witness.json"
-    ran = run("check", "raft", "--property", "leader-elected", "-o", file)
-    assert (ran.code, ran.err) == (0, "")
-    assert ran.out.startswith("raft: REACHED: leader-elected.\n")
-    assert "Reached: n1 leads term 1." in ran.out
-    assert "  reaches the witness leader-elected: “A leader is elected.”" in ran.out
-    assert "Counterexample" not in ran.out
-    assert "violates" not in ran.out
+    result = run("check", "raft", "--property", "leader-elected", "-o", file)
+    assert (result.code, result.err) == (0, "")
+    assert result.out.startswith("raft: REACHED: leader-elected.\n")
+    assert "Reached: n1 leads term 1." in result.out
+    assert "  reaches the witness leader-elected: “A leader is elected.”" in result.out
+    assert "Counterexample" not in result.out
+    assert "violates" not in result.out
     assert len(load(file).actions) == 3
-    again = run("replay", file)
-    assert (again.code, again.err) == (0, "")
-    assert again.out.endswith(": still there after 3 steps: n1 leads term 1.\n")
+    replayed = run("replay", file)
+    assert (replayed.code, replayed.err) == (0, "")
+    assert replayed.out.endswith(": still there after 3 steps: n1 leads term 1.\n")
     assert run("replay", file, "--format", "json").json["reached"] is True
     assert "Reached: " in run("show", file).out
 
 
-def test_all_engines_show_the_same() -> None:
-    """Every engine shows the same run."""
-    shown = [
+def test_all_engines_find_the_same_run() -> None:
+    traces = [
         check("kubernetes-proxy", property="dead-backend-kept", engine=Engine(name)).trace for name in NAMES
     ]
-    assert shown[0] is not None
-    assert shown[0].id == shown[1].id
+    assert traces[0] is not None
+    assert traces[0].id == traces[1].id
 
 
-def test_one_that_is_not_reached(run: Run) -> None:
-    """That a witness is nowhere in the whole space is a verdict, and not a good one."""
-    ran = run("check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds")
-    assert ran.code == 12
-    assert "NOT REACHED: retry-succeeds. Every reachable state within the" in ran.out
-    told = run(
+def test_unreachable_witness_is_a_failure(run: Run) -> None:
+    result = run("check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds")
+    assert result.code == 12
+    assert "NOT REACHED: retry-succeeds. Every reachable state within the" in result.out
+    report = run(
         "check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds", "--format", "json"
     ).json
-    assert (told["verdict"], told["witnesses"], told["trace"]) == ("not reached", [], None)
+    assert (report["verdict"], report["witnesses"], report["trace"]) == ("not reached", [], None)
 
 
-def test_a_limit_leaves_it_open(run: Run) -> None:
-    """What was not reached before a limit may be reached after it."""
-    ran = run("check", "raft", "--property", "leader-elected", "--max-depth", 2)
-    assert ran.code == 20
-    assert "INCOMPLETE" in ran.out
-    assert "leader-elected was not reached in the states visited so far." in " ".join(ran.out.split())
+def test_limit_before_the_witness_is_incomplete(run: Run) -> None:
+    result = run("check", "raft", "--property", "leader-elected", "--max-depth", 2)
+    assert result.code == 20
+    assert "INCOMPLETE" in result.out
+    assert "leader-elected was not reached in the states visited so far." in " ".join(result.out.split())
 
 
 def test_json_names_the_witness(run: Run) -> None:
-    """The report names the witness as reached, and no property as violated."""
-    told = run("check", "raft", "--property", "leader-elected", "--format", "json").json
-    assert (told["verdict"], told["witnesses"]) == ("reached", ["leader-elected"])
-    assert set(told["properties"].values()) == {"unchecked"}
-    assert told["trace"]["property"] == "leader-elected"
+    """The witness is reported as reached, and no property as violated."""
+    report = run("check", "raft", "--property", "leader-elected", "--format", "json").json
+    assert (report["verdict"], report["witnesses"]) == ("reached", ["leader-elected"])
+    assert set(report["properties"].values()) == {"unchecked"}
+    assert report["trace"]["property"] == "leader-elected"
 
 
-def test_with_a_mutant() -> None:
-    """It is looked for in what the mutant does, too."""
+def test_witness_in_a_mutant() -> None:
     report = check("raft", mutant="vote-twice", property="leader-elected")
     assert report.verdict == "reached"
     assert "with the mutant vote-twice: REACHED: leader-elected." in render_report(report)
 
 
 @pytest.mark.parametrize("name", ["leader-elected", "leader-replaced"])
-def test_the_denial_keeps_what_the_witness_says(name: str) -> None:
-    """What is held against the scenario has the witness's name, sentence and shape."""
+def test_negated_witness_keeps_its_metadata(name: str) -> None:
+    """The search checks the witness's negation, which has the same name, description and shape."""
     case = make_case("raft", {}, property=name)
-    denial, *_ = case.checked
+    negation, *_ = case.checked
     witness = case.witness
     assert witness is not None
-    assert (witness.name, witness.sentence, witness.shape) == (denial.name, denial.sentence, denial.shape)
+    assert (witness.name, witness.sentence, witness.shape) == (
+        negation.name,
+        negation.sentence,
+        negation.shape,
+    )
     assert witness.is_witness
-    assert not denial.is_witness
+    assert not negation.is_witness
 
 
-def test_simulation_counts_them_all(run: Run) -> None:
-    """A simulation counts the runs that reach each witness; it is not asked for one."""
-    refused = run("simulate", "raft", "--property", "leader-elected")
-    assert_refused(refused, "invalid --property: leader-elected (expected no witness: ")
+def test_simulate_rejects_a_selected_witness(run: Run) -> None:
+    """A simulation always counts the runs that reach each witness."""
+    result = run("simulate", "raft", "--property", "leader-elected")
+    assert_refused(result, "leader-elected is a witness, and simulate only counts the runs that reach it")
