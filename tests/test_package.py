@@ -23,8 +23,8 @@ from seatrial.core import Shape, always
 
 @always(Shape.ONE, int, cites="")
 def never_three(count):
-    """Nobody counts to three."""
-    return "it is at three" if count == 3 else None
+    """The counter never reaches three."""
+    return "the counter is three" if count == 3 else None
 ''',
     "model.py": """
 from checker import LIMIT
@@ -32,19 +32,19 @@ from properties import never_three
 
 from seatrial.core import Action, ActionKind, Bound, Outcome, Parameter, ProcessId, Scenario, System
 
-ME = ProcessId("me")
-COUNT = ActionKind("count", "it counts", (Action("count", ((ME, "count"),), sentence="it counts"),))
+COUNTER = ProcessId("counter")
+COUNT = ActionKind("count", "increment", (Action("count", ((COUNTER, "count"),), sentence="increment"),))
 
 def build(parameters, protocol):
     return System(
-        processes=(ME,),
+        processes=(COUNTER,),
         initial_locals=(0,),
         react=lambda process, count, event: Outcome(count + 1),
         kinds=(COUNT,),
-        bounds=(Bound("most", parameters["most"], int, lambda count: count),),
+        bounds=(Bound("limit", parameters["limit"], int, lambda count: count),),
     )
 
-mine = Scenario("mine", "One counts.", (Parameter("most", "how far", LIMIT),), build, (never_three,))
+mine = Scenario("mine", "A counter.", (Parameter("limit", "top count", LIMIT),), build, (never_three,))
 """,
     "test_mine.py": """
 from model import mine
@@ -59,17 +59,17 @@ class TestMine(Fuzz):
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Build the wheel from a copy without the repository's top-level links."""
-    source, made = tmp_path_factory.mktemp("source"), tmp_path_factory.mktemp("dist")
+    source, dist = tmp_path_factory.mktemp("source"), tmp_path_factory.mktemp("dist")
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
     for name in ("pyproject.toml", "README.md", "LICENSE"):
         shutil.copy(ROOT / name, source)
-    pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", made, source)
-    (built,) = made.iterdir()
+    pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", dist, source)
+    (built,) = dist.iterdir()
     return built
 
 
 @pytest.fixture(scope="module")
-def user(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def user_directory(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a directory with a user's modules and a fresh environment that has the wheel installed."""
     directory = tmp_path_factory.mktemp("user")
     venv.create(directory / "venv")
@@ -100,40 +100,42 @@ def run(directory: Path, program: str, *arguments: str) -> subprocess.CompletedP
 
 
 def test_the_wheel_installs_seatrial_only(wheel: Path) -> None:
-    """A wheel that brought a `model` of its own would hide the user's."""
-    with ZipFile(wheel) as packed:
-        folders = {name.split("/")[0] for name in packed.namelist()}
-    assert {"seatrial", f"seatrial-{version('seatrial')}.dist-info"} == folders
+    """A top-level `model` package in the wheel would shadow the user's."""
+    with ZipFile(wheel) as archive:
+        directories = {name.split("/")[0] for name in archive.namelist()}
+    assert {"seatrial", f"seatrial-{version('seatrial')}.dist-info"} == directories
 
 
-def test_a_user_with_a_model_of_their_own(user: Path) -> None:
+def test_user_model_with_installed_wheel(user_directory: Path) -> None:
     """Fuzzing the user's `model:mine` finds its bug, and the trace replays."""
-    where = run(user, "python", "-c", "import seatrial; print(seatrial.__file__)")
-    assert where.stdout.startswith(str(user)), where.stderr
+    location = run(user_directory, "python", "-c", "import seatrial; print(seatrial.__file__)")
+    assert location.stdout.startswith(str(user_directory)), location.stderr
 
-    checked = run(user, "seatrial", "check", "model:mine", "--engine", "reference")
+    checked = run(user_directory, "seatrial", "check", "model:mine", "--engine", "reference")
     assert (12, "model:mine: VIOLATED: never-three.") == (checked.returncode, checked.stdout.split("\n")[0])
 
-    fuzzed = run(user, "python", "-m", "pytest", "-q", "-p", "no:cacheprovider", "test_mine.py")
+    fuzzed = run(user_directory, "python", "-m", "pytest", "-q", "-p", "no:cacheprovider", "test_mine.py")
     assert "1 failed" in fuzzed.stdout, fuzzed.stdout + fuzzed.stderr
-    (trace,) = (user / "seatrial-traces").iterdir()
+    (trace,) = (user_directory / "seatrial-traces").iterdir()
 
-    replayed = run(user, "seatrial", "replay", str(trace), "--import", "model")
+    replayed = run(user_directory, "seatrial", "replay", str(trace), "--import", "model")
     assert 12 == replayed.returncode, replayed.stderr
-    assert "still there after 3 steps: it is at three" in replayed.stdout
+    assert "still there after 3 steps: the counter is three" in replayed.stdout
 
 
-def test_the_wheel_has_the_templates(user: Path) -> None:
+def test_the_wheel_has_the_templates(user_directory: Path) -> None:
     """A model created from a template includes its mutant."""
-    made = run(user, "seatrial", "new", "work", "--like", "work-queue")
-    assert made.returncode == 0, made.stderr
-    checked = run(user, "seatrial", "check", "work:work", "--mutant", "eager", "--engine", "reference")
+    created = run(user_directory, "seatrial", "new", "work", "--like", "work-queue")
+    assert created.returncode == 0, created.stderr
+    checked = run(
+        user_directory, "seatrial", "check", "work:work", "--mutant", "eager", "--engine", "reference"
+    )
     assert "work:work with the mutant eager: VIOLATED: no-job-is-lost." == checked.stdout.split("\n")[0]
 
 
-def test_the_wheel_has_the_traces(user: Path, wheel: Path) -> None:
-    """Cited ids and the gallery need them."""
+def test_the_wheel_has_the_traces(user_directory: Path, wheel: Path) -> None:
+    """`cite` and `gallery` need them."""
     traces = {path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial/traces").rglob("*.*")}
-    with ZipFile(wheel) as packed:
-        assert traces <= set(packed.namelist())
-    assert "n1 and n3 were both elected" in run(user, "seatrial", "cite", "ST-2PAWDJDPDQ").stdout
+    with ZipFile(wheel) as archive:
+        assert traces <= set(archive.namelist())
+    assert "n1 and n3 were both elected" in run(user_directory, "seatrial", "cite", "ST-2PAWDJDPDQ").stdout

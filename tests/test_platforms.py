@@ -59,7 +59,7 @@ def test_commands(mode, commands, tmp_path):
     environment = os.environ | {"SEATRIAL_KERNELS": ""}
     if commands is ALL:
         environment["SEATRIAL_CACHE_DIR"] = str(tmp_path / "empty-cache")
-    ran = subprocess.run(
+    process = subprocess.run(
         [sys.executable, ROOT / "tests" / "support" / "simulate_platform.py", mode, *commands],
         cwd=tmp_path,
         env=environment,
@@ -67,9 +67,9 @@ def test_commands(mode, commands, tmp_path):
         text=True,
         check=False,
     )
-    assert ran.returncode == 0, ran.stderr
-    assert "seatrial: warning" not in ran.stderr
-    results = json.loads(ran.stdout)
+    assert process.returncode == 0, process.stderr
+    assert "seatrial: warning" not in process.stderr
+    results = json.loads(process.stdout)
     for command, (code, text) in commands.items():
-        assert code == results[command][0], f"{command}\n{ran.stderr}"
+        assert code == results[command][0], f"{command}\n{process.stderr}"
         assert text in results[command][1], command

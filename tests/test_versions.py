@@ -20,7 +20,12 @@ NEWEST_PYTHON = ("3.15", "3.14")
 
 TESTS = (
     *("core", "objects", "cli/test_cli.py", "trace/test_file.py", "trace/test_mutant.py"),
-    *("search/test_backends.py", "search/test_kept.py", "search/test_smt.py", "search/test_stateful.py"),
+    *(
+        "search/test_backends.py",
+        "search/test_kernel_cache.py",
+        "search/test_smt.py",
+        "search/test_stateful.py",
+    ),
     *("properties/test_lemmas.py", "properties/test_raft_proof.py", "render/test_text.py"),
     *("real/test_driver.py", "test_platforms.py"),
 )

@@ -1,4 +1,4 @@
-"""The claims, settled once: each comes out as it did, its run replays, and it is told in two languages."""
+"""The article's claims: pinned verdicts, replayable traces, and reports in English and Chinese."""
 
 import json
 import re
@@ -27,80 +27,87 @@ from seatrial.core.process import ProcessId
 from seatrial.locale.zh_tw import CHINESE as MODELS
 
 pytestmark = pytest.mark.xdist_group("claims")
-"""All in one process, where every claim is settled once."""
+"""Use one worker, so that each claim is evaluated once."""
 
 ROOT = Path(__file__).parents[2]
 
 MANIFEST = json.loads(Path(__file__).with_name("manifest.json").read_text(encoding="utf-8"))
-"""By claim its verdict, and of each piece of evidence: its kind, if it speaks for it, its trace or states."""
+"""Maps a claim to its verdict and its evidence: kind, for or against, and trace id or state count."""
 
-SHORT = [claim.id for claim in CLAIMS if MANIFEST[claim.id][0] == "false"]
+FALSE_CLAIMS = [claim.id for claim in CLAIMS if MANIFEST[claim.id][0] == "false"]
 
 english, chinese = Speaker(), Speaker("zh-TW")
 
 
 @pytest.fixture(scope="module")
-def settled(court: Court) -> dict[str, Settled]:
-    """Settle every claim once."""
+def results(court: Court) -> dict[str, Settled]:
+    """Evaluate every claim once."""
     return {claim.id: court.settle(claim) for claim in CLAIMS}
 
 
-def answers(settled: dict[str, Settled]) -> Iterator[Answer]:
-    return (answer for one in settled.values() for answer in one.answers)
+def evidence_results(results: dict[str, Settled]) -> Iterator[Answer]:
+    return (answer for result in results.values() for answer in result.answers)
 
 
-def test_every_claim_comes_out_as_it_did(settled: dict[str, Settled]) -> None:
-    """Verdicts, kinds of evidence, states and traces are those of the manifest: only models change them."""
-    found = {
+def test_results_match_manifest(results: dict[str, Settled]) -> None:
+    """Verdicts, evidence kinds, state counts and trace ids change only when a model does."""
+    actual = {
         claim["id"]: [
             claim["verdict"],
             *(
                 " ".join(
-                    map(str, (one["kind"], one["speaks"], one.get("trace") or one.get("states") or ""))
+                    map(
+                        str,
+                        (
+                            evidence["kind"],
+                            evidence["speaks"],
+                            evidence.get("trace") or evidence.get("states") or "",
+                        ),
+                    )
                 ).strip()
                 for group in claim["evidence"].values()
-                for one in group
+                for evidence in group
             ),
         ]
-        for claim in claims_json(list(settled.values()), english)["claims"]
+        for claim in claims_json(list(results.values()), english)["claims"]
     }
-    assert MANIFEST == found
-    assert exit_code(list(settled.values())) == 0
+    assert MANIFEST == actual
+    assert exit_code(list(results.values())) == 0
 
 
-def test_corrected_statements_hold(settled: dict[str, Settled]) -> None:
-    """What is so instead, or beside it, is itself checked."""
-    for name, one in settled.items():
-        assert all(answer.speaks for answer in one.as_corrected), name
-        assert one.as_corrected or one.standing is Standing.TRUE, name
+def test_corrected_statements_hold(results: dict[str, Settled]) -> None:
+    """Every claim that is not true has a correction, which is checked too."""
+    for name, result in results.items():
+        assert all(answer.speaks for answer in result.as_corrected), name
+        assert result.as_corrected or result.standing is Standing.TRUE, name
 
 
-@pytest.mark.parametrize("name", SHORT)
-def test_false_claims_have_the_shortest_run(name: str, settled: dict[str, Settled]) -> None:
-    """Against a false claim stands a run that replays; the plain search finds none that is shorter."""
-    answer = next(one for one in settled[name].as_said if one.trace is not None)
+@pytest.mark.parametrize("name", FALSE_CLAIMS)
+def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str, Settled]) -> None:
+    """The reference search finds no shorter one."""
+    answer = next(evidence for evidence in results[name].as_said if evidence.trace is not None)
     assert answer.case is not None
     assert answer.trace is not None
-    assert answer.trace is settled[name].trace
-    plain = search(
+    assert answer.trace is results[name].trace
+    reference = search(
         answer.case.system, answer.case.checked, Limits(depth=max(1, len(answer.trace.actions) - 1))
     )
-    assert plain.verdict is (Verdict.INCOMPLETE if answer.trace.actions else Verdict.VIOLATED)
+    assert reference.verdict is (Verdict.INCOMPLETE if answer.trace.actions else Verdict.VIOLATED)
 
 
-def test_every_run_replays(settled: dict[str, Settled]) -> None:
-    """Every run that any claim shows, lassos and mutants included, is found again by its file's content."""
-    runs = {one.trace.id: one.trace for one in answers(settled) if one.trace}
-    assert len(runs) > 35
-    for trace in runs.values():
+def test_every_trace_replays(results: dict[str, Settled]) -> None:
+    """This includes lassos and traces of mutants."""
+    traces = {answer.trace.id: answer.trace for answer in evidence_results(results) if answer.trace}
+    assert len(traces) > 35
+    for trace in traces.values():
         assert replay(trace).finding == trace.finding
 
 
-def test_disks(settled: dict[str, Settled]) -> None:
-    """Of who counts or confirms too early, the leader and a follower are looked at, each by itself."""
+def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, Settled]) -> None:
+    """Counting an entry before it is on disk has a separate counterexample for each role."""
     crashed = [
         step.sentence.split()[0]
-        for answer in settled["leader-logs-first"].as_corrected
+        for answer in results["leader-logs-first"].as_corrected
         if answer.trace is not None
         for step in answer.trace.steps
         if step.sentence.endswith(" crashes")
@@ -108,31 +115,34 @@ def test_disks(settled: dict[str, Settled]) -> None:
     assert crashed == ["n1", "n2"]
 
 
-def test_protocols_of_evidence_can_be_asked_for(settled: dict[str, Settled]) -> None:
-    """A mutant that a piece of evidence brings along is named so that --mutant takes the name."""
-    own = [one for one in answers(settled) if isinstance(one.evidence, Search) and one.evidence.protocol]
-    assert own
-    for answer in own:
+def test_mutant_names_in_evidence_are_accepted_by_the_cli(results: dict[str, Settled]) -> None:
+    with_mutant = [
+        result
+        for result in evidence_results(results)
+        if isinstance(result.evidence, Search) and result.evidence.protocol
+    ]
+    assert with_mutant
+    for answer in with_mutant:
         (name,) = re.findall(r"with the mutant ([\w.]+:\w+)", english.evidence(answer))
         assert find_protocol(name) is answer.mutant
 
 
-# Prices, and who talks to whom
+# Costs, latency and process kinds
 
 
 def test_prices() -> None:
-    """Where the cheapest number changes, both cost the same; the prices that the claim names are within."""
+    """Adjacent cluster sizes cost the same at a break-even price, and the claim's prices lie in between."""
     up, rows = counts.UP, {row["masters"]: row for row in LEDGERS["prices"].rows(counts.UP)}
-    least, most = rows[3]["from_host_years"], rows[5]["to_host_years"]
-    assert cost(1, least, up) == cost(3, least, up)
-    assert cost(5, most, up) == cost(7, most, up)
-    assert least < counts.LEAST < counts.MOST < most
-    prices = (least * Fraction(99, 100), counts.LEAST, counts.MOST, most + 1)
+    lowest, highest = rows[3]["from_host_years"], rows[5]["to_host_years"]
+    assert cost(1, lowest, up) == cost(3, lowest, up)
+    assert cost(5, highest, up) == cost(7, highest, up)
+    assert lowest < counts.MIN_PRICE < counts.MAX_PRICE < highest
+    prices = (lowest * Fraction(99, 100), counts.MIN_PRICE, counts.MAX_PRICE, highest + 1)
     assert [cheapest(price, up) for price in prices] == [1, 3, 5, 7]
 
 
 def test_latency() -> None:
-    """A leader of three waits for the first of two answers, one of five for the second of four."""
+    """The leader waits for the first of two replies with three members, and the second of four with five."""
     assert ["0", "1", "1/2", "5/6", "7/12"] == [str(exponential_wait(members)) for members in range(1, 6)]
 
 
@@ -146,11 +156,11 @@ def test_latency() -> None:
     ],
 )
 def test_every_process_has_a_kind(process: str, kind: str) -> None:
-    """Whoever may send a message is called as the article calls it, or by its own name."""
+    """A process is labelled with the article's term, or else with its own name."""
     assert kind == messages.kind_of(ProcessId(process))
 
 
-# The two languages
+# Translations
 
 TERMS = set(
     re.findall(
@@ -163,53 +173,58 @@ TERMS = set(
         "Kubernetes",
     )
 )
-"""Terms of art, as the article has them; names of the model stand beside them."""
+"""Technical terms and model names that stay in English."""
 
 WORDS = re.compile(r"[A-Za-z][A-Za-z-]{2,}")
 
 
 def texts_of(claim: Claim) -> Iterator[str]:
-    """Yield every text of a claim."""
+    """Yield the translatable strings of a claim."""
     yield from filter(None, (claim.statement, claim.why, claim.correct))
-    yield from (one.bounds for one in claim.evidence if isinstance(one, Count))
-    yield from (one.sentence for one in claim.evidence if not isinstance(one, Search))
+    yield from (evidence.bounds for evidence in claim.evidence if isinstance(evidence, Count))
+    yield from (evidence.sentence for evidence in claim.evidence if not isinstance(evidence, Search))
 
 
 @pytest.mark.parametrize("claim", CLAIMS, ids=lambda claim: claim.id)
 def test_chinese_is_complete(claim: Claim) -> None:
-    """Every text has its Chinese, with no English in it but terms of art."""
+    """Every string is translated, leaving only technical terms in English."""
     for text in texts_of(claim):
         assert set() == set(WORDS.findall(re.sub(r"article-[a-z-]+", "", CHINESE[text]))) - TERMS, text
 
 
-def test_no_chinese_is_left_over(settled: dict[str, Settled]) -> None:
-    """Every translation of a claim's text is used."""
+def test_no_unused_translations(results: dict[str, Settled]) -> None:
     used = {text for claim in CLAIMS for text in texts_of(claim)}
-    used |= {one.stated.name for claim in CLAIMS for one in claim.evidence if isinstance(one, Search)}
+    used |= {
+        evidence.stated.name
+        for claim in CLAIMS
+        for evidence in claim.evidence
+        if isinstance(evidence, Search)
+    }
     source = "".join(
         path.read_text(encoding="utf-8") for path in (ROOT / "seatrial" / "article").rglob("*.py")
     )
     assert [] == [text for text in CHINESE if text not in used and source.count(text[:40]) < 2]
 
 
-def test_a_claim_is_told_in_chinese(settled: dict[str, Settled]) -> None:
-    """All that a claim says in Chinese is, with each step of its run; no English word is left but names."""
-    page = claims_page(list(settled.values()), chinese)
+def test_chinese_page_has_no_english_prose(results: dict[str, Settled]) -> None:
+    page = claims_page(list(results.values()), chinese)
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
-def test_one_translation_a_text() -> None:
-    """What the models say, too, has the same Chinese here."""
-    assert {} == {one: said for one, said in CHINESE.items() if MODELS.get(one, said) != said}
+def test_translations_agree_with_the_models() -> None:
+    assert {} == {
+        text: translation
+        for text, translation in CHINESE.items()
+        if MODELS.get(text, translation) != translation
+    }
 
 
-# The pages
+# Generated documentation
 
 
-def test_pages_are_current(settled: dict[str, Settled]) -> None:
-    """The pages for a class are what a run makes now."""
-    pages = run_path(str(ROOT / "docs" / "generate.py"))["article_pages"](settled.values())
+def test_generated_pages_are_current(results: dict[str, Settled]) -> None:
+    pages = run_path(str(ROOT / "docs" / "generate.py"))["article_pages"](results.values())
     assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md"]
     for file, page in pages.items():
         assert page == file.read_text(encoding="utf-8"), file

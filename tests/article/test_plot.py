@@ -1,4 +1,4 @@
-"""Charts: what is drawn is where the numbers say, and everybody can read it."""
+"""Charts plot the right values and are accessible."""
 
 import re
 from fractions import Fraction
@@ -18,8 +18,8 @@ SVG = "{http://www.w3.org/2000/svg}"
 
 
 @cache
-def conducted() -> Conducted:
-    """Conduct a study: a row is in both of the paper's panels, one in the first, and one in neither."""
+def study_result() -> Conducted:
+    """Run a study with one range in both of the paper's panels, one in the first, and one in neither."""
     spans = ((150, 300), (150, 150), (20, 30))
     return conduct(elections.STUDY, {"timeouts": tuple((low * MS, high * MS) for low, high in spans)}, 20)
 
@@ -29,7 +29,7 @@ def paths(chart):
 
 
 def test_hosts_chart():
-    """To tolerate f failures takes 2f + 1 stacked hosts, or 3f + 2 external ones."""
+    """Tolerating f failures takes 2f + 1 hosts with stacked etcd, or 3f + 2 with external etcd."""
     chart = CLAIM_CHARTS["external-double-cost"](Fraction(99, 100))
     assert [[y for _, y in curve.points] for curve in chart.panels[0].curves] == [
         [3, 5, 7, 9],
@@ -40,7 +40,7 @@ def test_hosts_chart():
 
 
 def test_cost_chart():
-    """One master is down for 87.6 hours a year; at a host-day each, that adds 0.24 hosts."""
+    """One control-plane node is down 87.6 hours a year. At a host-day per hour, that adds 0.24 hosts."""
     chart = CLAIM_CHARTS["three-to-five"](Fraction(99, 100))
     assert chart.panels[0].curves[0].points[0] == (1, 1.24)
     assert "總成本（主機台數）" in draw(chart, Speaker("zh-TW"))
@@ -56,10 +56,10 @@ def test_practice_chart_fits_its_axes(up):
     assert all(LEFT <= float(x) <= RIGHT and TOP <= float(y) <= BOTTOM for x, y in points)
 
 
-def test_steps_are_where_the_numbers_say() -> None:
-    """A curve rises from nothing to all, at the times of the trials; without a leader it stays at nothing."""
-    wide, curves = conducted().rows[0], paths(election_chart(conducted()))
-    steps = [tuple(map(float, one)) for one in re.findall(r"H([\d.]+)V([\d.]+)", curves["150-300"])]
+def test_cumulative_curve_matches_trials() -> None:
+    """The curve rises from 0 to 100% with a step per trial, and stays at 0 if no leader is elected."""
+    wide, curves = study_result().rows[0], paths(election_chart(study_result()))
+    steps = [tuple(map(float, step)) for step in re.findall(r"H([\d.]+)V([\d.]+)", curves["150-300"])]
     assert steps == sorted(steps, key=lambda step: (step[0], -step[1]))
     assert len(steps) == 20
     assert steps[9][1] == (TOP + BOTTOM) / 2
@@ -68,32 +68,35 @@ def test_steps_are_where_the_numbers_say() -> None:
     assert curves["150-150"] == f"M{LEFT} {BOTTOM}H{RIGHT}V{BOTTOM}"
 
 
-def test_picture_tells_what_it_is() -> None:
-    """The rows of the paper's panels are drawn in theirs, others in one of their own, and told in words."""
-    root = ET.fromstring(draw(election_chart(conducted())))  # noqa: S314  # it was written here
+def test_svg_has_panels_and_description() -> None:
+    root = ET.fromstring(draw(election_chart(study_result())))  # noqa: S314  # trusted input
     texts = [text.text for text in root.iter(f"{SVG}text")]
-    assert {"How much randomness", "How long the shortest time-out", "As asked"} <= set(texts)
+    assert {"Varying the randomness", "Varying the minimum timeout", "Custom timeouts"} <= set(texts)
     assert (texts.count("150-300"), texts.count("20-30")) == (2, 1)
-    assert root.attrib["aria-labelledby"].split() == [one.attrib["id"] for one in root if "id" in one.attrib]
-    assert "150-150: not half of them" in (root.findtext(f"{SVG}desc") or "")
-    looks = {
+    assert root.attrib["aria-labelledby"].split() == [
+        child.attrib["id"] for child in root if "id" in child.attrib
+    ]
+    assert "150-150: median above the time limit" in (root.findtext(f"{SVG}desc") or "")
+    styles = {
         (path.findtext(f"{SVG}title"), path.attrib["class"])
         for path in root.iter(f"{SVG}path")
         if path.find(f"{SVG}title") is not None
     }
-    assert len(looks) == 3, "a label looks the same in every panel"
+    assert len(styles) == 3, "a label has the same style in every panel"
 
 
 def luminance(colour: str) -> float:
-    """Return how bright a colour is, as the Web Content Accessibility Guidelines reckon."""
-    parts = [int(colour[place : place + 2], 16) / 255 for place in (1, 3, 5)]
-    linear = [part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in parts]
+    """Return a colour's relative luminance, as defined by the Web Content Accessibility Guidelines."""
+    channels = [int(colour[index : index + 2], 16) / 255 for index in (1, 3, 5)]
+    linear = [
+        channel / 12.92 if channel <= 0.04045 else ((channel + 0.055) / 1.055) ** 2.4 for channel in channels
+    ]
     return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
 
 
 @pytest.mark.parametrize(("light", "dark", "_"), COLOURS)
-def test_colours_can_be_seen(light: str, dark: str, _: str) -> None:
-    """On a light page and on a dark one, a curve has at least the contrast that text must have, 4.5 to 1."""
-    page, night = luminance("#ffffff"), luminance("#0d1117")
-    assert (page + 0.05) / (luminance(light) + 0.05) >= 4.5
-    assert (luminance(dark) + 0.05) / (night + 0.05) >= 4.5
+def test_colours_have_enough_contrast(light: str, dark: str, _: str) -> None:
+    """Curves meet the 4.5:1 contrast ratio required for text, on light and dark backgrounds."""
+    light_page, dark_page = luminance("#ffffff"), luminance("#0d1117")
+    assert (light_page + 0.05) / (luminance(light) + 0.05) >= 4.5
+    assert (luminance(dark) + 0.05) / (dark_page + 0.05) >= 4.5

@@ -1,4 +1,4 @@
-"""The command `new`: an example is copied with its test, and goes by its new name; nothing is overwritten."""
+"""`seatrial new` copies an example and its test under a new name, and never overwrites a file."""
 
 from pathlib import Path
 
@@ -12,80 +12,77 @@ Capsys = pytest.CaptureFixture[str]
 
 
 @pytest.fixture(autouse=True)
-def _folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Be in an empty folder, from which modules are loaded."""
+def _working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Change to an empty directory, and put it on `sys.path`."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.syspath_prepend(tmp_path)
 
 
 @pytest.mark.parametrize("example", examples())
-def test_each_can_be_copied(capsys: Capsys, example: str) -> None:
-    """The scenario has the new name, its mutants are found by theirs, and the test is about both."""
+def test_every_example_can_be_copied(capsys: Capsys, example: str) -> None:
+    """The copy has the new name and the same mutants, and its test imports both."""
     name = f"my_{example.replace('-', '_')}"
-    ran = typed(capsys, "new", f"my-{example}", "--like", example)
-    assert (0, "") == (ran.code, ran.err)
-    assert f"seatrial check {name}:{name}" in ran.out
+    result = typed(capsys, "new", f"my-{example}", "--like", example)
+    assert (0, "") == (result.code, result.err)
+    assert f"seatrial check {name}:{name}" in result.out
     copied, original = find_scenario(f"{name}:{name}"), find_scenario(example)
     assert (f"my-{example}", example) == (copied.name, original.name)
     assert copied.hunts
-    assert [one.killed_by for one in original.hunts] == [one.killed_by for one in copied.hunts]
+    assert [hunt.killed_by for hunt in original.hunts] == [hunt.killed_by for hunt in copied.hunts]
     assert f"from {name} import MUTANTS, {name}\n" in Path(f"test_{name}.py").read_text(encoding="utf-8")
 
 
-def test_a_mutant_has_a_name(capsys: Capsys) -> None:
-    """It is hunted by that, and its trace runs again without an import."""
-    ran = typed(capsys, "check", "lease-lock", "--mutant", "trusting", "-o", "trace.json")
-    assert (12, True) == (ran.code, "lease-lock with the mutant trusting: VIOLATED" in ran.out)
+def test_example_mutant_is_found_by_name(capsys: Capsys) -> None:
+    """The name works in the CLI and the API, and the trace replays without --import."""
+    result = typed(capsys, "check", "lease-lock", "--mutant", "trusting", "-o", "trace.json")
+    assert (12, True) == (result.code, "lease-lock with the mutant trusting: VIOLATED" in result.out)
     assert 12 == typed(capsys, "replay", "trace.json").code
     with pytest.raises(AssertionError, match="with the mutant trusting: VIOLATED: no-stale-write"):
         check("lease-lock", mutant="trusting")
 
 
-def test_mutants_of_a_module(capsys: Capsys) -> None:
-    """A module of one's own names a property by its function or its name; what changes nothing is refused."""
+def test_mutants_declared_in_a_module(capsys: Capsys) -> None:
+    """MUTANTS takes a property or its name, and rejects a mutant that overrides nothing."""
     text = "from seatrial.examples.lease_lock import *\n\nclass Idle(Store):\n    pass\n\n"
     Path("named.py").write_text(f"{text}MUTANTS = {{Trusting: 'no-stale-write'}}", encoding="utf-8")
     Path("idle.py").write_text(f"{text}MUTANTS = {{Idle: no_stale_write}}", encoding="utf-8")
-    assert ["trusting"] == [one.mutant.name for one in find_scenario("named:lease_lock").hunts]
-    ran = typed(capsys, "check", "idle:lease_lock")
-    assert (2, True) == (ran.code, "idle:lease_lock: idle in MUTANTS: it overrides nothing" in ran.err)
+    assert ["trusting"] == [hunt.mutant.name for hunt in find_scenario("named:lease_lock").hunts]
+    result = typed(capsys, "check", "idle:lease_lock")
+    assert (2, True) == (result.code, "idle:lease_lock: idle in MUTANTS: it overrides nothing" in result.err)
 
 
-def test_a_name_is_nearly_right(capsys: Capsys) -> None:
-    """Where there is no such scenario, the examples are among those that may be meant."""
+def test_misspelled_scenario_suggests_an_example(capsys: Capsys) -> None:
     assert "did you mean lease-lock?" in typed(capsys, "check", "lease_lock").err
 
 
 def test_nothing_is_overwritten(capsys: Capsys) -> None:
-    """Where one of the two files is there already, neither is written."""
+    """If either file exists, neither is written."""
     Path("test_untouched.py").write_text("mine", encoding="utf-8")
-    ran = typed(capsys, "new", "untouched", "--like", "saga")
-    assert (2, True) == (ran.code, "test_untouched.py is there already" in ran.err)
+    result = typed(capsys, "new", "untouched", "--like", "saga")
+    assert (2, True) == (result.code, "test_untouched.py already exists" in result.err)
     assert [Path("test_untouched.py")] == list(Path().iterdir())
     assert "mine" == Path("test_untouched.py").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(
-    ("name", "like", "said"),
+    ("name", "like", "message"),
     [
-        ("random", "saga", "there is a module random already"),
-        ("Store", "lease-lock", "the system has a Store of its own"),
-        ("check", "lease-lock", "the system has a check of its own"),
-        ("a/b", "lease-lock", "invalid NAME: 'a/b' (expected letters, digits and underscores"),
+        ("random", "saga", "a module named random already exists"),
+        ("Store", "lease-lock", "the example already uses the name Store"),
+        ("check", "lease-lock", "the example already uses the name check"),
+        ("a/b", "lease-lock", "invalid NAME: 'a/b'; use a Python identifier"),
         ("class", "lease-lock", "invalid NAME: 'class'"),
         ("mine", "leaselock", "there is no system to start from 'leaselock'; did you mean lease-lock"),
     ],
 )
-def test_what_is_refused(capsys: Capsys, name: str, like: str, said: str) -> None:
-    """A name that the copy could not go by is refused with a sentence, and nothing is written."""
-    ran = typed(capsys, "new", name, "--like", like)
-    assert (2, True) == (ran.code, said in ran.err)
+def test_invalid_name_is_rejected_without_writing(capsys: Capsys, name: str, like: str, message: str) -> None:
+    result = typed(capsys, "new", name, "--like", like)
+    assert (2, True) == (result.code, message in result.err)
     assert [] == list(Path().iterdir())
 
 
-def test_help_lists_them(capsys: Capsys) -> None:
-    """Each has a sentence there, and a name in the list."""
-    told, listed = typed(capsys, "new", "--help").out, typed(capsys, "list").out
+def test_examples_appear_in_help_and_list(capsys: Capsys) -> None:
+    help_text, listing = typed(capsys, "new", "--help").out, typed(capsys, "list").out
     for name in examples():
-        assert f"\n  {name} " in told
-        assert name in listed
+        assert f"\n  {name} " in help_text
+        assert name in listing

@@ -1,4 +1,4 @@
-"""A checkpoint with valid checksums and invalid contents is refused, and touches nothing outside itself."""
+"""A checkpoint with valid checksums but invalid contents is rejected, and no other file is modified."""
 
 import os
 import shutil
@@ -32,17 +32,17 @@ def path(original, tmp_path):
     return shutil.copytree(original, tmp_path / "run")
 
 
-def assert_harmless(capsys, path, why):
+def assert_harmless(capsys, path, message):
     before = contents(path.parent)
-    assert_refused(typed(capsys, *RESUME, path), why)
+    assert_refused(typed(capsys, *RESUME, path), message)
     assert typed(capsys, "status", path).code in {None, 2}
     assert before == contents(path.parent)
 
 
 @pytest.mark.parametrize(
-    ("keys", "value", "why"),
+    ("keys", "value", "message"),
     [
-        (("of", "scenario"), "absent:model", "another scenario"),
+        (("of", "scenario"), "absent:model", "was started with scenario"),
         (("generation",), "../outside", "not a valid checkpoint"),
         (("told", "levels"), [-1], "not a valid checkpoint"),
         (("mark",), [], "is damaged"),
@@ -56,10 +56,10 @@ def assert_harmless(capsys, path, why):
         (("mark", "search", "taken"), [], "counts of actions"),
     ],
 )
-def test_invalid_header(keys, value, why, path, capsys):
+def test_invalid_header(keys, value, message, path, capsys):
     """Names and sizes are validated before they are used."""
     edit_header(path, keys, value)
-    assert_harmless(capsys, path, why)
+    assert_harmless(capsys, path, message)
 
 
 @pytest.mark.parametrize(
@@ -98,8 +98,7 @@ def test_a_hard_link_backup_stays_unchanged(path, capsys):
         ),
     ],
 )
-def test_links(name, link, path, capsys):
-    """Nothing is written through a link."""
+def test_never_writes_through_a_link(name, link, path, capsys):
     (path / name).parent.mkdir(exist_ok=True)
     (path / name).unlink(missing_ok=True)
     try:
@@ -110,13 +109,12 @@ def test_links(name, link, path, capsys):
 
 
 def test_status_escapes_control_characters(path, capsys):
-    """A name stays text in a terminal."""
     edit_header(path, ("of", "scenario"), "\x1b[2J")
     assert "scenario \\x1b[2J" in typed(capsys, "status", path).out
 
 
-def test_windows_habits(path, capsys, monkeypatch):
-    """The lock file is gone, the header is UTF-16, and a reader blocks its first replacement."""
+def test_resumes_with_windows_quirks(path, capsys, monkeypatch):
+    """The lock file is missing, the header is UTF-16, and a reader blocks the first attempt to replace it."""
     expected = outcome(typed(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))
     (path / folder.LOCK).unlink(missing_ok=True)
     (path / folder.MARK).write_text((path / folder.MARK).read_text(encoding="utf-8"), encoding="utf-16")

@@ -1,4 +1,4 @@
-"""What `seatrial driver check` says of a driver that keeps to the protocol, and of one that does not."""
+"""`seatrial driver check` on conforming and nonconforming drivers."""
 
 import shlex
 import sys
@@ -15,7 +15,7 @@ from seatrial.real.conformance import Nonconformity, conformity
 
 TOY = Path(__file__).parents[2] / "examples" / "python" / "toy_raft.py"
 
-FORGETS = """KNOWN = {}
+LOSSY_STATE_KEY = """KNOWN = {}
 
 def named(node):
     name = json.dumps({**node, "commit": 0})
@@ -27,7 +27,7 @@ for line"""
 
 @pytest.fixture
 def toy(tmp_path: Path) -> Callable[..., list[str]]:
-    """Return what writes the driver to copy, with some of its text replaced, and returns its command."""
+    """Return a function that copies the example driver with text replacements, and returns its command."""
 
     def write(*changes: tuple[str, str]) -> list[str]:
         text = TOY.read_text("utf-8")
@@ -41,20 +41,20 @@ def toy(tmp_path: Path) -> Callable[..., list[str]]:
     return write
 
 
-def test_a_driver_that_conforms(toy: Callable[..., list[str]]) -> None:
-    run = CliRunner().invoke(driver, ["check", shlex.join(toy())], standalone_mode=False)
-    assert run.return_value == 0
-    _, progress, *same = run.output.splitlines()
+def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
+    result = CliRunner().invoke(driver, ["check", shlex.join(toy())], standalone_mode=False)
+    assert result.return_value == 0
+    _, progress, *checks = result.output.splitlines()
     assert progress == "Leaders are elected, and up to 3 entries committed."
-    assert [sentence.split(":")[0] for sentence in same] == [
-        "Any state comes about again",
-        "It is deterministic",
-        "Equal states have equal answers",
+    assert [line.split(":")[0] for line in checks] == [
+        "States can be restored",
+        "The driver is deterministic",
+        "State ids are consistent",
     ]
 
 
 @pytest.mark.parametrize(
-    ("mistake", "said"),
+    ("changes", "message"),
     [
         ([('node["vote"] != sender', "True")], "No leader was ever elected."),
         ([('"index": len(entries)', '"index": 0')], "Leaders were elected, but nothing was ever committed."),
@@ -63,73 +63,71 @@ def test_a_driver_that_conforms(toy: Callable[..., list[str]]) -> None:
                 ("for line in sys.stdin", "for number, line in enumerate(sys.stdin)"),
                 ('"view": node', '"view": {**node, "commit": number}'),
             ],
-            "A question has another answer when it is asked again: 'commit' was",
+            "A request got a different response when repeated: 'commit' was",
         ),
         (
             [('"view": node', '"view": {**node, "lead": hash("lead")}')],
-            "A question has another answer in another process: 'lead' was",
+            "A request got a different response in another process: 'lead' was",
         ),
         (
             [
-                ("for line", FORGETS),
+                ("for line", LOSSY_STATE_KEY),
                 (
                     'json.loads(asked["state"] or json.dumps(NEW))',
                     'json.loads(KNOWN.get(asked["state"], json.dumps(NEW)))',
                 ),
                 ('"state": json.dumps(node)', '"state": named(node)'),
             ],
-            "A question has another answer if its state first came about in another way, so that its",
+            "A request got a different response when its state was first reached by another path",
         ),
     ],
 )
-def test_a_driver_with_a_mistake(
-    toy: Callable[..., list[str]], mistake: list[tuple[str, str]], said: str
+def test_nonconforming_driver(
+    toy: Callable[..., list[str]], changes: list[tuple[str, str]], message: str
 ) -> None:
-    with pytest.raises(Nonconformity) as found:
-        list(conformity(toy(*mistake)))
-    assert str(found.value).startswith(said)
+    with pytest.raises(Nonconformity) as error:
+        list(conformity(toy(*changes)))
+    assert str(error.value).startswith(message)
 
 
-def test_a_driver_without_a_first_state(toy: Callable[..., list[str]]) -> None:
+def test_driver_without_initial_state(toy: Callable[..., list[str]]) -> None:
     command = toy(('case "look", _:', 'case "look", False:'))
-    with pytest.raises(WrongUsage, match=r"answered .* about a new node \(expected state and view\)"):
+    with pytest.raises(WrongUsage, match=r"returned .* for a new node, but must return 'state' and 'view'"):
         check(f"raft@{shlex.join(command)}")
 
 
 @pytest.mark.parametrize(
-    ("before", "after", "said"),
+    ("before", "after", "message"),
     [
         (
             '"view": node',
             '"view": {**node, "term": None}',
-            "a view that has null for 'term' (expected a number)",
+            "a view that has null for 'term', which must be a number",
         ),
-        ('"to": to', '"to": None', "a message that has null for 'to' (expected a number)"),
-        ('"to": to', '"to": to + 1', "a message of node 4 (expected 1 to 3)"),
+        ('"to": to', '"to": None', "a message that has null for 'to', which must be a number"),
+        ('"to": to', '"to": to + 1', "a message with node id 4, but ids must be 1 to 3"),
         (
             '"type": "MsgVote", ',
             '"type": "RequestVote", ',
-            "a message that has \"RequestVote\" for 'type' (expected one of MsgVote, MsgVoteResp,",
+            "a message that has \"RequestVote\" for 'type', which must be one of MsgVote, MsgVoteResp,",
         ),
         (
             '"value": event["value"]',
             '"data": event["value"]',
-            "a log entry that lacks 'value' (expected a string)",
+            "a log entry that lacks 'value', which must be a string",
         ),
     ],
 )
-def test_a_driver_that_answers_nonsense(
-    toy: Callable[..., list[str]], before: str, after: str, said: str
-) -> None:
-    """Nothing is made of it, neither here nor in a search."""
+def test_malformed_response(toy: Callable[..., list[str]], before: str, after: str, message: str) -> None:
+    """Both the conformance check and a search reject it."""
     command = toy((before, after))
-    for wrong in (lambda: list(conformity(command)), lambda: check(f"raft@{shlex.join(command)}")):
+    for operation in (lambda: list(conformity(command)), lambda: check(f"raft@{shlex.join(command)}")):
         with pytest.raises(WrongUsage) as error:
-            wrong()
-        assert f"answered with {said}" in str(error.value)
-        assert "; the question was {" in str(error.value)
+            operation()
+        assert f"returned {message}" in str(error.value)
+        assert "; the request was {" in str(error.value)
 
 
-def test_the_exit_code_of_a_violation(toy: Callable[..., list[str]]) -> None:
+def test_nonconformity_exits_12(toy: Callable[..., list[str]]) -> None:
     command = shlex.join(toy(('node["vote"] != sender', "True")))
     assert CliRunner().invoke(driver, ["check", command], standalone_mode=False).return_value == 12

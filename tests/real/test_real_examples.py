@@ -1,4 +1,4 @@
-"""The examples of drivers in other languages keep to the protocol, where their tools are at hand."""
+"""The example drivers in other languages conform to the protocol. Skipped without their toolchains."""
 
 import shutil
 import subprocess
@@ -13,18 +13,18 @@ EXAMPLES = Path(__file__).parents[2] / "examples"
 
 @pytest.mark.deep
 def test_tikv_in_rust(tmp_path: Path) -> None:
-    """The driver is built from what cargo has already: no test uses the network."""
+    """The build uses only cargo's local cache, because tests must not use the network."""
     cargo = shutil.which("cargo")
     if cargo is None:
-        pytest.skip("there is no cargo")
+        pytest.skip("cargo is not installed")
     shutil.copytree(EXAMPLES / "raft-rs" / "src", tmp_path / "src")
     shutil.copy(EXAMPLES / "raft-rs" / "Cargo.toml", tmp_path)
-    built = subprocess.run(
+    build = subprocess.run(
         [cargo, "build", "--release", "--offline"], cwd=tmp_path, capture_output=True, text=True, check=False
     )
-    if "--offline" in built.stderr:
-        pytest.skip("cargo does not have the libraries (cargo fetch gets them)")
-    assert built.returncode == 0, built.stderr
-    about, *said = conformity([str(tmp_path / "target" / "release" / "raft-rs-driver")])
+    if "--offline" in build.stderr:
+        pytest.skip("the crates are not cached: run cargo fetch")
+    assert build.returncode == 0, build.stderr
+    about, *checks = conformity([str(tmp_path / "target" / "release" / "raft-rs-driver")])
     assert about.startswith("raft-rs 0.7.0: ")
-    assert len(said) == 4
+    assert len(checks) == 4

@@ -1,4 +1,4 @@
-"""Real code under the checker: is it safe, is it the model; and bugs that real versions of it had."""
+"""Checking real implementations: safety, conformance to the model, and bugs in past releases."""
 
 import sys
 from collections.abc import Collection, Sequence
@@ -34,15 +34,15 @@ TOY = ROOT / "examples" / "python" / "toy_raft.py"
 EXAMPLES = sorted((ROOT / "examples" / "etcd").glob("*.json"))
 
 
-def checked(
+def check_real(
     name: str,
     mutant: type | None = None,
-    stated: str | None = None,
+    property_name: str | None = None,
     never: Collection[str] = (),
-    **given: int,
+    **parameters: int,
 ) -> Report:
     built(name.partition("@etcd-")[2] or None)
-    return check(name, given, mutant=mutant, property=stated, never=never)
+    return check(name, parameters, mutant=mutant, property=property_name, never=never)
 
 
 VOTES_TWICE = [
@@ -58,7 +58,7 @@ VOTES_TWICE = [
 
 
 @pytest.mark.parametrize(
-    ("version", "code", "said"),
+    ("version", "code", "message"),
     [
         ("v0.5.0-alpha.5", 12, "does the same, and n1 and n3 were both elected in term 1."),
         (
@@ -68,46 +68,46 @@ VOTES_TWICE = [
         ),
     ],
 )
-def test_a_run_of_the_model_is_tried(
-    version: str, code: int, said: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+def test_model_trace_replayed_on_real_code(
+    version: str, code: int, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """What a mutant of the model does, old code does as well, and today's does not."""
+    """The old release reproduces a mutant's counterexample, and the current one does not."""
     built(version)
     case = make_case("raft", {}, "vote-not-persisted", "election-safety")
-    world, run = case.system.initial(), list[Action]()
-    for sentence in VOTES_TWICE:
-        run.append(next(one for one in case.system.candidates(world) if str(one) == sentence))
-        stepped = case.system.step(world, run[-1])
+    state, actions = case.system.initial(), list[Action]()
+    for description in VOTES_TWICE:
+        actions.append(next(action for action in case.system.candidates(state) if str(action) == description))
+        stepped = case.system.step(state, actions[-1])
         assert stepped is not None
-        world = stepped[0]
-    violation = replayed(case.system, Inspector(case.checked), run)
+        state = stepped[0]
+    violation = replayed(case.system, Inspector(case.checked), actions)
     assert violation is not None
     trace = make_trace("raft", case.parameters, "vote-not-persisted", case.system, violation)
     (tmp_path / "trace.json").write_text(written(trace), encoding="utf-8")
-    ran = typed(capsys, "replay", tmp_path / "trace.json", "--real", f"etcd-{version}")
-    assert (code, "") == (ran.code, ran.err)
-    assert said in ran.out
+    result = typed(capsys, "replay", tmp_path / "trace.json", "--real", f"etcd-{version}")
+    assert (code, "") == (result.code, result.err)
+    assert message in result.out
 
 
 ONE_VALUE = ("entry-overwritten",)
 ONE_TERM = ("leader-replaced", *ONE_VALUE)
-"""Witnesses that small bounds leave no room for."""
+"""Witnesses that are unreachable within small bounds."""
 
 
-def test_etcd_is_safe_and_the_model() -> None:
-    """Every state is visited: every property holds, and every reaction is the model's."""
-    report = checked("raft@etcd", never=ONE_VALUE, requests=0)
+def test_etcd_is_safe_and_conforms() -> None:
+    """In every reachable state, all properties hold and every transition matches the model."""
+    report = check_real("raft@etcd", never=ONE_VALUE, requests=0)
     assert ("holds", 31_318, 84_351) == (report.verdict, report.result.states, report.result.transitions)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
     assert {"holds"} == set(report.standing().values())
     untried, _, remark = report.case.scenario.remarks(report.case.parameters)
     assert untried.startswith("not tried: more than 3 messages at once, crashes, losses, ")
-    assert remark.startswith("real code: go.etcd.io/raft/v3 v3.7.0; 300 states of one node, ")
+    assert remark.startswith("real code: go.etcd.io/raft/v3 v3.7.0; 300 node states, ")
 
 
-def test_nothing_is_called_safe_where_something_never_happened() -> None:
-    """With one term, no leader is replaced: all states were visited, and both questions stay open."""
-    report = checked("raft@etcd", servers=2, terms=1)
+def test_vacuous_search_is_not_reported_as_safe() -> None:
+    """With one term no leader is replaced, so even an exhaustive search decides neither question."""
+    report = check_real("raft@etcd", servers=2, terms=1)
     assert ("vacuous", ONE_TERM) == (report.verdict, report.idle)
     assert {"is it safe?": "open", "is it the model?": "open"} == report.answers()
 
@@ -131,13 +131,13 @@ class ForgetsCommits(Etcd):
 
 
 class ComparesAgain(Etcd):
-    """A follower compares what it knows to be committed, as in the paper."""
+    """A follower also compares entries that it knows to be committed, as in the paper."""
 
     is_settled = Raft.is_settled
 
 
 @pytest.mark.parametrize(
-    ("paper", "given", "steps"),
+    ("paper_variant", "parameters", "steps"),
     [
         (AnswersOldTerms, {"in-flight": 4}, 4),
         (VotesUnderLeader, {"in-flight": 5}, 6),
@@ -145,136 +145,137 @@ class ComparesAgain(Etcd):
         (ComparesAgain, {"in-flight": 4}, 10),
     ],
 )
-def test_each_known_difference_shows(paper: type, given: dict[str, int], steps: int) -> None:
-    """Held against the paper's rule, the real code is not the model."""
-    trace = checked("raft@etcd", paper, "as-the-model", **given).trace
+def test_known_differences_from_the_paper_are_detected(
+    paper_variant: type, parameters: dict[str, int], steps: int
+) -> None:
+    trace = check_real("raft@etcd", paper_variant, "as-the-model", **parameters).trace
     assert trace is not None
     assert ("as-the-model", steps) == (trace.property, len(trace.actions))
 
 
-def test_what_is_not_the_model_may_be_safe() -> None:
-    """A difference ends no search: it is shown, and the other properties are settled all the same."""
-    report = checked("raft@etcd", AnswersOldTerms, never=ONE_VALUE, servers=2)
+def test_nonconforming_code_can_be_safe() -> None:
+    """A difference from the model is reported, but the search continues to check the other properties."""
+    report = check_real("raft@etcd", AnswersOldTerms, never=ONE_VALUE, servers=2)
     assert {"is it safe?": "yes", "is it the model?": "no"} == report.answers()
     assert ("violated", ("as-the-model",)) == (report.verdict, report.result.violated)
     assert report.trace is not None
     assert "as-the-model" == report.trace.property
-    assert {"as-the-model"} == {name for name, how in report.standing().items() if how != "holds"}
+    assert {"as-the-model"} == {name for name, status in report.standing().items() if status != "holds"}
 
 
 ALONE = {"servers": 1, "crashes": 1, "torn": 1}
 
 
-def test_v3_5_0_loses_what_a_single_member_committed() -> None:
-    """etcd#14370: the application gets an entry before it is on disk. After a crash, it gets another."""
-    report = checked("raft@etcd-v3.5.0", **ALONE)
+def test_v3_5_0_single_member_loses_committed_entry() -> None:
+    """etcd#14370: an entry is applied before it is on disk, so a crash can replace it."""
+    report = check_real("raft@etcd-v3.5.0", **ALONE)
     assert "is it safe? no" == " ".join(next(iter(report.answers().items())))
     assert report.trace is not None
     assert ("committed-on-majority", 1) == (report.trace.property, len(report.trace.actions))
-    again = replay(report.trace)
-    assert again.finding == report.trace.finding
-    text = render_trace(again.trace, again.scenario)
+    replay_result = replay(report.trace)
+    assert replay_result.finding == report.trace.finding
+    text = render_trace(replay_result.trace, replay_result.scenario)
     assert "n1 times out and becomes a candidate, and n1 crashes before it saves" in text
     assert "state_" not in text
 
 
 @pytest.mark.parametrize("version", ["v3.6.0", "v3.7.0"])
-def test_later_versions_keep_it(version: str) -> None:
-    report = checked(f"raft@etcd-{version}", **ALONE)
-    assert "vacuous" == report.verdict, "a single member gets no message"
+def test_later_versions_keep_committed_entry(version: str) -> None:
+    report = check_real(f"raft@etcd-{version}", **ALONE)
+    assert "vacuous" == report.verdict, "a single member receives no messages"
     assert () == report.result.violated
     assert "entry-committed" in report.result.witnesses
 
 
 def test_servers_of_january_2015_forget_their_vote() -> None:
-    """etcd#2461: after a crash, a server votes for another, and there are two leaders in one term."""
-    given = {"crashes": 1, "requests": 0, "in-flight": 6}
-    report = checked("raft@etcd-v0.5.0-alpha.5", **given)
+    """etcd#2461: a server votes again after a crash, which elects two leaders in one term."""
+    parameters = {"crashes": 1, "requests": 0, "in-flight": 6}
+    report = check_real("raft@etcd-v0.5.0-alpha.5", **parameters)
     assert ("one-vote-per-term", "as-the-model") == report.result.violated
     assert {"is it safe?": "no", "is it the model?": "no"} == report.answers()
-    trace = checked("raft@etcd-v0.5.0-alpha.5", None, "election-safety", **given).trace
+    trace = check_real("raft@etcd-v0.5.0-alpha.5", None, "election-safety", **parameters).trace
     assert trace is not None
     assert (8, "n1 and n3 were both elected in term 1") == (len(trace.actions), trace.finding)
 
 
 @pytest.mark.parametrize("trace", EXAMPLES, ids=lambda path: path.stem)
 def test_committed_traces_replay(trace: Path) -> None:
-    """The traces in examples/etcd show what they showed: the same steps, with the same messages."""
-    written = load(trace)
-    built(written.scenario.partition("@etcd-")[2] or None)
-    again = replay(trace)
-    assert (written.finding, len(written.actions)) == (again.finding, again.seen_after)
+    """The traces in examples/etcd reproduce their violations at the same step."""
+    saved = load(trace)
+    built(saved.scenario.partition("@etcd-")[2] or None)
+    replay_result = replay(trace)
+    assert (saved.finding, len(saved.actions)) == (replay_result.finding, replay_result.seen_after)
 
 
-def test_a_leader_hands_over() -> None:
-    """With PreVote and CheckQuorum, a server stands at its leader's request, in spite of leases."""
-    report = checked("raft-prevote@etcd", servers=2, terms=2, transfers=1)
+def test_leadership_transfer() -> None:
+    """With PreVote and CheckQuorum, a server campaigns at its leader's request despite leases."""
+    report = check_real("raft-prevote@etcd", servers=2, terms=2, transfers=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
 
 
 def test_a_server_still_knows_its_leader_after_the_lease() -> None:
-    """It has not voted in the leader's term, and refuses a vote that was asked for before, as the model's."""
+    """Like the model, it refuses a delayed vote request even though it has not voted in this term."""
     built()
     system = make_case("raft-prevote@etcd", {}).system
     nodes = dict(zip(system.processes, system.initial_locals, strict=True))
 
-    def let(server: str, event: Event) -> Sequence[Message]:
+    def step(server: str, event: Event) -> Sequence[Message]:
         outcome = system.react(ServerId(server), nodes[ServerId(server)], event)
         assert outcome is not None
         nodes[ServerId(server)] = outcome.local
         return outcome.sends
 
-    to_n2, _ = let("n1", ElectionTimeout())
-    to_n2, late = let("n1", Receive(*let("n2", Receive(to_n2))))
-    let("n1", Receive(*let("n2", Receive(to_n2))))
-    _, heartbeat = let("n1", Beat())
-    let("n3", Receive(heartbeat))
-    let("n3", LeaderTimeout())
-    (answer,) = let("n3", Receive(late))
-    assert "RequestVoteResponse(term 1, refused)" == str(answer.payload)
+    to_n2, _ = step("n1", ElectionTimeout())
+    to_n2, late = step("n1", Receive(*step("n2", Receive(to_n2))))
+    step("n1", Receive(*step("n2", Receive(to_n2))))
+    _, heartbeat = step("n1", Beat())
+    step("n3", Receive(heartbeat))
+    step("n3", LeaderTimeout())
+    (response,) = step("n3", Receive(late))
+    assert "RequestVoteResponse(term 1, refused)" == str(response.payload)
     assert not nodes[ServerId("n3")].differs_
 
 
 def test_reads_are_linearizable() -> None:
-    report = checked("raft@etcd", never=ONE_TERM, servers=2, terms=1, reads=1)
+    report = check_real("raft@etcd", never=ONE_TERM, servers=2, terms=1, reads=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
     assert "read-answered" in report.result.witnesses
 
 
-def test_a_snapshot_brings_what_the_entries_would() -> None:
-    report = checked("raft@etcd", never=ONE_TERM, terms=1, entries=1, requests=0, compactions=1)
+def test_snapshots_are_safe_and_conform() -> None:
+    report = check_real("raft@etcd", never=ONE_TERM, terms=1, entries=1, requests=0, compactions=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
     assert "snapshot-sent" in report.result.witnesses
 
 
 @pytest.mark.parametrize("scenario", ["raft-single-change", "raft-joint"])
-def test_members_change_at_the_commit(scenario: str) -> None:
-    """No administrator removes the last voter, which would be a panic."""
-    report = checked(f"{scenario}@etcd", servers=2, entries=2)
+def test_membership_changes_on_commit(scenario: str) -> None:
+    """The scenario never removes the last voter, which would make the library panic."""
+    report = check_real(f"{scenario}@etcd", servers=2, entries=2)
     assert "holds" == report.verdict
     assert "members-changed" in report.result.witnesses
 
 
 @pytest.mark.parametrize(("step_down", "violated"), [(0, ("linearizable-reads",)), (1, ())])
 def test_a_removed_leader_answers_reads(step_down: int, violated: tuple[str, ...]) -> None:
-    """Where a single voter is left, it asks nobody: only the option StepDownOnRemoval prevents it."""
-    given = {"servers": 2, "entries": 3, "requests": 0, "reads": 1, "learners": 0, "in-flight": 1}
-    report = checked("raft-single-change@etcd", **given, **{"step-down": step_down})
+    """With one voter left, the leader skips the quorum check. Only StepDownOnRemoval prevents stale reads."""
+    parameters = {"servers": 2, "entries": 3, "requests": 0, "reads": 1, "learners": 0, "in-flight": 1}
+    report = check_real("raft-single-change@etcd", **parameters, **{"step-down": step_down})
     assert violated == report.result.violated
 
 
-def test_a_lease_answers_too_early() -> None:
-    """A leader that does not ask whether it still leads reads what is out of date."""
-    given = {"requests": 0, "reads": 1, "lease-reads": 1}
-    trace = checked("raft@etcd", None, "linearizable-reads", **given).trace
+def test_lease_reads_can_be_stale() -> None:
+    """A leader that does not confirm its leadership can serve a stale read."""
+    parameters = {"requests": 0, "reads": 1, "lease-reads": 1}
+    trace = check_real("raft@etcd", None, "linearizable-reads", **parameters).trace
     assert trace is not None
-    said = "n1 answers too early: read 1 began when index 2 was committed, and sees the log up to index 1"
-    assert (18, said) == (len(trace.actions), trace.finding)
-    assert replay(trace).finding == said
+    message = "n1 answers too early: read 1 began when index 2 was committed, and sees the log up to index 1"
+    assert (18, message) == (len(trace.actions), trace.finding)
+    assert replay(trace).finding == message
 
 
 def test_fuzzing() -> None:
-    """`Fuzz` takes the name of a scenario on real code as any other."""
+    """`Fuzz` accepts a scenario that runs a real implementation."""
     built()
 
     class Test(Fuzz):
@@ -285,8 +286,8 @@ def test_fuzzing() -> None:
     Test().test_keeps_its_properties()
 
 
-def test_walks() -> None:
-    """A random run that does what the model does not is shrunk and shown, if no run is unsafe."""
+def test_simulation() -> None:
+    """If no run is unsafe, a run that differs from the model is shrunk and reported."""
     built()
     mutant = f"{AnswersOldTerms.__module__}:AnswersOldTerms"
     report = simulate("raft@etcd", {"in-flight": 4}, Plan(runs=20, steps=50), mutant=mutant)
@@ -295,13 +296,13 @@ def test_walks() -> None:
     assert "as-the-model" not in report.simulation.witnesses
 
 
-def test_code_that_gives_up(tmp_path: Path) -> None:
-    """A panic of the library violates `no-panic`, with what it said; the node does nothing more."""
+def test_library_panic(tmp_path: Path) -> None:
+    """A panic violates `no-panic`, and the violation includes its message."""
     text = TOY.read_text("utf-8")
-    begins = "    if sends is None:"
-    assert begins in text
-    gives_up = '    if asked["do"] == "beat" and sends:\n        answer = {"panic": "out of range"}\n    el'
-    (tmp_path / "toy.py").write_text(text.replace(begins, gives_up + begins.strip()), encoding="utf-8")
+    anchor = "    if sends is None:"
+    assert anchor in text
+    panic = '    if asked["do"] == "beat" and sends:\n        answer = {"panic": "out of range"}\n    el'
+    (tmp_path / "toy.py").write_text(text.replace(anchor, panic + anchor.strip()), encoding="utf-8")
     report = check(f"raft@{sys.executable} {tmp_path / 'toy.py'}", {"servers": 2})
     assert report.trace is not None
     assert ("no-panic", "n1 gave up: out of range") == (report.trace.property, report.trace.finding)
@@ -310,10 +311,10 @@ def test_code_that_gives_up(tmp_path: Path) -> None:
 
 @pytest.mark.deep
 def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    """PySyncObj#166, by the example: a follower takes over a lower commit index."""
+    """PySyncObj#166, using the example adapter: a follower adopts a lower commit index."""
     version = pytest.importorskip("pysyncobj").version.VERSION
     if version != "0.3.11":
-        pytest.skip(f"PySyncObj {version} has no such mistake: 0.3.11 has")
+        pytest.skip(f"PySyncObj {version} does not have this bug: install 0.3.11")
     monkeypatch.syspath_prepend(TOY.parent)
     trace = check("synced:synced", {"in-flight": 3}).trace
     assert trace is not None
@@ -321,35 +322,33 @@ def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("args", "message"),
     [
         (("raft@etdc",), "there is no real implementation 'etdc'; did you mean etcd?"),
         (
             ("raft-joint-to-one", "--real", "etcd"),
-            "raft-joint-to-one has no real code (expected one of: raft",
+            "raft-joint-to-one cannot run on etcd. Use one of: raft",
         ),
-        (("ongaro", "--real", "./mine"), "ongaro takes no driver (expected raft, raft-etcd or"),
+        (("ongaro", "--real", "./mine"), "ongaro does not support a driver. Use raft, raft-etcd or"),
         (
             ("raft", "--real", "./mine", "--real-version", "2"),
-            "invalid --real-version: 2 (expected none",
+            "a driver command has no versions; remove --real-version 2",
         ),
-        (("raft", "--real-version", "v3.5.0"), "invalid --real-version: v3.5.0 (expected --real before it)"),
-        (("raft@etcd", "--real", "etcd"), "invalid --real: etcd (expected none with raft@etcd, which names"),
-        (("raft@etcd", "--batch", "2"), "invalid --batch: 2 (expected an integer from 1 to 1)"),
+        (("raft", "--real-version", "v3.5.0"), "--real-version v3.5.0 requires --real"),
+        (("raft@etcd", "--real", "etcd"), "raft@etcd already names an implementation; remove --real etcd"),
+        (("raft@etcd", "--batch", "2"), "invalid --batch: 2; use an integer from 1 to 1"),
         (("raft", "--real", "etcd", "--real-version", "3"), "invalid version of etcd's Raft library: 3"),
     ],
     ids=" ".join,
 )
-def test_names_that_do_not_exist(
-    capsys: pytest.CaptureFixture[str], words: tuple[str, ...], said: str
-) -> None:
-    ran = typed(capsys, "check", *words)
-    assert 2 == ran.code
-    assert ran.err.startswith(f"seatrial: {said}")
+def test_usage_errors(capsys: pytest.CaptureFixture[str], args: tuple[str, ...], message: str) -> None:
+    result = typed(capsys, "check", *args)
+    assert 2 == result.code
+    assert result.err.startswith(f"seatrial: {message}")
 
 
-def test_options_are_short_for_the_name(capsys: pytest.CaptureFixture[str]) -> None:
+def test_real_options_are_shorthand_for_the_scenario_name(capsys: pytest.CaptureFixture[str]) -> None:
     """``--real etcd --real-version v3.5.0`` is the scenario ``raft@etcd-v3.5.0``."""
     assert "raft@etcd-v3.5.0" == find_scenario("raft@etcd-v3.5.0").name
-    ran = typed(capsys, "check", "raft", "--real", "etcd", "--help")
-    assert "--torn" in ran.out
+    result = typed(capsys, "check", "raft", "--real", "etcd", "--help")
+    assert "--torn" in result.out
