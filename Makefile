@@ -42,7 +42,7 @@ lint: $(READY)
 deep: drivers
 	$(INSTALL) '.[cluster,deep]'
 	$(BIN)/python -m pytest -n 2 --hypothesis-profile=deep tests/search \
-		-k "keeps_its_properties or any_system or trying_everything"
+		-k "keeps_its_properties or any_system or agrees_with_brute_force"
 	$(BIN)/python -m pytest -n 2 -m deep --durations=20
 
 bench: $(READY)
@@ -67,9 +67,7 @@ gallery: $(READY)
 	$(BIN)/seatrial gallery build/gallery
 
 hints: $(READY)
-	$(BIN)/python -m seatrial.checker.proof.hints raft > build-hints.py
-	mv build-hints.py seatrial/properties/raft/proof/hints.py
-	$(BIN)/ruff format --quiet seatrial/properties/raft/proof/hints.py
+	$(BIN)/python -m seatrial.checker.proof.hints
 
 traces: $(READY)
 	rm -rf build/gallery && mkdir -p build

@@ -15,12 +15,12 @@ from time import process_time
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import check
-from seatrial.checker.search.compiled.calm import search_calmly
-from seatrial.checker.search.compiled.walks import walk
-from seatrial.checker.search.simulation import Plan
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.mutation.zoo import Controls, run_mutation_test, zoo_entries
+from seatrial.checker.search.compiled.macro_search import search_macro_steps
 from seatrial.checker.search.verdict import Limits, Result
-from seatrial.checker.zoo import Controls, exhibits, hunt
-from seatrial.properties.raft.hunts import FIGURE_8, FIVE_SERVERS
+from seatrial.properties.raft.mutation_tests import FIGURE_8, FIVE_SERVERS
 
 LIMITS = Limits(seconds=60.0, memory=6 * 2**30)
 
@@ -33,8 +33,8 @@ COMMON: dict[str, int | None] = {
 def own_bounds() -> Iterator[tuple[str, ...]]:
     """Yield a row for each mutation test and its unmutated control."""
     controls = Controls(LIMITS)
-    for test in exhibits():
-        outcome, control = hunt(test, LIMITS), controls.of(test)
+    for test in zoo_entries():
+        outcome, control = run_mutation_test(test, LIMITS), controls.of(test)
         steps = "-" if outcome.trace is None else str(len(outcome.trace.actions))
         yield f"`{test.name}`", outcome.verdict, steps, *_size(outcome.report.result), *_size(control)
 
@@ -45,11 +45,11 @@ def common_bounds() -> Iterator[tuple[str, ...]]:
     Membership-change mutants are skipped, because they would need an additional bound.
     """
     correct: dict[str, Result] = {}
-    for test in exhibits():
+    for test in zoo_entries():
         names = {parameter.name for parameter in test.scenario.parameters}
         if test.liveness is not None or not set(COMMON) <= names or "changes" in names:
             continue
-        prop, scenario = test.hunt.killed_by, test.found_as
+        prop, scenario = test.test.killed_by, test.found_as
         report = check(scenario, COMMON, mutant=test.name, property=prop, limits=LIMITS)
         steps = "-" if report.trace is None else str(len(report.trace.actions))
         yield f"`{test.name}`", scenario, prop, _outcome(report.result), steps, *_size(report.result)
@@ -83,7 +83,7 @@ def deep(seeds: int) -> Iterator[tuple[str, ...]]:
     """
     small = make_case("raft", {}).system  # loads the kernels
     walk(small, (), Plan(runs=1))
-    search_calmly(small, (), 0, Limits(states=1))
+    search_macro_steps(small, (), 0, Limits(states=1))
     for mutant, parameters in DEEP.items():
         case = make_case("raft", parameters, mutant)
         times = [_walk(case, seed) for seed in range(seeds)]
@@ -104,8 +104,8 @@ def _walk(case: Case, seed: int) -> float:
 
 
 def _macro_step_search(case: Case, late: int) -> str:
-    start, projection = process_time(), case.scenario.description.look
-    violation = search_calmly(case.system, case.checked, late, LIMITS, look=projection).violation
+    start, projection = process_time(), case.scenario.description.projection
+    violation = search_macro_steps(case.system, case.checked, late, LIMITS, look=projection).violation
     return f"{process_time() - start:.1f}" if violation else "-"
 
 

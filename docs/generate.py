@@ -21,12 +21,12 @@ from generator.tables import SLOW_TABLES, TABLES
 from generator.transcripts import with_transcripts
 
 from seatrial.article.claims import CLAIMS
-from seatrial.article.question import Answered, answer
+from seatrial.article.evaluation import ClaimEvaluator, ClaimResult
+from seatrial.article.question import AnsweredQuestion, answer
 from seatrial.article.questions import QUESTIONS
 from seatrial.article.render.answer import questions_page
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claims_page
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Court, Settled
 
 QUESTION_PAGES = {"en": DOCS / "questions.md", "zh-TW": DOCS / "questions.zh-TW.md"}
 CLAIMS_PAGES = {"en": DOCS / "article" / "claims.md", "zh-TW": DOCS / "article" / "claims.zh-TW.md"}
@@ -59,18 +59,18 @@ def counterexample() -> dict[Path, str]:
     return {DOCS / "counterexample.svg": picture(ROOT / "traces" / "zoo" / "vote-twice.json")}
 
 
-def article_pages(evaluated: Iterable[Settled] | None = None) -> dict[Path, str]:
+def article_pages(evaluated: Iterable[ClaimResult] | None = None) -> dict[Path, str]:
     """Evaluate the article's claims once, and return the page in each language."""
-    evaluator = Court()
-    results = [evaluator.settle(claim) for claim in CLAIMS] if evaluated is None else list(evaluated)
-    return {page: claims_page(results, Speaker(language)) for language, page in CLAIMS_PAGES.items()}
+    evaluator = ClaimEvaluator()
+    results = [evaluator.evaluate(claim) for claim in CLAIMS] if evaluated is None else list(evaluated)
+    return {page: claims_page(results, Formatter(language)) for language, page in CLAIMS_PAGES.items()}
 
 
-def question_pages(answered: Iterable[Answered] | None = None) -> dict[Path, str]:
+def question_pages(answered: Iterable[AnsweredQuestion] | None = None) -> dict[Path, str]:
     """Answer the questions once, and return the page in each language."""
-    evaluator = Court()
+    evaluator = ClaimEvaluator()
     results = [answer(question, evaluator) for question in QUESTIONS] if answered is None else list(answered)
-    return {page: questions_page(results, Speaker(language)) for language, page in QUESTION_PAGES.items()}
+    return {page: questions_page(results, Formatter(language)) for language, page in QUESTION_PAGES.items()}
 
 
 def write(files: dict[Path, str]) -> None:

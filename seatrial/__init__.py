@@ -3,8 +3,13 @@
 The public API is `__all__` here and in `seatrial.core`; see ``docs/api.md``.
 """
 
+import sys
 from importlib import import_module
 from typing import TYPE_CHECKING
+
+from seatrial.aliases import AliasFinder
+
+sys.meta_path.insert(0, AliasFinder())
 
 __all__ = [
     "CheckFailed",
@@ -32,7 +37,7 @@ __all__ = [
 
 if TYPE_CHECKING:
     from seatrial.checker.assertion import check
-    from seatrial.checker.fuzz import Fuzz
+    from seatrial.checker.fuzzing.fuzz import Fuzz
     from seatrial.checker.report import Report
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
@@ -44,7 +49,7 @@ if TYPE_CHECKING:
 else:
     _EXPORTS = {
         "seatrial.checker.assertion": ("check",),
-        "seatrial.checker.fuzz": ("Fuzz",),
+        "seatrial.checker.fuzzing.fuzz": ("Fuzz",),
         "seatrial.checker.report": ("Report",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),
         "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),

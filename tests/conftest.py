@@ -14,7 +14,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
-from seatrial.article.settle import Court
+from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.checker import clock
 from seatrial.checker.search import budget
 from seatrial.core import platform
@@ -80,9 +80,9 @@ def no_default_deadlines() -> Iterator[None]:
 
 
 @pytest.fixture(scope="session")
-def court() -> Court:
+def court() -> ClaimEvaluator:
     """Return a claim evaluator that caches its results for all tests."""
-    return Court()
+    return ClaimEvaluator()
 
 
 @pytest.fixture

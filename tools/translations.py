@@ -18,8 +18,8 @@ import seatrial
 from seatrial.article.claim import Count, Search
 from seatrial.article.claims import CLAIMS
 from seatrial.article.questions import QUESTIONS
-from seatrial.checker.proof.formula import Unknown
-from seatrial.checker.proof.induction import changed_by
+from seatrial.checker.proof.formula import SymbolicState
+from seatrial.checker.proof.induction import symbolic_transition
 from seatrial.core.catalogue import inductions, scenarios
 from seatrial.core.rule import rules_of
 
@@ -113,32 +113,32 @@ def _scan_jinja(source: str, strings: Strings) -> None:
 def _model_messages() -> Iterator[str]:
     """Yield the names and descriptions in the built-in scenarios and proofs."""
     for scenario in scenarios():
-        yield scenario.sentence
+        yield scenario.summary
         yield from (parameter.name for parameter in scenario.parameters)
-        yield from (text for prop in scenario.statements for text in (prop.name, prop.sentence))
-        for mutant in (test.mutant for test in scenario.hunts):
-            yield from (mutant.sentence, rules_of(mutant.protocol)[mutant.rule].sentence)
+        yield from (text for prop in scenario.all_properties for text in (prop.name, prop.description))
+        for mutant in (test.mutant for test in scenario.mutation_tests):
+            yield from (mutant.description, rules_of(mutant.protocol)[mutant.rule].description)
             # The gallery lists a mutant under the docstring of its module.
             yield _summary(sys.modules[mutant.protocol.__module__].__doc__ or "").rstrip(".")
     for proof in inductions():
         for step in proof.steps:
-            yield from (step.told, *changed_by(step, Unknown(proof)).conditions)
+            yield from (step.template, *symbolic_transition(step, SymbolicState(proof)).conditions)
 
 
 def _article_messages() -> Iterator[str | None]:
     """Yield the texts of the claims, the questions and their evidence."""
     evidence = [item for claim in CLAIMS for item in claim.evidence]
     for claim in CLAIMS:
-        yield from (claim.statement, claim.why, claim.correct)
+        yield from (claim.statement, claim.reason, claim.correction)
     for question in QUESTIONS:
-        yield from (question.question, question.documented, question.beyond)
+        yield from (question.question, question.documented, question.limitations)
         yield from (text for line in (*question.short, *question.more) for text in (line.yes, line.no))
         evidence += question.evidence
     for item in evidence:
         if isinstance(item, Search):
-            yield from (item.scenario.sentence, item.stated.name, item.stated.sentence)
+            yield from (item.scenario.summary, item.prop.name, item.prop.description)
         else:
-            yield item.sentence
+            yield item.description
         if isinstance(item, Count):
             yield item.bounds
 

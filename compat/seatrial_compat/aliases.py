@@ -5,35 +5,37 @@ from importlib import import_module
 from pkgutil import resolve_name
 from typing import Any
 
+from seatrial import aliases
+
 MODULES = {
     "checker.case": "checker.case",
     "checker.catalogue": "core.catalogue",
     "checker.check": "checker.check",
     "checker.citation": "checker.trace.citation",
-    "checker.claims": "article.settle",
+    "checker.claims": "article.evaluation",
     "checker.cli": "checker.cli.main",
     "checker.compiled.search": "checker.search.compiled.search",
-    "checker.compiled.simulate": "checker.search.simulation checker.search.compiled.walks",
+    "checker.compiled.simulate": "checker.fuzzing.plan checker.fuzzing.walks",
     "checker.encoding": "core.encoding",
     "checker.engines": "checker.search.engines",
     "checker.errors": "core.errors",
     "checker.inspection": "checker.search.inspection",
-    "checker.machine": "checker.search.state_machine",
+    "checker.machine": "checker.fuzzing.state_machine",
     "checker.quotient": "checker.search.runs",
     "checker.reference": "checker.search.reference",
     "checker.render.trace": "checker.render.text.trace",
     "checker.replay": "checker.trace.replay",
     "checker.report": "checker.report",
-    "checker.shrink": "checker.search.shrink",
-    "checker.simulation": "checker.simulate",
+    "checker.shrink": "checker.fuzzing.shrink",
+    "checker.simulation": "checker.fuzzing.simulate",
     "checker.smt": "checker.proof.lemmas",
-    "checker.stateful": "checker.fuzz",
+    "checker.stateful": "checker.fuzzing.fuzz",
     "checker.story": "checker.trace.narrative",
     "checker.storyteller": "checker.trace.narrator",
     "checker.table": "checker.table",
     "checker.trace": "checker.trace.file checker.trace.step",
     "checker.verdict": "checker.search.verdict",
-    "checker.zoo": "checker.zoo",
+    "checker.zoo": "checker.mutation.zoo",
     "model.bounds": "core.process",
     "model.environment": "core.faults",
     "model.kubernetes.actions": "model.kubernetes.actions.kinds",
@@ -57,7 +59,7 @@ MODULES = {
     "model.kubernetes.node_actions": "model.kubernetes.actions.on_nodes",
     "model.kubernetes.objects": "model.kubernetes.store.objects",
     "model.kubernetes.observer": "model.kubernetes.control_plane.observer",
-    "model.kubernetes.outside_actions": "model.kubernetes.actions.from_outside",
+    "model.kubernetes.outside_actions": "model.kubernetes.actions.external",
     "model.kubernetes.proxy": "model.kubernetes.node.proxy",
     "model.kubernetes.raft_store": "model.kubernetes.store.raft_store",
     "model.kubernetes.requests": "model.kubernetes.control_plane.requests",
@@ -82,8 +84,8 @@ MODULES = {
     "model.raft.group": "model.raft.group",
     "model.raft.handlers": "model.raft.handlers",
     "model.raft.membership": "model.raft.variants.membership",
-    "model.raft.membership_changes": "model.raft.variants.membership_handlers",
-    "model.raft.membership_group": "model.raft.variants.membership_group",
+    "model.raft.membership_changes": "model.raft.replication",
+    "model.raft.membership_group": "model.raft.group",
     "model.raft.messages": "model.raft.messages",
     "model.raft.mutants.commitment": "model.raft.mutants.commitment",
     "model.raft.mutants.disks": "model.raft.mutants.disks",
@@ -93,7 +95,7 @@ MODULES = {
     "model.raft.mutants.votes": "model.raft.mutants.votes",
     "model.raft.no_op": "model.raft.variants.new_leader",
     "model.raft.opening": "model.raft.opening",
-    "model.raft.pre_elections": "model.raft.variants.pre_vote_handlers",
+    "model.raft.pre_elections": "model.raft.elections",
     "model.raft.prompt": "model.raft.variants.new_leader",
     "model.raft.quorum": "model.raft.quorum",
     "model.raft.readings": "article.evidence.readings",
@@ -116,7 +118,7 @@ MODULES = {
     "properties.kubernetes_on_raft": "properties.kubernetes.on_raft",
     "properties.kubernetes_pods": "properties.kubernetes.pods",
     "properties.kubernetes_progress": "properties.kubernetes.liveness",
-    "properties.kubernetes_refusals": "properties.kubernetes.refusals",
+    "properties.kubernetes_refusals": "properties.kubernetes.disabled",
     "properties.kubernetes_scenario": "properties.kubernetes.parameters",
     "properties.kubernetes_scenarios": "properties.kubernetes.scenarios",
     "properties.kubernetes_sights": "properties.kubernetes.reachability",
@@ -130,9 +132,9 @@ MODULES = {
     "properties.promise": "core.liveness",
     "properties.quorum_lemmas": "properties.lemmas.quorum",
     "properties.raft": "properties.raft.scenarios",
-    "properties.raft_account": "properties.raft.account",
+    "properties.raft_account": "properties.raft.explanation",
     "properties.raft_description": "properties.raft.description",
-    "properties.raft_hunts": "properties.raft.hunts",
+    "properties.raft_hunts": "properties.raft.mutation_tests",
     "properties.raft_membership": "properties.raft.reachability",
     "properties.raft_parameters": "properties.raft.parameters",
     "properties.raft_progress": "properties.raft.liveness",
@@ -140,7 +142,7 @@ MODULES = {
     "properties.raft_roles": "properties.raft.pre_vote",
     "properties.raft_safety": "properties.raft.safety",
     "properties.raft_steps": "properties.raft.steps",
-    "properties.raft_views": "properties.raft.views",
+    "properties.raft_views": "properties.raft.projections",
     "properties.reachability": "properties.raft.reachability",
     "properties.statement": "core.property core.lemma core.scenario core.parameter",
     "properties.symbolic": "properties.lemmas.symbolic",
@@ -196,7 +198,9 @@ def contents(module: str) -> dict[str, Any]:
     """Return the public names of an old module, with their values."""
     found: dict[str, Any] = {}
     for source in MODULES.get(module, "").split():
-        found |= vars(import_module(f"seatrial.{source}"))
+        current = import_module(f"seatrial.{source}")
+        found |= vars(current)
+        found |= {name: getattr(current, name) for name in aliases.NAMES.get(current.__name__, ())}
     for alias in (*NAMES, *KEYWORDS):
         owner, _, name = alias.partition(":")
         if owner == module:

@@ -2,8 +2,8 @@
 
 from functools import wraps
 
-from seatrial.checker import fuzz
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing import fuzz
 from seatrial_compat.running import optional_names
 
 

@@ -7,9 +7,10 @@ from typing import Any
 from attrs import asdict
 
 from seatrial.checker import check as checking
-from seatrial.checker import report, simulate
+from seatrial.checker import report
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.search.simulation import Plan
+from seatrial.checker.fuzzing import simulate
+from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.trace import file
 from seatrial.checker.trace.trust import modules_of
 from seatrial.core.guard import no_failure

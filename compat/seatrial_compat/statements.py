@@ -22,21 +22,15 @@ class _StandIn(type):
 
 
 class Scenario(core.Scenario, metaclass=_StandIn):
-    """A scenario that takes `promises`, and for which an unreached witness is reported but is no failure."""
+    """A scenario for which an unreached witness is reported but is no failure."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
-        if "promises" in kwargs:
-            kwargs["liveness"] = kwargs.pop("promises")
         super().__init__(*map(_frozen, args), **{key: _frozen(value) for key, value in kwargs.items()})
 
     def at(self, values: Mapping[str, Any]) -> core.Scenario:
         kinds = [kind.name for kind in self.build(values, None).kinds]
         scenario = super().at(values)
-        return evolve(scenario, never=(*kinds, *(statement.name for statement in self.statements)))
-
-    @property
-    def promises(self) -> tuple[LivenessProperty, ...]:
-        return self.liveness
+        return evolve(scenario, never=(*kinds, *(statement.name for statement in self.all_properties)))
 
 
 def _frozen(value: Any) -> Any:
@@ -59,21 +53,21 @@ class Property(current.Property, metaclass=_StandIn):
 
     def __new__(cls, *args: Any, **kwargs: Any) -> Any:
         created = current.Property(*args, **kwargs)
-        return evolve(created, itself=created.shape is core.Shape.PAIR)
+        return evolve(created, include_self=created.shape is core.Shape.PAIR)
 
 
-def always(shape: core.Shape, of: type, *, cites: str, sees: current.Sees = None) -> current.Decorator:
+def always(shape: core.Shape, of: type, *, cites: str, sees: current.Projection = None) -> current.Decorator:
     """Declare an invariant; `Shape.PAIR` also pairs each process with itself."""
-    return core.always(shape, of, cites=cites, sees=sees, itself=shape is core.Shape.PAIR)
+    return core.always(shape, of, cites=cites, projection=sees, include_self=shape is core.Shape.PAIR)
 
 
 def sometimes(
-    shape: core.Shape, of: type, *, cites: str = "", sees: current.Sees = None
+    shape: core.Shape, of: type, *, cites: str = "", sees: current.Projection = None
 ) -> current.Decorator:
     """Declare a witness; `Shape.PAIR` also pairs each process with itself."""
-    return core.sometimes(shape, of, cites=cites, sees=sees, itself=shape is core.Shape.PAIR)
+    return core.sometimes(shape, of, cites=cites, projection=sees, include_self=shape is core.Shape.PAIR)
 
 
 def promises_in(*modules: ModuleType) -> tuple[LivenessProperty, ...]:
     """Return the liveness properties that the modules define, in order."""
-    return current.stated_in(modules, LivenessProperty)
+    return current.instances_in(modules, LivenessProperty)

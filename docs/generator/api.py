@@ -7,7 +7,7 @@ from enum import Enum
 
 import seatrial
 from seatrial import Durable, core
-from seatrial.core.rule import sentence_of
+from seatrial.core.rule import description_of
 from seatrial.objects import field_types
 
 GROUPS = {
@@ -85,7 +85,7 @@ def api() -> Iterator[str]:
 def _method(cls: type, name: str) -> str:
     """Return a list item with the summary of a method or property."""
     member = getattr(cls, name)
-    return f"- `{name}{'()' if callable(member) else ''}`: {_markdown(sentence_of(member))}"
+    return f"- `{name}{'()' if callable(member) else ''}`: {_markdown(description_of(member))}"
 
 
 def _arguments(thing: object) -> str:

@@ -49,7 +49,7 @@ def picture(trace: Path) -> str:
     return "\n".join(
         (
             f'<svg xmlns="http://www.w3.org/2000/svg" {size} role="img">',
-            f"<title>{escape(str(narrative.finding))}</title>",
+            f"<title>{escape(str(narrative.message))}</title>",
             f"<style>{STYLE}@media (prefers-color-scheme: dark) {{{dark}}}",
             f"@media (prefers-reduced-motion: no-preference) {{\n{_motion(narrative)}\n}}</style>",
             f'<rect class="ground" x=".5" y=".5" width="{WIDTH - 1}" height="{height - 1}" rx="10"/>',
@@ -98,7 +98,7 @@ def _elements(narrative: Narrative) -> Iterator[str]:
     lanes = [process for process in narrative.processes if not process.background]
     x = {process.id: LEFT + LANE * index for index, process in enumerate(lanes)}
     text, last = LEFT + LANE * (len(lanes) - 1) + 60, narrative.moments[-1].number
-    yield _text(24, 36, f"{narrative.finding}.", "title")
+    yield _text(24, 36, f"{narrative.message}.", "title")
     yield f'<rect class="band s{last}" x="1" y="{_y(last) - ROW / 2}" width="{WIDTH - 2}" height="{ROW}"/>'
     for process in lanes:
         yield f'<path class="lane" d="M{x[process.id]} {TOP - 14}V{_y(last) + ROW / 2}"/>'
@@ -108,7 +108,7 @@ def _elements(narrative: Narrative) -> Iterator[str]:
             sent, received = (x[flight.source], flight.sent_after), (x[flight.destination], flight.ended_at)
             yield _arrow(sent, received)
     for before, moment in zip(narrative.moments, narrative.moments[1:], strict=False):
-        y, wrong = _y(moment.number), moment.wrong_answers
+        y, wrong = _y(moment.number), moment.deviations
         yield f'<g class="s{moment.number}">'
         yield _text(24, y + 5, str(moment.number), "quiet", "middle")
         yield from (
@@ -133,7 +133,7 @@ def _elements(narrative: Narrative) -> Iterator[str]:
 def _caption(narrative: Narrative, before: Moment, moment: Moment) -> str:
     """Return a short caption for a step, including any change of role."""
     flight = next((flight for flight in narrative.flights if flight.id == moment.received), None)
-    caption = f"{flight.destination} receives: {flight.label}" if flight else str(moment.sentence)
+    caption = f"{flight.destination} receives: {flight.label}" if flight else str(moment.description)
     (actor, *_) = moment.actors
     was, now = (str(snapshot.state(actor).summary).split(",")[0] for snapshot in (before, moment))
     return caption if was == now else f"{caption} → {now}"

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from attrs import frozen
 
+from seatrial.checker.proof.counterexample import counterexample_without
 from seatrial.checker.proof.lemmas import prove
-from seatrial.checker.proof.smallest import broken_without
 from seatrial.core.catalogue import find_lemma
 from seatrial.core.lemma import Lemma
 from seatrial.properties.raft.proof import RAFT_IS_SAFE as PROOF
@@ -109,13 +109,18 @@ def story() -> Iterator[str]:
     steps = {step.name: step for step in PROOF.steps}
     for number, one in enumerate(STORY, start=2):
         yield f"\n### {number}. {one.title}\n\n{one.text}\n"
-        yield from (f"- {parts[name].sentence} (`{name}`)" for name in one.parts)
-        broken = broken_without(PROOF, steps[one.step], one.without)
+        yield from (f"- {parts[name].description} (`{name}`)" for name in one.parts)
+        broken = counterexample_without(PROOF, steps[one.step], one.without)
         assert broken is not None, f"nothing breaks in the chapter {number}"
         words = one.without.format(**{name: name for name in broken.step.parameters})
-        kept = "this" if broken.part.name in one.parts else f"“{broken.part.sentence}”"
+        kept = "this" if broken.conjunct.name in one.parts else f"“{broken.conjunct.description}”"
         yield f"\nIf the step `{one.step}` did not ask that *{words}*, {kept} would not be kept:\n"
-        yield from ("```text", *broken.told, f"and then {broken.step.told.format(**broken.given)}", "```")
+        yield from (
+            "```text",
+            *broken.state_lines,
+            f"and then {broken.step.template.format(**broken.arguments)}",
+            "```",
+        )
 
 
 def _majorities() -> Iterator[str]:
@@ -124,5 +129,5 @@ def _majorities() -> Iterator[str]:
     assert isinstance(halves, Lemma)
     yield "### 1. Two majorities meet\n"
     yield "More than half and more than half is more than all: somebody is in both. All else rests on this.\n"
-    yield f"- {meet.sentence} (`{meet.name}`)"
-    yield f"\nIf half of the members were enough:\n\n```text\n{prove(halves).told}\n```"
+    yield f"- {meet.description} (`{meet.name}`)"
+    yield f"\nIf half of the members were enough:\n\n```text\n{prove(halves).explanation}\n```"

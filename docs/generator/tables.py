@@ -12,11 +12,11 @@ from generator.api import api
 from generator.cli import commands, json_fields
 from generator.proof import story
 
-from seatrial.checker import zoo
-from seatrial.checker.search.simulation import Plan
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.mutation import zoo
 from seatrial.core.catalogue import find_scenario, lemmas
-from seatrial.core.property import Kind, Property
-from seatrial.core.rule import Rule, rules_of, sentence_of
+from seatrial.core.property import Property, PropertyKind
+from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
@@ -55,25 +55,25 @@ def variants() -> Lines:
     """Tabulate the rules that each Raft variant overrides."""
     for protocol in VARIANTS:
         yield f"### {protocol.__name__}\n"
-        yield f"{sentence_of(protocol)} (`{protocol.__module__.replace('.', '/')}.py`)\n"
+        yield f"{description_of(protocol)} (`{protocol.__module__.replace('.', '/')}.py`)\n"
         yield from _rules(rules_of(protocol)[name] for name in rules_of(protocol) if name in vars(protocol))
         yield ""
 
 
 def invariants() -> Lines:
     """Tabulate Raft's state and step invariants."""
-    yield from _properties(Kind.ALWAYS, Kind.STEP)
+    yield from _properties(PropertyKind.ALWAYS, PropertyKind.STEP)
 
 
 def witnesses() -> Lines:
     """Tabulate Raft's reachability properties."""
-    yield from _properties(Kind.SOMETIMES)
+    yield from _properties(PropertyKind.SOMETIMES)
 
 
 def scenarios() -> Lines:
     """Tabulate the Raft scenarios."""
     rows = (
-        (f"`{scenario.name}`", scenario.sentence, f"`{scenario.protocol.__name__}`")
+        (f"`{scenario.name}`", scenario.summary, f"`{scenario.protocol.__name__}`")
         for scenario in (*RAFT_SCENARIOS, *OPERATIONS)
         if scenario.protocol
     )
@@ -98,8 +98,8 @@ def cluster_scenarios() -> Lines:
 
 def mutant_sources() -> Lines:
     """Count the mutants that cite a bug report, and those that do not."""
-    entries = zoo.exhibits()
-    reported = sum(bool(BUG_REPORT.search(entry.hunt.mutant.cites)) for entry in entries)
+    entries = zoo.zoo_entries()
+    reported = sum(bool(BUG_REPORT.search(entry.test.mutant.cites)) for entry in entries)
     yield (
         f"Of the {len(entries)} mutants, {reported} cite an issue, a pull request, an incident or a "
         f"published account of bugs.\nThe other {len(entries) - reported}, marked †, cite only the paper, "
@@ -109,34 +109,34 @@ def mutant_sources() -> Lines:
 
 def lemma_table() -> Lines:
     """Tabulate the lemmas and their expected outcomes."""
-    rows = ((f"`{lemma.name}`", lemma.sentence, lemma.expected, lemma.cites) for lemma in lemmas())
+    rows = ((f"`{lemma.name}`", lemma.description, lemma.expected, lemma.cites) for lemma in lemmas())
     yield from _table(("lemma", "statement", "expected", "source"), rows)
 
 
 def mutation_tests() -> Lines:
     """Tabulate the mutation tests, using the test manifest and the committed traces."""
     rows = []
-    for entry in zoo.exhibits():
+    for entry in zoo.zoo_entries():
         trace = json.loads((ROOT / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8"))
-        mutant, star = entry.hunt.mutant, "*" if "loop" in trace or not entry.is_exhausted else ""
+        mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhausted else ""
         searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhausted else None
         steps = f"{len(trace['actions'])}{star}"
         states = f"{searched['states']:,}" if searched else "macro-step search"
         name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
-        bug = f"{mutant.sentence} (`{mutant.rule}`)"
-        rows.append((name, bug, entry.hunt.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))
+        bug = f"{mutant.description} (`{mutant.rule}`)"
+        rows.append((name, bug, entry.test.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))
     yield from _table(("mutant", "bug (rule)", "violates", "scenario", "steps", "states", "source"), rows)
 
 
 def simulations() -> Lines:
     """Simulate each safety mutant that random runs can detect, and tabulate the effort."""
     rows = []
-    for entry in zoo.exhibits():
+    for entry in zoo.zoo_entries():
         if entry.liveness is not None or not entry.is_exhausted:
             continue
-        report = zoo.walk(entry, Plan(late=None))
+        report = zoo.simulate_mutant(entry, Plan(late=None))
         assert report.trace is not None, f"{entry.name} is not found"
-        weights = ", ".join(f"{kind} {factor:g}" for kind, factor in entry.hunt.weights.items())
+        weights = ", ".join(f"{kind} {factor:g}" for kind, factor in entry.test.weights.items())
         shortest = _manifest()[f"{entry.found_as} {entry.name}"]["depth"]
         star = "" if report.shortened.shortest or len(report.trace.actions) == shortest else "*"
         figures = (
@@ -160,7 +160,7 @@ def systems() -> Lines:
     for name, (_, _, states) in pinned.items():
         file, scenario = ROOT / "seatrial" / "examples" / f"{name}.py", find_scenario(name.replace("_", "-"))
         text = file.read_text(encoding="utf-8")
-        mutants = [test.mutant for test in scenario.hunts]
+        mutants = [test.mutant for test in scenario.mutation_tests]
         system = text[: min(text.index(f"class {mutant.protocol.__name__}(") for mutant in mutants)]
         names = ", ".join(f"`{mutant.name}`" for mutant in mutants)
         link = f"[{scenario.name}](../{file.relative_to(ROOT).as_posix()})"
@@ -215,15 +215,17 @@ def _manifest() -> dict[str, dict[str, Any]]:
 
 
 def _rules(selected: Iterable[Rule]) -> Lines:
-    rows = ((f"`{rule.name}`", rule.sentence, rule.cites) for rule in selected)
+    rows = ((f"`{rule.name}`", rule.description, rule.cites) for rule in selected)
     yield from _table(("rule", "description", "source"), rows)
 
 
-def _properties(*kinds: Kind) -> Lines:
+def _properties(*kinds: PropertyKind) -> Lines:
     by_name: dict[str, Property] = {
         prop.name: prop for scenario in RAFT_SCENARIOS for prop in scenario.properties
     }
-    rows = ((f"`{prop.name}`", prop.sentence, prop.cites) for prop in by_name.values() if prop.kind in kinds)
+    rows = (
+        (f"`{prop.name}`", prop.description, prop.cites) for prop in by_name.values() if prop.kind in kinds
+    )
     yield from _table(("property", "description", "source"), rows)
 
 

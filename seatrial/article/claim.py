@@ -12,7 +12,7 @@ from attrs.validators import min_len
 
 from seatrial.article.studies.study import Columns, Row, Study
 from seatrial.core.lemma import Lemma
-from seatrial.core.scenario import Scenario, Statement
+from seatrial.core.scenario import AnyProperty, Scenario
 
 
 @frozen
@@ -24,14 +24,14 @@ class Search:
     """
 
     scenario: Scenario
-    stated: Statement
+    prop: AnyProperty
     given: Mapping[str, int | str | None]
-    kept: bool
+    should_hold: bool
     protocol: type | None = None
 
 
 @frozen
-class Figures:
+class ValueTable:
     """A table of exact values. `rows` is called with the selected mutant, or None."""
 
     title: str
@@ -48,11 +48,11 @@ class Count:
     """
 
     name: str
-    sentence: str
+    description: str
     bounds: str
-    objection: Callable[[type | None], str | None] = field(eq=False)
-    figures: Figures | None = field(default=None, eq=False)
-    rules: tuple[type, ...] = ()
+    refute: Callable[[type | None], str | None] = field(eq=False)
+    figures: ValueTable | None = field(default=None, eq=False)
+    protocols: tuple[type, ...] = ()
 
 
 @frozen
@@ -63,12 +63,12 @@ class Trials:
     `describe` formats the measurements.
     """
 
-    sentence: str
+    description: str
     study: Study
     settings: Mapping[str, Any]
     number: int
     holds: Callable[[Sequence[Row]], bool] = field(eq=False)
-    measured: Callable[[Sequence[Row]], str] = field(eq=False)
+    describe: Callable[[Sequence[Row]], str] = field(eq=False)
 
 
 Evidence = Search | Lemma | Count | Trials
@@ -92,11 +92,11 @@ class Claim:
 
     id: str
     statement: str
-    why: str
+    reason: str
     as_said: tuple[Evidence, ...] = field(validator=min_len(1))
     under_condition: tuple[Evidence, ...] = ()
     as_corrected: tuple[Evidence, ...] = ()
-    correct: str | None = None
+    correction: str | None = None
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
@@ -110,14 +110,14 @@ NONE: Given = {}
 
 def always(
     scenario: Scenario,
-    prop: Statement,
+    prop: AnyProperty,
     parameters: Given = NONE,
     *,
     protocol: type | None = None,
     **overrides: int | str | None,
 ) -> Search:
     """Return evidence that expects a property to hold, or a witness to be unreachable."""
-    return Search(scenario, prop, _parameters(parameters, overrides), kept=True, protocol=protocol)
+    return Search(scenario, prop, _parameters(parameters, overrides), should_hold=True, protocol=protocol)
 
 
 never = always
@@ -126,14 +126,14 @@ never = always
 
 def some_run(
     scenario: Scenario,
-    prop: Statement,
+    prop: AnyProperty,
     parameters: Given = NONE,
     *,
     protocol: type | None = None,
     **overrides: int | str | None,
 ) -> Search:
     """Return evidence that expects a trace that reaches a witness or violates a property."""
-    return Search(scenario, prop, _parameters(parameters, overrides), kept=False, protocol=protocol)
+    return Search(scenario, prop, _parameters(parameters, overrides), should_hold=False, protocol=protocol)
 
 
 def _parameters(parameters: Given, overrides: Given) -> dict[str, int | str | None]:

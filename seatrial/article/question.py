@@ -9,9 +9,9 @@ from collections.abc import Callable, Sequence
 from attrs import field, frozen
 from attrs.validators import min_len
 
-from seatrial.article.claim import Evidence, Figures
-from seatrial.article.settle import Answer, Court
-from seatrial.checker.search.verdict import Tell, untold
+from seatrial.article.claim import Evidence, ValueTable
+from seatrial.article.evaluation import ClaimEvaluator, EvidenceResult
+from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import Trace
 from seatrial.core.text import Text, say
 
@@ -20,7 +20,7 @@ OPEN = "Undecided, because the evidence is incomplete: {}"
 
 
 @frozen
-class Line:
+class AnswerLine:
     """One sentence of an answer: `yes` if all the evidence comes out as expected, otherwise `no`.
 
     `arguments` computes the values for the placeholders of either template.
@@ -28,13 +28,15 @@ class Line:
 
     yes: str
     no: str
-    asked: tuple[Evidence, ...] = field(validator=min_len(1))
+    evidence: tuple[Evidence, ...] = field(validator=min_len(1))
     filled: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
 
 
-def line(yes: str, no: str, *evidence: Evidence, filled: Callable[[], Sequence[object]] = tuple) -> Line:
+def line(
+    yes: str, no: str, *evidence: Evidence, filled: Callable[[], Sequence[object]] = tuple
+) -> AnswerLine:
     """Build an `AnswerLine` from positional evidence."""
-    return Line(yes, no, evidence, filled)
+    return AnswerLine(yes, no, evidence, filled)
 
 
 @frozen
@@ -55,50 +57,50 @@ class Question:
 
     id: str
     question: str
-    short: tuple[Line, ...] = field(validator=min_len(1))
-    more: tuple[Line, ...] = ()
+    short: tuple[AnswerLine, ...] = field(validator=min_len(1))
+    more: tuple[AnswerLine, ...] = ()
     documented: str | None = None
-    beyond: str | None = None
-    figures: tuple[Figures, ...] = ()
+    limitations: str | None = None
+    tables: tuple[ValueTable, ...] = ()
     sources: tuple[str, ...] = ()
     pages: tuple[str, ...] = ()
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
         """The evidence for all sentences."""
-        return tuple(evidence for part in (*self.short, *self.more) for evidence in part.asked)
+        return tuple(evidence for part in (*self.short, *self.more) for evidence in part.evidence)
 
 
 @frozen
-class Told:
+class LineResult:
     """A sentence with the results of its evidence. `holds` is None if they are inconclusive."""
 
-    line: Line
-    answers: tuple[Answer, ...]
+    line: AnswerLine
+    answers: tuple[EvidenceResult, ...]
 
     @property
     def holds(self) -> bool | None:
-        outcomes = [item.speaks for item in self.answers]
+        outcomes = [item.supports_claim for item in self.answers]
         return False if False in outcomes else None if None in outcomes else True
 
     @property
-    def sentence(self) -> Text:
+    def text(self) -> Text:
         """The version of the sentence that the evidence selects."""
         if self.holds is None:
-            return say(OPEN, next(item.finding or "" for item in self.answers if item.speaks is None))
+            return say(OPEN, next(item.message or "" for item in self.answers if item.supports_claim is None))
         return say(self.line.yes if self.holds else self.line.no, *self.line.filled())
 
 
 @frozen
-class Answered:
+class AnsweredQuestion:
     """A question and its answer."""
 
     question: Question
-    short: tuple[Told, ...]
-    more: tuple[Told, ...]
+    short: tuple[LineResult, ...]
+    more: tuple[LineResult, ...]
 
     @property
-    def answers(self) -> tuple[Answer, ...]:
+    def answers(self) -> tuple[EvidenceResult, ...]:
         """The result of each distinct piece of evidence."""
         results = [item for part in (*self.short, *self.more) for item in part.answers]
         evidence = [item.evidence for item in results]
@@ -112,20 +114,24 @@ class Answered:
     @property
     def is_open(self) -> bool:
         """Whether some of the evidence is incomplete."""
-        return any(item.speaks is None for item in self.answers)
+        return any(item.supports_claim is None for item in self.answers)
 
     @property
     def interrupted(self) -> bool:
         return any(item.result is not None and item.result.interrupted for item in self.answers)
 
 
-def answer(question: Question, evaluator: Court, on_progress: Tell = untold) -> Answered:
+def answer(
+    question: Question, evaluator: ClaimEvaluator, on_progress: ProgressCallback = ignore_progress
+) -> AnsweredQuestion:
     """Evaluate the evidence for a question and return its answer."""
 
-    def evaluate(lines: tuple[Line, ...]) -> tuple[Told, ...]:
+    def evaluate(lines: tuple[AnswerLine, ...]) -> tuple[LineResult, ...]:
         return tuple(
-            Told(part, tuple(evaluator.ask(evidence, on_progress) for evidence in part.asked))
+            LineResult(
+                part, tuple(evaluator.run_evidence(evidence, on_progress) for evidence in part.evidence)
+            )
             for part in lines
         )
 
-    return Answered(question, evaluate(question.short), evaluate(question.more))
+    return AnsweredQuestion(question, evaluate(question.short), evaluate(question.more))

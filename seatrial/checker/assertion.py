@@ -102,7 +102,7 @@ def check(
     if target is None and not resolved.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
     if target is not None:
-        statuses = report.standing()
+        statuses = report.property_statuses()
         if all(
             statuses.get(prop.name) != "violated" for prop in find_properties(report.case.scenario, target)
         ):

@@ -8,9 +8,9 @@ from contextlib import AbstractContextManager, nullcontext
 
 from attrs import evolve, frozen
 
-from seatrial.checker.trace.answer import Tally
-from seatrial.checker.trace.coverage import RuleCoverage, covered
-from seatrial.checker.trace.mutant import RuleWatch, built
+from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
+from seatrial.checker.mutation.deviation import RuleCalls
+from seatrial.checker.mutation.monitor import RuleMonitor, build_system
 from seatrial.core.catalogue import (
     find_mutant,
     find_properties,
@@ -24,12 +24,14 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.local import LocalName
-from seatrial.core.property import Kind, Property, Shape
+from seatrial.core.property import Property, PropertyKind, Shape
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 
+@renamed(watch="rule_monitor", apart="secondary", at_first="without_secondary", tally="rule_calls")
 @frozen
 class Case:
     """A built model and the properties to check on it.
@@ -53,31 +55,35 @@ class Case:
     system: System
     liveness: tuple[LivenessProperty, ...] = ()
     witness: Property | None = None
-    watch: RuleWatch | None = None
+    rule_monitor: RuleMonitor | None = None
     coverage: RuleCoverage | None = None
-    apart: tuple[Property, ...] = ()
+    secondary: tuple[Property, ...] = ()
 
-    def at_first(self) -> "Case":
+    def without_secondary(self) -> "Case":
         """Return a copy in which violations of `secondary` properties do not stop the search."""
-        checked = (evolve(prop, kind=Kind.SOMETIMES) if prop in self.apart else prop for prop in self.checked)
+        checked = (
+            evolve(prop, kind=PropertyKind.SOMETIMES) if prop in self.secondary else prop
+            for prop in self.checked
+        )
         return evolve(self, checked=tuple(checked))
 
     def confirming(self) -> AbstractContextManager[None]:
         """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""
-        return nullcontext() if self.watch is None else self.watch.confirming()
+        return nullcontext() if self.rule_monitor is None else self.rule_monitor.confirming()
 
-    def tally(self) -> Tally | None:
+    def rule_calls(self) -> RuleCalls | None:
         """Return call statistics for the mutated rule, or None without a mutant."""
-        return None if self.watch is None else self.watch.tally()
+        return None if self.rule_monitor is None else self.rule_monitor.rule_calls()
 
 
+@renamed(counts="count_calls")
 def make_case(
     scenario: Scenario | str,
     given: Mapping[str, object],
     mutant: type | str | None = None,
     property: str | None = None,  # noqa: A002  # matches --property
     *,
-    counts: bool = False,
+    count_calls: bool = False,
 ) -> Case:
     """Build a case from a scenario or its name.
 
@@ -88,10 +94,10 @@ def make_case(
     """
     if isinstance(scenario, str):
         name = scenario_name(scenario)
-        return case_of(find_scenario(name), name, given, mutant, property, counts=counts)
+        return case_of(find_scenario(name), name, given, mutant, property, count_calls=count_calls)
     found = resolve_scenario(scenario)
     name = _importable_name(scenario, listed(found.name), found.name)
-    return case_of(found, name, given, mutant, property, counts=counts)
+    return case_of(found, name, given, mutant, property, count_calls=count_calls)
 
 
 def resolve_scenario(value: object) -> Scenario:
@@ -105,7 +111,7 @@ def resolve_scenario(value: object) -> Scenario:
     return found
 
 
-def stated_in(
+def build_by_name(
     name: str, given: Mapping[str, object], mutant: str | None, only: str | None
 ) -> tuple[System, Sequence[Property]]:
     """Build a system and its properties from names, for a worker of a distributed search."""
@@ -120,7 +126,7 @@ def case_of(
     mutant: type | str | None = None,
     property: str | None = None,  # noqa: A002  # matches --property
     *,
-    counts: bool = False,
+    count_calls: bool = False,
 ) -> Case:
     """Like `make_case`, for a scenario that is already resolved."""
     overrides: object = mutant
@@ -128,18 +134,18 @@ def case_of(
         kind = type(mutant).__name__
         raise WrongUsage(f"the mutant is an instance of {kind}; pass the class itself: mutant={kind}")
     if isinstance(mutant, type):
-        known = {test.mutant.name: test.mutant.protocol for test in scenario.hunts}
+        known = {test.mutant.name: test.mutant.protocol for test in scenario.mutation_tests}
         mutant = _importable_name(mutant, known, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
-    scenario = evolve(scenario.at(parameters), hunts=scenario.hunts)
+    scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)
     watch, coverage = None, None
     if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
-        system, coverage = covered(scenario, parameters, scenario.protocol, counts=counts)
+        system, coverage = build_with_coverage(scenario, parameters, scenario.protocol, counts=count_calls)
     else:
-        system, watch = built(scenario, parameters, mutation)
+        system, watch = build_system(scenario, parameters, mutation)
     _validate_properties(scenario, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
@@ -149,8 +155,13 @@ def case_of(
         only = selected[0]
         if isinstance(only, Property) and only.is_witness:
             witness = only
-            checked = (evolve(only, kind=Kind.STEP if only.shape is Shape.STEP else Kind.ALWAYS), no_failure)
-    apart = tuple(prop for prop in checked if prop.name in scenario.apart and property is None)
+            checked = (
+                evolve(only, kind=PropertyKind.STEP if only.shape is Shape.STEP else PropertyKind.ALWAYS),
+                no_failure,
+            )
+    apart = tuple(
+        prop for prop in checked if prop.name in scenario.independent_properties and property is None
+    )
     return Case(
         scenario, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart
     )
@@ -180,7 +191,7 @@ def _validate_properties(scenario: Scenario, name: str, system: System) -> None:
     for field, (value, kind) in fields.items():
         if not isinstance(value, tuple | list) or not all(isinstance(prop, kind) for prop in value):
             raise WrongUsage(f"{field} of {name} must be a tuple of {kind.__name__}, not {value!r}")
-    for prop_name, count in Counter(prop.name for prop in scenario.statements).items():
+    for prop_name, count in Counter(prop.name for prop in scenario.all_properties).items():
         if count > 1:
             raise WrongUsage(f"{name} has {count} properties named {prop_name}; give each a unique name")
     process_types = tuple(dict.fromkeys(type(local) for local in system.initial().locals))

@@ -6,8 +6,9 @@ from functools import partial
 
 from attrs import evolve
 
-from seatrial.checker.case import Case, make_case, stated_in
+from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.mutation.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -16,22 +17,31 @@ from seatrial.checker.search.budget import (
     stop_reason,
     time_limit,
 )
+from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import REFERENCE, Engine
-from seatrial.checker.search.folder import OpenFolder
-from seatrial.checker.search.liveness.judge import judge, without_fairness
-from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict, Violation, not_started, untold
+from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
+from seatrial.checker.search.verdict import (
+    Limits,
+    ProgressCallback,
+    Result,
+    Verdict,
+    Violation,
+    ignore_progress,
+    not_started,
+)
 from seatrial.checker.trace.file import Trace, make_trace
-from seatrial.checker.trace.mutant import PURE
 from seatrial.checker.trace.replay import NotPossible, replay
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
+from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 
-SHORT = Limits(states=5_000)
+VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the short search in `confirm_vacuity`."""
 
 
+@renamed(tell="on_progress", folder="open_checkpoint")
 def check(  # noqa: C901  # the phases of a check, in order
     scenario: Scenario | str,
     given: Mapping[str, object] | None = None,
@@ -41,10 +51,10 @@ def check(  # noqa: C901  # the phases of a check, in order
     limits: Limits = Limits(),
     engine: Engine = Engine(),
     fair: bool = True,
-    tell: Tell = untold,
+    on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
     coverage: bool = False,
-    folder: OpenFolder | None = None,
+    open_checkpoint: CheckpointOpener | None = None,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
 
@@ -67,8 +77,8 @@ def check(  # noqa: C901  # the phases of a check, in order
     """
     deadline = time_limit(limits.seconds)
     try:
-        budget = Budget(_in_memory(limits, has_checkpoint=folder is not None))
-        case = budget.call(partial(make_case, scenario, given or {}, mutant, property, counts=coverage))
+        budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
+        case = budget.call(partial(make_case, scenario, given or {}, mutant, property, count_calls=coverage))
     except LimitReached as error:
         result = not_started(while_building(error), engine.name)
         return Report(unbuilt_case(scenario, given or {}, mutant), result, None)
@@ -85,30 +95,36 @@ def check(  # noqa: C901  # the phases of a check, in order
             )
         case = evolve(case, liveness=tuple(map(without_fairness, case.liveness)))
     if engine.cluster is not None:
-        rebuild = partial(stated_in, case.name, dict(case.parameters), case.mutant, property)
-        engine = evolve(engine, anew=rebuild)
+        rebuild = partial(build_by_name, case.name, dict(case.parameters), case.mutant, property)
+        engine = evolve(engine, build_model=rebuild)
     identity: dict[str, Json] = {"scenario": case.name, "mutant": case.mutant, "property": property}
     identity |= {
         "symmetry": engine.symmetric,
         "deadlock": limits.deadlock,
-        **case.scenario.shown(case.parameters),
+        **case.scenario.display_values(case.parameters),
     }
     with (
         deadline,
         case.confirming(),
-        nullcontext() if folder is None else closing(folder(identity)) as checkpoint,
+        nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        result = search_case(case.at_first(), limits, evolve(engine, folder=checkpoint), tell)
+        result = search_case(
+            case.without_secondary(), limits, evolve(engine, checkpoint=checkpoint), on_progress
+        )
         unexercised = _unexercised_in_search(case, result, never)
         if unexercised and result.verdict is Verdict.HOLDS and case.witness is None:
             result = evolve(result, verdict=Verdict.VACUOUS)
         primary_verdict = result.verdict
-        result = _add_secondary_violations(case, result, engine, tell, budget.memory)
+        result = _add_secondary_violations(case, result, engine, on_progress, budget.memory)
         if checkpoint is not None:
             checkpoint.end(result.verdict.value)
-    if case.watch and case.watch.stopped_by and result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}:
+    if (
+        case.rule_monitor
+        and case.rule_monitor.stopped_by
+        and result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
+    ):
         primary_verdict = Verdict.INCOMPLETE
-        result = evolve(result, verdict=primary_verdict, stopped_by=case.watch.stopped_by, liveness={})
+        result = evolve(result, verdict=primary_verdict, stopped_by=case.rule_monitor.stopped_by, liveness={})
     trace = None
     if result.violation is not None:
         violation = result.violation
@@ -121,9 +137,9 @@ def check(  # noqa: C901  # the phases of a check, in order
         result,
         trace,
         symmetric=engine.symmetric,
-        tally=case.tally(),
-        idle=unexercised,
-        at_first=primary_verdict,
+        rule_calls=case.rule_calls(),
+        unexercised=unexercised,
+        primary_verdict=primary_verdict,
     )
 
 
@@ -133,10 +149,10 @@ def _in_memory(limits: Limits, *, has_checkpoint: bool) -> Limits:
 
 
 def _add_secondary_violations(
-    case: Case, result: Result, engine: Engine, on_progress: Tell, memory: int
+    case: Case, result: Result, engine: Engine, on_progress: ProgressCallback, memory: int
 ) -> Result:
     """Add violated secondary properties to a result, searching again for a trace if it has none."""
-    violated = [prop for prop in case.apart if prop.name in result.witnesses]
+    violated = [prop for prop in case.secondary if prop.name in result.witnesses]
     if not violated:
         return result
     names = [prop.name for prop in violated]
@@ -151,7 +167,11 @@ def _add_secondary_violations(
 
 def kinds_of(case: Case) -> list[str]:
     """Return the names of the action kinds that apply to this system."""
-    return [kind.name for kind in case.system.kinds if kind.required or kind.static or kind.about is not None]
+    return [
+        kind.name
+        for kind in case.system.kinds
+        if kind.required or kind.static or kind.for_message is not None
+    ]
 
 
 def check_never(case: Case, never: Collection[str]) -> None:
@@ -160,15 +180,15 @@ def check_never(case: Case, never: Collection[str]) -> None:
     known += [prop.name for prop in case.liveness]
     for name in never:
         if name not in known and not any(prop.name in known for prop in case.scenario.named(name)):
-            raise unknown(f"witness, property or kind of action of {case.name}", name, known)
+            raise unknown_name("witness, property or action kind", name, known, owner=case.name)
 
 
-def idle_in(
+def find_unexercised(
     case: Case,
     never: Collection[str],
     *,
     reached: Container[str],
-    asked: Container[str],
+    evaluated: Container[str],
     taken: Mapping[str, int],
     uncalled: Collection[str] = (),
 ) -> tuple[str, ...]:
@@ -180,7 +200,7 @@ def idle_in(
     properties = [prop for prop in case.checked if prop is not no_failure]
     absent = [
         *(prop.name for prop in properties if prop.is_witness and prop.name not in reached),
-        *(prop.name for prop in properties if not prop.is_witness and prop.name not in asked),
+        *(prop.name for prop in properties if not prop.is_witness and prop.name not in evaluated),
         *uncalled,
         *(kind for kind in kinds_of(case) if not taken.get(kind)),
     ]
@@ -190,17 +210,17 @@ def idle_in(
 
 
 def _unexercised_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:
-    return idle_in(
+    return find_unexercised(
         case,
         never,
         reached=result.witnesses,
-        asked=result.asked,
+        evaluated=result.evaluated,
         taken=result.taken,
-        uncalled=result.uncalled,
+        uncalled=result.untriggered,
     )
 
 
-def look_for(
+def confirm_vacuity(
     case: Case, unexercised: Collection[str], never: Collection[str]
 ) -> tuple[tuple[str, ...], Violation | None]:
     """Run a short search to check whether random runs missed the `unexercised` items only by chance.
@@ -211,10 +231,12 @@ def look_for(
     if not unexercised:
         return (), None
     with overtime():
-        result = Engine(REFERENCE).search(case.system, case.checked, SHORT)
+        result = Engine(REFERENCE).search(case.system, case.checked, VACUITY_LIMITS)
     if result.interrupted:
         raise KeyboardInterrupt
-    if result.stopped_by and not SHORT.reached(result.states, 0):  # out of time or memory: no evidence
+    if result.stopped_by and not VACUITY_LIMITS.reached(
+        result.states, 0
+    ):  # out of time or memory: no evidence
         return (), result.violation
     missing = [name for name in _unexercised_in_search(case, result, never) if name in unexercised]
     if result.verdict is not Verdict.HOLDS:
@@ -235,37 +257,43 @@ def assert_replays(trace: Trace) -> None:
     if reason is not None:
         raise WrongUsage(
             f"{trace.mutant} violated {trace.property} during the search, but not on replay ({reason}); "
-            f"{PURE}"
+            f"{PURITY_REMEDY}"
         )
 
 
 def _is_fair(case: Case, violation: Violation) -> bool:
     """Return whether a counterexample found without fairness also satisfies the fairness assumptions."""
     prop = next((prop for prop in case.scenario.liveness if prop.name == violation.property), None)
-    return prop is None or judge(case.system, prop, violation.actions, violation.loop).standing is not None
+    return (
+        prop is None
+        or validate_lasso(case.system, prop, violation.actions, violation.loop).status is not None
+    )
 
 
+@renamed(tell="on_progress")
 def search_case(
     case: Case,
     limits: Limits = Limits(),
     engine: Engine = Engine(),
-    tell: Tell = untold,
+    on_progress: ProgressCallback = ignore_progress,
 ) -> Result:
     """Check the safety properties of a case, then its liveness properties."""
     try:
         with time_limit(limits.seconds):
-            return _search_case(case, limits, engine, tell)
+            return _search_case(case, limits, engine, on_progress)
     except MemoryError as error:  # while an engine was being set up
         return not_started(stop_reason(error), engine.name)
 
 
-def _search_case(case: Case, limits: Limits, engine: Engine, on_progress: Tell) -> Result:
+def _search_case(case: Case, limits: Limits, engine: Engine, on_progress: ProgressCallback) -> Result:
     if not case.liveness:
         return engine.search(case.system, case.checked, limits, on_progress)
     result, graph = engine.explore(case.system, case.checked, limits, on_progress)
     if graph is None:
         return result
     # Imported late because NumPy and SciPy are slow to load.
-    from seatrial.checker.search.liveness.settle import settle  # noqa: PLC0415
+    from seatrial.checker.search.liveness.decision import check_liveness  # noqa: PLC0415
 
-    return settle(result, graph, case.liveness, _in_memory(limits, has_checkpoint=engine.folder is not None))
+    return check_liveness(
+        result, graph, case.liveness, _in_memory(limits, has_checkpoint=engine.checkpoint is not None)
+    )

@@ -13,6 +13,8 @@ from operator import le
 from attrs import evolve
 
 from seatrial.checker.case import Case, case_of
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -21,8 +23,6 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of
-from seatrial.checker.search.shrink import shrink
-from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.core.errors import WrongUsage
@@ -36,7 +36,7 @@ GROWTH = 8.0
 RARE = 4.0
 """Cost factor for each added fault after the first, and for a bound that added no states last time."""
 
-AHEAD = Plan(runs=500, steps=100)
+LOOKAHEAD = Plan(runs=500, steps=100)
 """One batch of random look-ahead runs."""
 
 EXHAUSTED = frozenset({Verdict.HOLDS, Verdict.VACUOUS, Verdict.UNDETERMINED})
@@ -65,9 +65,9 @@ def deepen(
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
             if len(frontier.sizes).bit_count() == 1 and best.result.engine != REFERENCE:
-                found = run_ahead(best.case, frontier.ahead(runs // AHEAD.runs), runs, limits.memory)
+                found = run_ahead(best.case, frontier.ahead(runs // LOOKAHEAD.runs), runs, limits.memory)
                 increments = increments if found is None else frontier.needed(found[0])
-                runs += AHEAD.runs
+                runs += LOOKAHEAD.runs
             report = search(frontier.values(increments), limits)
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:
                 report = _attach_violation(report, found[1], best.case)
@@ -139,8 +139,8 @@ class Spaces:
         maximal = [
             space for space in self._clean if sum(all(map(le, space, other)) for other in self._clean) == 1
         ]
-        clean = tuple(self.scenario.shown(self.values(space)) for space in maximal)
-        after = None if following is None else self.scenario.shown(self.values(following))
+        clean = tuple(self.scenario.display_values(self.values(space)) for space in maximal)
+        after = None if following is None else self.scenario.display_values(self.values(following))
         return Deepening(clean, after, runs)
 
     def _cost(self, increments: Steps) -> float:
@@ -161,11 +161,11 @@ class Spaces:
 
 def run_ahead(case: Case, wider: Values, seed: int, memory: int | None) -> Found | None:
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
-    from seatrial.checker.search.compiled.walks import walk  # noqa: PLC0415  # only where it is used
+    from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415  # only where it is used
 
     ahead = Budget(Limits(memory=memory)).call(partial(case_of, case.scenario, case.name, wider, case.mutant))
     with ahead.confirming():
-        simulation = walk(ahead.system, case.checked, evolve(AHEAD, seed=seed), memory=memory)
+        simulation = walk(ahead.system, case.checked, evolve(LOOKAHEAD, seed=seed), memory=memory)
         if simulation.interrupted:
             raise KeyboardInterrupt
         if simulation.violation is None:
@@ -183,7 +183,7 @@ def run_ahead(case: Case, wider: Values, seed: int, memory: int | None) -> Found
 
 def _informativeness(report: Report) -> tuple[bool, int]:
     """Rank a report: first by whether it holds, then by how often the mutated rule differed."""
-    return report.result.verdict is Verdict.HOLDS, report.tally.otherwise if report.tally else 0
+    return report.result.verdict is Verdict.HOLDS, report.rule_calls.deviations if report.rule_calls else 0
 
 
 def _attach_violation(report: Report, violation: Violation, earlier: Case) -> Report:

@@ -5,12 +5,13 @@ from collections.abc import Mapping
 from attrs import asdict, frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
-from seatrial.checker.trace.answer import Tally
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
+from seatrial.core.renamed import renamed
 
 
 @frozen
@@ -22,6 +23,7 @@ class Deepening:
     random_runs: int
 
 
+@renamed(tally="rule_calls", idle="unexercised", at_first="primary_verdict", standing="property_statuses")
 @frozen
 class Report:
     """The outcome of a check, as returned by `seatrial.check`.
@@ -47,9 +49,9 @@ class Report:
     result: Result
     trace: Trace | None
     symmetric: bool = False
-    tally: Tally | None = None
-    idle: tuple[str, ...] = ()
-    at_first: Verdict | None = None
+    rule_calls: RuleCalls | None = None
+    unexercised: tuple[str, ...] = ()
+    primary_verdict: Verdict | None = None
     deepened: Deepening | None = None
 
     @property
@@ -83,7 +85,7 @@ class Report:
             return None
         values: dict[str, set[object]] = {}
         bounded = {bound.name.rpartition(".")[2] for bound in self.case.system.bounds}
-        for value in self.case.system.met:
+        for value in self.case.system.interned:
             kind = type(value)
             for name in () if issubclass(kind, Message) else fields_of(kind) or ():
                 if not name.endswith("_") and name not in bounded:
@@ -94,9 +96,9 @@ class Report:
     @property
     def violated_without_mutant(self) -> bool:
         """Whether there is a trace although the mutated rule always agreed with the correct rule."""
-        return self.trace is not None and self.tally is not None and not self.tally.otherwise
+        return self.trace is not None and self.rule_calls is not None and not self.rule_calls.deviations
 
-    def standing(self) -> dict[str, str]:
+    def property_statuses(self) -> dict[str, str]:
         """Return each property's status: ``holds``, ``violated``, ``undetermined`` or ``unchecked``.
 
         Witnesses are omitted. A property holds only if the state space was exhausted, so a violation that
@@ -104,13 +106,15 @@ class Report:
         """
         case, result = self.case, self.result
         # Liveness is only checked after an exhaustive search without a safety violation.
-        is_safe = (self.at_first or result.verdict) in {Verdict.HOLDS, Verdict.VACUOUS} or bool(
+        is_safe = (self.primary_verdict or result.verdict) in {Verdict.HOLDS, Verdict.VACUOUS} or bool(
             result.liveness
         )
-        holding = {prop.name for prop in case.checked if prop.name in result.asked} if is_safe else ()
+        holding = {prop.name for prop in case.checked if prop.name in result.evaluated} if is_safe else ()
         violated = set(result.violated) - {DEADLOCK, case.witness and case.witness.name}
         names = [
-            prop.name for prop in case.scenario.statements if not prop.is_witness and prop is not no_failure
+            prop.name
+            for prop in case.scenario.all_properties
+            if not prop.is_witness and prop is not no_failure
         ]
         statuses = {name: "holds" if name in holding else "unchecked" for name in names}
         return statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness)
@@ -121,22 +125,27 @@ class Report:
         The first entry, "is it safe?", covers all other properties. A vacuous search never answers ``yes``.
         The result is empty if the scenario defines no separate questions.
         """
-        if not self.case.apart:
+        if not self.case.secondary:
             return {}
         by_verdict = {Verdict.HOLDS: "yes", Verdict.VIOLATED: "no", Verdict.DEADLOCK: "no"}
-        safe = by_verdict.get(self.at_first or self.result.verdict, "open")
+        safe = by_verdict.get(self.primary_verdict or self.result.verdict, "open")
         otherwise = "yes" if safe == "yes" else "open"
         return {"is it safe?": safe} | {
-            self.case.scenario.apart[prop.name]: "no" if prop.name in self.result.violated else otherwise
-            for prop in self.case.apart
+            self.case.scenario.independent_properties[prop.name]: "no"
+            if prop.name in self.result.violated
+            else otherwise
+            for prop in self.case.secondary
         }
 
     def fairness(self) -> dict[str, str]:
         """Return a description of the fairness assumed for each liveness property that was checked."""
         return {
-            prop.name: prop.fairness.words for prop in self.case.liveness if prop.name in self.result.liveness
+            prop.name: prop.fairness.description
+            for prop in self.case.liveness
+            if prop.name in self.result.liveness
         }
 
+    @renamed(words="description")
     def kinds_missing(self, words: str) -> list[str]:
         """Return the action kinds that a fairness assumption mentions but this system lacks.
 
@@ -144,7 +153,7 @@ class Report:
             words: The description of the assumption, as returned by `fairness`.
         """
         present = {kind.name for kind in self.case.system.kinds}
-        assumed = (prop.fairness for prop in self.case.liveness if prop.fairness.words == words)
+        assumed = (prop.fairness for prop in self.case.liveness if prop.fairness.description == words)
         named = dict.fromkeys(kind for fairness in assumed for kind in (*fairness.weak, *fairness.strong))
         return [kind for kind in named if kind not in present]
 
@@ -155,12 +164,12 @@ class Report:
         return {
             "verdict": self.verdict,
             "scenario": case.name,
-            "parameters": case.scenario.shown(case.parameters),
+            "parameters": case.scenario.display_values(case.parameters),
             "mutant": case.mutant,
             "engine": result.engine,
             "workers": result.workers,
             "symmetry": self.symmetric,
-            "stands_for": result.stands_for,
+            "stands_for": result.unreduced_states,
             "states": result.states,
             "transitions": result.transitions,
             "depth": result.depth,
@@ -169,12 +178,12 @@ class Report:
             "collision_probability": result.collision_probability,
             "answers": self.answers(),
             "remarks": list(case.scenario.remarks(case.parameters)),
-            "properties": self.standing(),
+            "properties": self.property_statuses(),
             "fairness": self.fairness(),
-            "never_called_for": list(result.uncalled),
-            "mutant_rule": None if self.tally is None else self.tally.as_json(),
+            "never_called_for": list(result.untriggered),
+            "mutant_rule": None if self.rule_calls is None else self.rule_calls.as_json(),
             "actions": dict(result.taken),
-            "never_occurred": list(self.idle),
+            "never_occurred": list(self.unexercised),
             "most_varied": self.most_varied(),
             "rules_called": None if rules is None or not rules.counts else dict(rules.called()),
             "rules_never_called": None if rules is None else list(rules.never_called()),

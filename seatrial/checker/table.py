@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterator, Mapping
 
 from attrs import frozen
 
-from seatrial.checker.proof.lemmas import Outcome, Proof, prove
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome, prove
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.verdict import Limits, Result, Tell, Verdict, untold
-from seatrial.core.errors import unknown
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, Verdict, ignore_progress
+from seatrial.core.errors import unknown_name
 from seatrial.core.lemma import Row, Table
 from seatrial.core.scenario import Scenario
 
@@ -23,7 +23,7 @@ class Confirmation:
     proof: Proof
     results: tuple[Result, ...]
     mismatches: tuple[str, ...]
-    unsettled: int = 0
+    undecided: int = 0
     """The number of mismatches caused only by a limit stopping a search."""
 
     @property
@@ -39,7 +39,9 @@ class Confirmation:
 
 
 def confirm(
-    table: Table, seconds: float = 60.0, about: Callable[[int, str], Tell] = lambda *_: untold
+    table: Table,
+    seconds: float = 60.0,
+    on_row: Callable[[int, str], ProgressCallback] = lambda *_: ignore_progress,
 ) -> Iterator[Confirmation]:
     """Verify the rows one at a time, allowing `seconds` for each proof and each search.
 
@@ -48,9 +50,9 @@ def confirm(
     Raises WrongUsage if a row names an unknown parameter or witness, and KeyboardInterrupt if interrupted.
     """
     for number, row in enumerate(table.rows, start=1):
-        on_progress = about(number, row.cells[0])
+        on_progress = on_row(number, row.cells[0])
         proof = prove(row.lemma, seconds)
-        mismatches = [] if proof.outcome is Outcome.PROVED else [f"{proof}; expected it to be proved"]
+        mismatches = [] if proof.outcome is ProofOutcome.PROVED else [f"{proof}; expected it to be proved"]
         results, inconclusive = [], 0
         for scenario, given, witness, reached in row.searches:
             results.append(_search(scenario, given, witness, seconds, on_progress))
@@ -64,11 +66,15 @@ def confirm(
 
 
 def _search(
-    scenario: Scenario, given: Mapping[str, int | None], witness: str, seconds: float, on_progress: Tell
+    scenario: Scenario,
+    given: Mapping[str, int | None],
+    witness: str,
+    seconds: float,
+    on_progress: ProgressCallback,
 ) -> Result:
     witnesses = [prop.name for prop in scenario.properties if prop.is_witness]
     if witness not in witnesses:
-        raise unknown(f"witness of {scenario.name}", witness, witnesses)
+        raise unknown_name("witness", witness, witnesses, owner=scenario.name)
     system = scenario.build(scenario.complete(given), None)
     result = Engine().search(system, scenario.properties, Limits(seconds=seconds), on_progress, until=witness)
     if result.interrupted:
@@ -79,7 +85,7 @@ def _search(
 def _mismatch(result: Result, witness: str, *, reached: bool) -> str | None:
     """Describe how a search result differs from the expectation, or return None if it matches."""
     if result.violation is not None:
-        return f"{result.violation.property} is violated: {result.violation.finding}"
+        return f"{result.violation.property} is violated: {result.violation.message}"
     if witness in result.witnesses:
         return None if reached else f"{witness} should be unreachable, but: {result.witnesses[witness]}"
     if result.verdict is not Verdict.HOLDS:
@@ -88,6 +94,6 @@ def _mismatch(result: Result, witness: str, *, reached: bool) -> str | None:
 
 
 def _command(scenario: Scenario, given: Mapping[str, int | None]) -> str:
-    values = scenario.shown({**scenario.complete(given), **given})
+    values = scenario.display_values({**scenario.complete(given), **given})
     options = (f"--{name} {'none' if values[name] is None else values[name]}" for name in given)
     return " ".join((scenario.name, *options))

@@ -23,23 +23,25 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from attrs import evolve
 
-from seatrial.core.errors import WrongUsage, nearest, unknown
+from seatrial.core.errors import WrongUsage, closest_match, unknown_name
 from seatrial.core.local import LocalName
 from seatrial.core.migrations import MOVED_MODULES
 from seatrial.core.modules import is_path, prefer_current_directory, split_reference
 from seatrial.core.modules import load_module as load_module  # noqa: PLC0414  # re-exported
 from seatrial.core.rule import Mutant
-from seatrial.core.scenario import Hunt, Scenario, Statement
+from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
 
 if TYPE_CHECKING:
     from seatrial.core.lemma import Induction, Lemma, Survey, Table
 
-LISTED, GUESTS = "seatrial.catalogue", "seatrial.guests"
+CATALOGUE_GROUP, PLUGIN_GROUP = "seatrial.catalogue", "seatrial.guests"
 
-OURS = "seatrial.properties.catalogue"
-_BUILT_IN = {LISTED: OURS, GUESTS: "seatrial.article.catalogue"}
+BUILT_IN_CATALOGUE = "seatrial.properties.catalogue"
+_BUILT_IN = {CATALOGUE_GROUP: BUILT_IN_CATALOGUE, PLUGIN_GROUP: "seatrial.article.catalogue"}
 
 EXAMPLES = "seatrial.examples"
+
+NO_PROTOCOL = "the scenario declares no protocol class, so set Scenario(protocol=...)"
 
 COMMAND = "a command with a space or a slash"
 """The key in `real_code` for an implementation that the user supplies as a driver command."""
@@ -63,7 +65,7 @@ def _modules(group: str) -> tuple[ModuleType, ...]:
 
 def _all(attribute: str, *groups: str) -> tuple[Any, ...]:
     """Concatenate an attribute of all catalogues in some entry-point groups."""
-    modules = (module for group in groups or (LISTED,) for module in _modules(group))
+    modules = (module for group in groups or (CATALOGUE_GROUP,) for module in _modules(group))
     return tuple(item for module in modules for item in getattr(module, attribute, ()))
 
 
@@ -74,7 +76,7 @@ def scenarios() -> tuple[Scenario, ...]:
 
 def lemmas() -> "tuple[Lemma, ...]":
     """Return all lemmas, including those of plugins."""
-    return _all("LEMMAS", LISTED, GUESTS)
+    return _all("LEMMAS", CATALOGUE_GROUP, PLUGIN_GROUP)
 
 
 def inductions() -> "tuple[Induction, ...]":
@@ -84,7 +86,7 @@ def inductions() -> "tuple[Induction, ...]":
 
 def claims() -> tuple[Any, ...]:
     """Return the claims that plugins examine. Each has an `id` and a `statement`."""
-    return _all("CLAIMS", GUESTS)
+    return _all("CLAIMS", PLUGIN_GROUP)
 
 
 def tables() -> "tuple[Table, ...]":
@@ -96,7 +98,9 @@ def tables() -> "tuple[Table, ...]":
 def phrases(language: str) -> Mapping[str, str]:
     """Return a mapping from English templates to their translations."""
     translations = (
-        getattr(module, "PHRASES", {}) for group in (LISTED, GUESTS) for module in _modules(group)
+        getattr(module, "PHRASES", {})
+        for group in (CATALOGUE_GROUP, PLUGIN_GROUP)
+        for module in _modules(group)
     )
     return {template: text for table in translations for template, text in table.get(language, {}).items()}
 
@@ -136,9 +140,11 @@ def built_in_scenario(name: str) -> Scenario:
         return known[name]
     if name in examples():
         return find_scenario(examples()[name])
-    known = {scenario.name: scenario for scenario in _all("SCENARIOS", GUESTS)}
+    known = {scenario.name: scenario for scenario in _all("SCENARIOS", PLUGIN_GROUP)}
     if name not in known:
-        raise unknown("scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples()))
+        raise unknown_name(
+            "scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples())
+        )
     return known[name]
 
 
@@ -231,8 +237,8 @@ def current_reference(name: str) -> str:
 
 def listed(name: str) -> Mapping[str, Scenario]:
     """Return ``{name: scenario}`` for a listed scenario, or else ``{}``, importing as little as possible."""
-    found = _lookup(name, import_module(OURS))
-    return found if found or name in examples() else _lookup(name, *_modules(LISTED))
+    found = _lookup(name, import_module(BUILT_IN_CATALOGUE))
+    return found if found or name in examples() else _lookup(name, *_modules(CATALOGUE_GROUP))
 
 
 def _lookup(name: str, *catalogues: ModuleType) -> Mapping[str, Scenario]:
@@ -260,19 +266,19 @@ def _with_mutants(scenario: Any, name: str) -> Any:
     mutants = getattr(module, "MUTANTS", None)
     if not isinstance(scenario, Scenario) or not isinstance(mutants, dict):
         return scenario
-    tests = list(scenario.hunts)
+    tests = list(scenario.mutation_tests)
     for cls, violated in mutants.items():
         mutant_name = re.sub(r"(?<=.)(?=[A-Z])", "-", getattr(cls, "__name__", "")).lower()
         prop, prefix = property_name(violated), f"{name}: {mutant_name} in MUTANTS"
         if mutant_name and scenario.named(prop):
             try:
-                tests.append(Hunt(scenario.describe_mutant(cls, mutant_name), prop, {}))
+                tests.append(MutationTest(scenario.describe_mutant(cls, mutant_name), prop, {}))
             except TypeError as error:
                 raise WrongUsage(f"{prefix}: {error}") from error
         elif mutant_name and not any(_has_property(value, prop) for value in list(vars(module).values())):
-            known = [other.name for other in scenario.statements]
-            raise WrongUsage(f"{prefix}: {unknown('property', prop, known)}")
-    return evolve(scenario, hunts=tuple(tests))
+            known = [other.name for other in scenario.all_properties]
+            raise WrongUsage(f"{prefix}: {unknown_name('property', prop, known)}")
+    return evolve(scenario, mutation_tests=tuple(tests))
 
 
 def _has_property(value: Any, name: str) -> bool:
@@ -291,7 +297,11 @@ def real_code() -> Mapping[str, str]:
 
     The function takes the scenario and a version or None. For `COMMAND`, it takes the command instead.
     """
-    return {name: found for module in _modules(LISTED) for name, found in getattr(module, "REAL", {}).items()}
+    return {
+        name: found
+        for module in _modules(CATALOGUE_GROUP)
+        for name, found in getattr(module, "REAL", {}).items()
+    }
 
 
 def is_command(code: str) -> bool:
@@ -303,7 +313,7 @@ def _on_real_code(scenario: str, code: str) -> Scenario:
     implementation, _, version = (COMMAND, "", code) if is_command(code) else code.partition("-")
     known = real_code()
     if implementation not in known:
-        raise unknown("real implementation", implementation, known)
+        raise unknown_name("real implementation", implementation, known)
     module, _, function = known[implementation].partition(":")
     found: Scenario = getattr(import_module(module), function)(find_scenario(scenario), version or None)
     return found
@@ -370,14 +380,14 @@ def property_name(value: object) -> str:
     return (name if isinstance(name, str) else type(value).__name__).replace("_", "-")
 
 
-def find_properties(scenario: Scenario, name: str) -> tuple[Statement, ...]:
+def find_properties(scenario: Scenario, name: str) -> tuple[AnyProperty, ...]:
     """Return the property with this name, or all instances of a per-process liveness property."""
     return scenario.named(name) or (find_property(scenario, name),)
 
 
-def find_property(scenario: Scenario, name: str) -> Statement:
+def find_property(scenario: Scenario, name: str) -> AnyProperty:
     """Look up a scenario's property by its current or former name."""
-    known = {prop.name: prop for prop in scenario.statements}
+    known = {prop.name: prop for prop in scenario.all_properties}
     if name not in known:
         name = _renamed().get(name, name)
     if name not in known:
@@ -388,20 +398,20 @@ def find_property(scenario: Scenario, name: str) -> Statement:
 @cache
 def _renamed() -> Mapping[str, str]:
     """Map former property names, which occur in old traces, to current ones."""
-    modules = (module for module in (*_modules(LISTED), *_modules(GUESTS)))
+    modules = (module for module in (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
     return {old: new for module in modules for old, new in getattr(module, "RENAMED", {}).items()}
 
 
 def _property_hint(name: str, own_names: list[str]) -> str:
     """Name the scenarios that have a property, or suggest a similar name."""
     owners = [
-        scenario.name for scenario in scenarios() if name in [prop.name for prop in scenario.statements]
+        scenario.name for scenario in scenarios() if name in [prop.name for prop in scenario.all_properties]
     ]
     if owners:
         more = f" and {len(owners) - 3} more" if len(owners) > 3 else ""
         return f"it belongs to {', '.join(owners[:3])}{more}"
-    all_names = dict.fromkeys(prop.name for scenario in scenarios() for prop in scenario.statements)
-    similar = nearest(name, own_names) or nearest(name, all_names)
+    all_names = dict.fromkeys(prop.name for scenario in scenarios() for prop in scenario.all_properties)
+    similar = closest_match(name, own_names) or closest_match(name, all_names)
     return f"did you mean {' or '.join(similar)}?" if similar else "see seatrial list"
 
 
@@ -412,8 +422,8 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
         base = scenario.protocol
         if base is None or not isinstance(protocol, type) or not issubclass(protocol, base):
             raise WrongUsage(
-                f"{name} is not a mutant of {scenario.name}; it must be a subclass of "
-                f"{f'{base.__module__}.{base.__name__}' if base else 'its protocol, but it has none'}"
+                f"{name} is not a mutant of {scenario.name}; "
+                + (f"it must be a subclass of {base.__module__}.{base.__name__}" if base else NO_PROTOCOL)
             )
         try:
             mutant = scenario.describe_mutant(protocol, name)
@@ -423,10 +433,12 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
         if mutant.rule and iscoroutinefunction(getattr(protocol, mutant.rule, None)):
             raise WrongUsage(f"{name}: {mutant.rule} is a coroutine and would never be awaited; remove async")
         return mutant, {}
-    for test in scenario.hunts:
+    for test in scenario.mutation_tests:
         if test.mutant.name == name:
             return test.mutant, test.parameters
-    others = [other.name for other in scenarios() if any(test.mutant.name == name for test in other.hunts)]
+    others = [
+        other.name for other in scenarios() if any(test.mutant.name == name for test in other.mutation_tests)
+    ]
     if others:
         raise WrongUsage(f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
     namesakes = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
@@ -434,8 +446,10 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
         cls.__module__ for cls in namesakes if isinstance(cls, type) and scenario.protocol in cls.__mro__[1:]
     ]
     if modules:
-        raise WrongUsage(f"there is no mutant of {scenario.name} {name!r}; did you mean {modules[0]}:{name}?")
-    raise unknown(f"mutant of {scenario.name}", name, (test.mutant.name for test in scenario.hunts))
+        raise WrongUsage(f"{scenario.name} has no mutant {name!r}; did you mean {modules[0]}:{name}?")
+    raise unknown_name(
+        "mutant", name, (test.mutant.name for test in scenario.mutation_tests), owner=scenario.name
+    )
 
 
 def find_protocol(name: str) -> type:
@@ -445,16 +459,16 @@ def find_protocol(name: str) -> type:
         if not isinstance(protocol, type):
             raise WrongUsage(f"{name} is not a mutant; name a class that overrides a rule of a protocol")
         return protocol
-    known = {test.mutant.name: test.mutant for scenario in scenarios() for test in scenario.hunts}
+    known = {test.mutant.name: test.mutant for scenario in scenarios() for test in scenario.mutation_tests}
     if name not in known:
-        raise unknown("mutant", name, known)
+        raise unknown_name("mutant", name, known)
     return known[name].protocol
 
 
 def _find(noun: str, name: str, items: Iterable[N]) -> N:
     by_name = {item.name: item for item in items}
     if name not in by_name:
-        raise unknown(noun, name, by_name)
+        raise unknown_name(noun, name, by_name)
     return by_name[name]
 
 

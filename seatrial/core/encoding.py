@@ -47,7 +47,7 @@ def _init_fields(cls: type) -> tuple[tuple[str, str], ...]:
 arguments_of: Callable[[type], tuple[tuple[str, str], ...]] = cache(_init_fields)
 
 
-def with_each(record: Any, function: Callable[[Any], Any]) -> Any:
+def map_fields(record: Any, function: Callable[[Any], Any]) -> Any:
     """Return a copy of a record with a function applied to each field."""
     cls = type(record)
     return cls(**{argument: function(getattr(record, name)) for argument, name in arguments_of(cls)})
@@ -82,20 +82,20 @@ def encode(value: Any) -> Json:  # noqa: PLR0911  # one case per type
     )
 
 
-def words(value: object) -> str:
+def format_value(value: object) -> str:
     """Format a value on one line. Stored traces depend on this format."""
     if value is None:
         return "none"
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, set | frozenset):
-        return say("{{{}}}", joined(", ", sorted(map(words, value))))
+        return say("{{{}}}", joined(", ", sorted(map(format_value, value))))
     if isinstance(value, tuple | list):
-        return say("[{}]", joined(", ", map(words, value)))
+        return say("[{}]", joined(", ", map(format_value, value)))
     return str(value)
 
 
-def holds(value: Any, other: Any) -> bool:
+def contains_value(value: Any, other: Any) -> bool:
     """Return whether `other` is a field of the record `value`, or equals a `value` that is not a record."""
     names = fields_of(type(value))
     if names is None:

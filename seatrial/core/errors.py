@@ -54,14 +54,14 @@ class ModelWarning(UserWarning):
     """
 
 
-class Mistake(BaseException):
+class ModelError(BaseException):
     """Unsupported usage inside a model's code, with cause and remedy. Callers see it as `WrongUsage`.
 
     It is not an Exception, so that ``except Exception`` in a model cannot hide it.
     """
 
 
-def nearest(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
+def closest_match(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
     """Return at most three similar names, the most similar first."""
     return get_close_matches(name, list(dict.fromkeys(known)), n=3, cutoff=cutoff)
 
@@ -69,27 +69,28 @@ def nearest(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[str]:
 def expected(name: str, known: Iterable[str]) -> str:
     """Suggest a correction for an unknown name (``did you mean free?``), or list the valid names."""
     names = list(map(str, known))
-    similar = nearest(name, names)
+    similar = closest_match(name, names)
     return f"did you mean {similar[0]}?" if similar else f"expected one of: {', '.join(names)}"
 
 
-FEW = 12
+MAX_LISTED = 12
 """Error messages list all valid names only up to this number."""
 
 
-def unknown(noun: str, name: str, known: Iterable[str], see: str = "seatrial list") -> WrongUsage:
-    """Build the error for an unknown name, with suggestions."""
+def unknown_name(
+    noun: str, name: str, known: Iterable[str], see: str = "seatrial list", *, owner: str = ""
+) -> WrongUsage:
+    """Build the error for an unknown name, with suggestions. `owner` is the scenario that lacks it."""
+    problem = f"{owner} has no {noun} {name!r}" if owner else f"there is no {noun} {name!r}"
     names = list(dict.fromkeys(known))
-    similar = nearest(name, names)
+    similar = closest_match(name, names)
     if similar:
-        return WrongUsage(f"there is no {noun} {name!r}; did you mean {' or '.join(similar)}?")
-    if len(names) > FEW:
+        return WrongUsage(f"{problem}; did you mean {' or '.join(similar)}?")
+    if len(names) > MAX_LISTED:
         examples = ", ".join(get_close_matches(name, names, n=3, cutoff=0.0))
-        return WrongUsage(
-            f"there is no {noun} {name!r}; expected one of {len(names)}, such as {examples}: see {see}"
-        )
+        return WrongUsage(f"{problem}; expected one of {len(names)}, such as {examples}: see {see}")
     hint = f"expected one of: {', '.join(names)}" if names else "none are defined"
-    return WrongUsage(f"there is no {noun} {name!r}; {hint}")
+    return WrongUsage(f"{problem}; {hint}")
 
 
 def check_tuple(noun: str, value: object) -> None:

@@ -12,13 +12,13 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, React
 from seatrial.core.property import Shape, always
 from seatrial.core.rule import Mutant
-from seatrial.core.system import About, Action, ActionKind, System, check_parts
+from seatrial.core.system import Action, ActionKind, MessageAction, System, check_parts
 
-AGAIN_AT_FIRST, AGAIN_EVERY = 500, 200
+INITIAL_PURITY_CHECKS, PURITY_CHECK_INTERVAL = 500, 200
 """To detect impurity, `guarded` repeats each of the first calls of ``react``, and then every Nth."""
 
 
@@ -65,7 +65,9 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
     last: tuple[Local, str] = None, repr(None)
     repeated = {process for kind in system.kinds for action in kind.static for process in _repeated(action)}
     kinds = (
-        kind if kind.about is None else evolve(kind, about=_checked_factory(system, kind, repeated))
+        kind
+        if kind.for_message is None
+        else evolve(kind, for_message=_checked_factory(system, kind, repeated))
         for kind in system.kinds
     )
     bounds = (evolve(bound, measure=_checked_measure(bound)) for bound in system.bounds)
@@ -78,7 +80,7 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
         if isinstance(local, Failure):
             return Outcome(local, passes=Failed()) if process in repeated else None
         calls += 1
-        if system.checks_purity or (calls > AGAIN_AT_FIRST and calls % AGAIN_EVERY):
+        if system.checks_purity or (calls > INITIAL_PURITY_CHECKS and calls % PURITY_CHECK_INTERVAL):
             return safe_react(process, local, event)
         if last[0] is not local:  # engines try several events on one local state in a row
             last = local, repr(local)
@@ -91,8 +93,8 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
             )
         if outcome != second:
             raise WrongUsage(
-                f"{process} is nondeterministic: the same state and event gave {_short_repr(outcome)} and "
-                f"then {_short_repr(second)}; react must not use randomness, clocks or mutable globals"
+                f"{process} is nondeterministic: the same state and event gave {outcome!r:.200} and "
+                f"then {second!r:.200}; react must not use randomness, clocks or mutable globals"
             )
         return outcome
 
@@ -127,7 +129,7 @@ def _catch_errors(system: System, mutant: Mutant | None) -> React:
                 return outcome
         except WrongUsage:
             raise
-        except Mistake as error:
+        except ModelError as error:
             kind, problem = Refusal, f"{error}{_location(error)}"
         except BaseException as error:  # noqa: BLE001  # whatever a model raises is a counterexample
             problem = raised(error)
@@ -156,7 +158,7 @@ def _check_address(system: System, mutant: Mutant | None, process: ProcessId, me
 
     An unknown destination alone is allowed, because it may name a group.
     """
-    actions = (for_message(message) for _, for_message in system.menu if for_message is not None)
+    actions = (for_message(message) for _, for_message in system.action_table if for_message is not None)
     parts = (part for action in actions if action is not None for part, _ in action.parts)
     missing = next((part for part in parts if part not in system.processes), None)
     if missing is not None:
@@ -167,13 +169,13 @@ def _check_address(system: System, mutant: Mutant | None, process: ProcessId, me
         )
 
 
-def _checked_factory(system: System, kind: ActionKind, repeated: set[ProcessId]) -> About:
+def _checked_factory(system: System, kind: ActionKind, repeated: set[ProcessId]) -> MessageAction:
     """Wrap `kind.for_message` to validate its actions and add their repeated processes to `repeated`."""
 
     def for_message(message: Message) -> Action | None:
-        assert kind.about is not None
+        assert kind.for_message is not None
         try:
-            action: object = kind.about(message)
+            action: object = kind.for_message(message)
         except BaseException as error:
             raise WrongUsage(f"the kind {kind.name} failed at {message}: {raised(error)}") from error
         if action is not None and not isinstance(action, Action):
@@ -209,13 +211,13 @@ def _outcome_problem(system: System, outcome: object) -> str | None:
     """Return why a result of ``react`` is invalid, or None if it is valid."""
     if not isinstance(outcome, Outcome):
         text = _short_repr(outcome)
-        return f"react returned {text} (expected an Outcome, or None if the event is not enabled)"
+        return f"react returned {text}; return an Outcome, or None if the event is not enabled"
     sends: object = outcome.sends
     if not isinstance(sends, tuple):
-        return f"the outcome's sends are {_short_repr(sends)} (expected a tuple of messages)"
+        return f"the outcome's sends are {_short_repr(sends)}; use a tuple of messages"
     for message in sends:
         if not isinstance(message, Message) and not _is_delivered(system, message):
-            return f"it sends {_short_repr(message)} (expected a Message)"
+            return f"it sends {_short_repr(message)}; send a Message"
     for value in (outcome.local, *sends):
         problem = unhashable(value)
         if problem is not None:
@@ -227,7 +229,7 @@ def _is_delivered(system: System, message: Any) -> bool:
     """Return whether some action kind accepts a message that is not a `Message` instance."""
     for kind in system.kinds:
         try:
-            if kind.about is not None and kind.about(message) is not None:
+            if kind.for_message is not None and kind.for_message(message) is not None:
                 return True
         except Exception:  # noqa: BLE001, S112  # this kind handles other messages
             continue
@@ -239,9 +241,7 @@ def unhashable(value: object) -> str | None:
     try:
         hash(value)
     except TypeError as error:
-        return (
-            f"{type(value).__name__} cannot be part of a state: {error} (expected frozen values and tuples)"
-        )
+        return f"{type(value).__name__} cannot be part of a state: {error}; use frozen values and tuples"
     return None
 
 
@@ -252,7 +252,7 @@ def raised(error: BaseException) -> str:
     """
     if isinstance(error, MemoryError | KeyboardInterrupt | Interruption):
         raise error
-    if isinstance(error, Mistake):
+    if isinstance(error, ModelError):
         return str(error)
     return " ".join(f"{type(error).__name__}: {error}".split()).rstrip(": ") + _location(error)
 

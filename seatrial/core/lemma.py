@@ -9,9 +9,9 @@ from typing import Any
 from attrs import Factory, field, frozen
 
 from seatrial.core.process import Event, Local, Outcome
-from seatrial.core.property import stated_in
+from seatrial.core.property import instances_in
 from seatrial.core.renamed import renamed
-from seatrial.core.rule import sentence_of
+from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
@@ -26,30 +26,30 @@ class Lemma:
     """
 
     name: str
-    sentence: str
+    description: str
     cites: str
     claim: Callable[[], Any] = field(eq=False)
-    told: Callable[[Mapping[str, Any]], str] = field(eq=False)
+    format_counterexample: Callable[[Mapping[str, Any]], str] = field(eq=False)
     expected: str = "proved"
     """``proved``, or ``refuted`` where the point of the lemma is its counterexample."""
 
 
 @renamed(told="format_counterexample")
 def lemma(
-    told: Callable[[Mapping[str, Any]], str], *, cites: str, expected: str = "proved"
+    format_counterexample: Callable[[Mapping[str, Any]], str], *, cites: str, expected: str = "proved"
 ) -> Callable[[Callable[[], Any]], Lemma]:
     """Turn a function that returns a formula into a `Lemma`, described by its docstring."""
 
     def decorate(claim: Callable[[], Any]) -> Lemma:
         name = claim.__name__.replace("_", "-")
-        return Lemma(name, sentence_of(claim), cites, claim, told, expected)
+        return Lemma(name, description_of(claim), cites, claim, format_counterexample, expected)
 
     return decorate
 
 
 def lemmas_in(*modules: ModuleType) -> tuple[Lemma, ...]:
     """Return the lemmas of some modules in definition order."""
-    return stated_in(modules, Lemma)
+    return instances_in(modules, Lemma)
 
 
 @frozen
@@ -70,7 +70,7 @@ class Table:
     """A named table of verified rows."""
 
     name: str
-    sentence: str
+    description: str
     columns: tuple[str, ...]
     rows: tuple[Row, ...] = ()
 
@@ -85,7 +85,7 @@ class Survey:
 
     name: str
     plural: str
-    sentence: str
+    description: str
     rows: Callable[[Fraction], Sequence[SurveyRow]] = field(eq=False)
 
 
@@ -103,21 +103,22 @@ def same(a: Formula, b: Formula) -> Formula:
     return ~(a ^ b)
 
 
+@renamed(sentence="description")
 @frozen
-class Part:
+class Conjunct:
     """A named formula over a state: an axiom, a conjunct of the invariant, or a conclusion."""
 
     name: str
-    sentence: str
+    description: str
     cites: str
     holds: Callable[..., Formula] = field(eq=False)
 
 
-def part(*, cites: str = "") -> Callable[[Callable[..., Formula]], Part]:
+def conjunct(*, cites: str = "") -> Callable[[Callable[..., Formula]], Conjunct]:
     """Turn a function of a state, or of the states before and after a step, into a `Conjunct`."""
 
-    def decorate(holds: Callable[..., Formula]) -> Part:
-        return Part(holds.__name__.replace("_", "-"), sentence_of(holds), cites, holds)
+    def decorate(holds: Callable[..., Formula]) -> Conjunct:
+        return Conjunct(holds.__name__.replace("_", "-"), description_of(holds), cites, holds)
 
     return decorate
 
@@ -126,8 +127,9 @@ Updates = Mapping[str, Callable[..., Formula]]
 """The new definition of each relation that changes, by name."""
 
 
+@renamed(follows="consequences")
 @frozen
-class Change:
+class Transition:
     """The preconditions of a step, keyed by description, and its updates.
 
     `consequences` are helper lemmas: they are proved from the conditions and the invariant, and then assumed.
@@ -135,29 +137,33 @@ class Change:
 
     conditions: Mapping[str, Formula]
     updates: Updates
-    follows: Mapping[str, Formula] = field(factory=dict)
+    consequences: Mapping[str, Formula] = field(factory=dict)
 
 
+@renamed(sentence="description", told="template", change="transition")
 @frozen
-class Step:
+class AbstractStep:
     """An action of the abstract model. `transition` takes a state and the `parameters`.
 
     `template` describes one such step, with the parameters as format fields.
     """
 
     name: str
-    sentence: str
-    told: str
+    description: str
+    template: str
     parameters: tuple[str, ...]
-    change: Callable[..., Change] = field(eq=False)
+    transition: Callable[..., Transition] = field(eq=False)
 
 
-def step(template: str) -> Callable[[Callable[..., Change]], Step]:
+@renamed(told="template")
+def step(template: str) -> Callable[[Callable[..., Transition]], AbstractStep]:
     """Turn a function of a state and some parameters into an `AbstractStep`."""
 
-    def decorate(transition: Callable[..., Change]) -> Step:
+    def decorate(transition: Callable[..., Transition]) -> AbstractStep:
         _, *parameters = inspect.signature(transition).parameters
-        return Step(transition.__name__, sentence_of(transition), template, tuple(parameters), transition)
+        return AbstractStep(
+            transition.__name__, description_of(transition), template, tuple(parameters), transition
+        )
 
     return decorate
 
@@ -165,12 +171,19 @@ def step(template: str) -> Callable[[Callable[..., Change]], Step]:
 Facts = Mapping[str, frozenset[tuple[Any, ...]]]
 """The tuples for which each relation holds. Elements of an ordered sort are numbered from 0."""
 
-Claims = Mapping[str, Formula]
+Constraints = Mapping[str, Formula]
 """Formulas that constrain a state, keyed by description."""
 
 
+@renamed(
+    things="domains",
+    group="domain_constraints",
+    claims="constraints",
+    told="format_state",
+    looks_real="is_realistic",
+)
 @frozen
-class Reading:
+class Abstraction:
     """A refinement mapping from an executable model to the abstract model of a proof.
 
     Attributes:
@@ -184,14 +197,22 @@ class Reading:
         is_realistic: A formula that selects plausible states, to make counterexamples easier to read.
     """
 
-    things: Callable[[System], Mapping[str, Sequence[Any]]]
-    group: Callable[[Any, Mapping[str, Sequence[Any]]], Claims]
-    claims: Callable[[Any, Any], Claims]
+    domains: Callable[[System], Mapping[str, Sequence[Any]]]
+    domain_constraints: Callable[[Any, Mapping[str, Sequence[Any]]], Constraints]
+    constraints: Callable[[Any, Any], Constraints]
     steps: Callable[[Local, Event, Outcome], Iterator[tuple[str, Mapping[str, object]]]]
-    told: Callable[[Facts], Sequence[str]]
-    looks_real: Callable[[Any], Formula]
+    format_state: Callable[[Facts], Sequence[str]]
+    is_realistic: Callable[[Any], Formula]
 
 
+@renamed(
+    sentence="description",
+    allows="fault_model",
+    lacks="limitations",
+    tie="conformance",
+    first="initial",
+    reading="abstraction",
+)
 @frozen
 class Induction:
     """A proof by inductive invariant, valid for runs of any length and systems of any size.
@@ -212,21 +233,21 @@ class Induction:
     """
 
     name: str
-    sentence: str
-    allows: str
-    lacks: str
-    tie: str
+    description: str
+    fault_model: str
+    limitations: str
+    conformance: str
     sorts: Mapping[str, str]
     ordered: tuple[str, ...]
     constants: Mapping[str, str]
     fixed: Mapping[str, str]
     relations: Mapping[str, str]
-    axioms: tuple[Part, ...]
-    first: Callable[[Any], Updates] = field(eq=False)
-    steps: tuple[Step, ...]
-    invariant: tuple[Part, ...]
-    conclusions: tuple[Part, ...]
-    preserved: tuple[Part, ...]
+    axioms: tuple[Conjunct, ...]
+    initial: Callable[[Any], Updates] = field(eq=False)
+    steps: tuple[AbstractStep, ...]
+    invariant: tuple[Conjunct, ...]
+    conclusions: tuple[Conjunct, ...]
+    preserved: tuple[Conjunct, ...]
     hints: Mapping[str, tuple[str, ...]] = field(factory=dict, eq=False)
-    reading: Reading | None = None
+    abstraction: Abstraction | None = None
     scenario: str = field(default=Factory(lambda self: self.name, takes_self=True))

@@ -11,17 +11,17 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
-from seatrial.core.property import Kind, Sees
+from seatrial.core.property import Projection, PropertyKind
 from seatrial.core.renamed import renamed
-from seatrial.core.rule import sentence_of
+from seatrial.core.rule import description_of
 
-Lack = str | None
+GoalResult = str | None
 """Why a goal does not hold ("no server leads"), or None if it holds."""
 
-Goal = Callable[[tuple[Any, ...]], Lack]
+Goal = Callable[[tuple[Any, ...]], GoalResult]
 
 
-class When(Enum):
+class TemporalOperator(Enum):
     """The temporal operator of a liveness property."""
 
     EVENTUALLY = "eventually"
@@ -56,7 +56,7 @@ class Fairness:
         >>> fair = Fairness("messages are delivered", weak=("deliver",))
     """
 
-    words: str
+    description: str
     weak: tuple[str, ...] = field(default=(), validator=KINDS)
     strong: tuple[str, ...] = field(default=(), validator=KINDS)
     per_action: bool = False
@@ -68,17 +68,17 @@ class LivenessProperty:
     """A liveness property over the local states of class `of`. See `eventually` and `leads_to`."""
 
     name: str
-    sentence: str
+    description: str
     cites: str
-    when: When
+    when: TemporalOperator
     of: type
     fairness: Fairness
-    lack: Goal = field(eq=False)
+    unmet_goal: Goal = field(eq=False)
     trigger: Goal | None = field(default=None, eq=False)
-    sees: Callable[[Any], Hashable] | None = field(default=None, eq=False)
+    projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
     family: str | None = None
     """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
-    kind: ClassVar[Kind] = Kind.LIVENESS
+    kind: ClassVar[PropertyKind] = PropertyKind.LIVENESS
     is_witness: ClassVar[bool] = False
 
 
@@ -86,7 +86,7 @@ Decorator = Callable[[Goal], LivenessProperty]
 
 
 @renamed(sees="projection")
-def eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
+def eventually(of: type, *, fairness: Fairness, cites: str, projection: Projection = None) -> Decorator:
     """Declare a goal that every fair run must reach.
 
     The function takes a tuple of local states. It returns None if the goal holds, and otherwise a message.
@@ -105,11 +105,13 @@ def eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -
         ... def all_started(clocks):
         ...     return None if all(clocks) else "a clock is at 0"
     """
-    return _decorator(When.EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
+    return _decorator(TemporalOperator.EVENTUALLY, of, fairness=fairness, cites=cites, projection=projection)
 
 
 @renamed(sees="projection")
-def always_eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
+def always_eventually(
+    of: type, *, fairness: Fairness, cites: str, projection: Projection = None
+) -> Decorator:
     """Declare a goal that every fair run reaches infinitely often. Arguments and result: see `eventually`.
 
     Example:
@@ -117,11 +119,15 @@ def always_eventually(of: type, *, fairness: Fairness, cites: str, sees: Sees = 
         ... def wraps_around(clocks):
         ...     return None if 0 in clocks else "no clock is at 0"
     """
-    return _decorator(When.ALWAYS_EVENTUALLY, of, fairness=fairness, cites=cites, sees=sees)
+    return _decorator(
+        TemporalOperator.ALWAYS_EVENTUALLY, of, fairness=fairness, cites=cites, projection=projection
+    )
 
 
 @renamed(sees="projection")
-def leads_to(of: type, trigger: Goal, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
+def leads_to(
+    of: type, trigger: Goal, *, fairness: Fairness, cites: str, projection: Projection = None
+) -> Decorator:
     """Declare a goal that must hold in or after every state in which a trigger holds.
 
     `trigger` takes the same tuple as the goal. It returns a message if it holds, and otherwise None. For the
@@ -134,11 +140,15 @@ def leads_to(of: type, trigger: Goal, *, fairness: Fairness, cites: str, sees: S
         ... def served(phases):
         ...     return None if "inside" in phases else "no client has the lock"
     """
-    return _decorator(When.LEADS_TO, of, fairness=fairness, cites=cites, sees=sees, trigger=trigger)
+    return _decorator(
+        TemporalOperator.LEADS_TO, of, fairness=fairness, cites=cites, projection=projection, trigger=trigger
+    )
 
 
 @renamed(sees="projection")
-def eventually_always(of: type, *, fairness: Fairness, cites: str, sees: Sees = None) -> Decorator:
+def eventually_always(
+    of: type, *, fairness: Fairness, cites: str, projection: Projection = None
+) -> Decorator:
     """Declare a goal that holds from some point on in every fair run. Arguments and result: see `eventually`.
 
     Example:
@@ -146,14 +156,24 @@ def eventually_always(of: type, *, fairness: Fairness, cites: str, sees: Sees = 
         ... def converged(values):
         ...     return None if len(set(values)) == 1 else "the replicas differ"
     """
-    return _decorator(When.EVENTUALLY_ALWAYS, of, fairness=fairness, cites=cites, sees=sees)
+    return _decorator(
+        TemporalOperator.EVENTUALLY_ALWAYS, of, fairness=fairness, cites=cites, projection=projection
+    )
 
 
 def _decorator(
-    when: When, of: type, *, fairness: Fairness, cites: str, sees: Sees, trigger: Goal | None = None
+    when: TemporalOperator,
+    of: type,
+    *,
+    fairness: Fairness,
+    cites: str,
+    projection: Projection,
+    trigger: Goal | None = None,
 ) -> Decorator:
     def decorate(goal: Goal) -> LivenessProperty:
         name = goal.__name__.replace("_", "-")
-        return LivenessProperty(name, sentence_of(goal), cites, when, of, fairness, goal, trigger, sees)
+        return LivenessProperty(
+            name, description_of(goal), cites, when, of, fairness, goal, trigger, projection
+        )
 
     return decorate

@@ -18,7 +18,7 @@ Values = Mapping[str, Any]
 MAX_SIZE = 10_000
 """The largest value of a built-in parameter that determines how many actions a model has."""
 
-TAKEN = frozenset({
+RESERVED_NAMES = frozenset({
     "checkpoint", "cluster", "coverage", "deadlock", "deepen", "engine", "format", "help", "lang", "late",
     "max-depth", "max-memory", "max-states", "mutant", "never", "no-deepen", "no-fairness", "output",
     "property", "real", "real-version", "resume", "run", "runs", "seed", "set", "steps", "strategy",
@@ -58,11 +58,11 @@ class Parameter:
     """
 
     name: str
-    sentence: str
+    description: str
     default: int | Callable[[Values], int] | None
-    least: int = 0
-    most: int | None = None
-    none_is: str | None = None
+    minimum: int = 0
+    maximum: int | None = None
+    none_means: str | None = None
     enables: tuple[str, ...] = field(default=(), kw_only=True)
 
     @property
@@ -73,30 +73,30 @@ class Parameter:
     @property
     def option(self) -> str:
         """The command-line option: ``--NAME``, or ``--set NAME`` if that is reserved or invalid."""
-        is_free = self.name not in TAKEN and self.name.replace("-", "_").isidentifier()
+        is_free = self.name not in RESERVED_NAMES and self.name.replace("-", "_").isidentifier()
         return f"--{self.name}" if is_free else f"--set {self.name}"
 
     @property
     def range(self) -> str:
         """A description of the valid values."""
-        limits = f"≥ {self.least}" if self.most is None else f"from {self.least} to {self.most}"
-        return f"an integer {limits}" + (f", or none ({self.none_is})" if self.none_is else "")
+        limits = f"≥ {self.minimum}" if self.maximum is None else f"from {self.minimum} to {self.maximum}"
+        return f"an integer {limits}" + (f", or none ({self.none_means})" if self.none_means else "")
 
     @property
     def is_switch(self) -> bool:
         """Whether the parameter is a boolean, 0 or 1."""
-        return (self.least, self.most, self.none_is) == (0, 1, None)
+        return (self.minimum, self.maximum, self.none_means) == (0, 1, None)
 
-    def by_default(self, before: Values) -> Any:
+    def default_value(self, before: Values) -> Any:
         """Return the default value."""
         return self.default(before) if callable(self.default) else self.default
 
-    def checked(self, value: object, before: Values) -> int | None:  # noqa: ARG002  # for subclasses
+    def validate(self, value: object, before: Values) -> int | None:  # noqa: ARG002  # for subclasses
         """Return `value` as it is stored in traces. Raises WrongUsage if it is out of range."""
-        if value is None and self.none_is is not None:
+        if value is None and self.none_means is not None:
             return None
         is_number = isinstance(value, int) and not isinstance(value, bool)
-        if is_number and value >= self.least and (self.most is None or value <= self.most):  # type: ignore[operator]  # an int
+        if is_number and value >= self.minimum and (self.maximum is None or value <= self.maximum):  # type: ignore[operator]  # an int
             return value  # type: ignore[return-value]
         raise self.invalid(value, self.range)
 
@@ -105,13 +105,13 @@ class Parameter:
         text = "none" if value is None else quote(str(value))
         return WrongUsage(f"invalid {self.option}: {text}; use {expected}")
 
-    def shown(self, value: int | None, before: Values) -> int | str | None:  # noqa: ARG002  # for subclasses
+    def display_value(self, value: int | None, before: Values) -> int | str | None:  # noqa: ARG002  # for subclasses
         """Return a stored `value` in the form that users type."""
         return value
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return whether `value` can be increased. A boolean cannot."""
-        return value is not None and not self.is_switch and (self.most is None or value < self.most)
+        return value is not None and not self.is_switch and (self.maximum is None or value < self.maximum)
 
 
 @frozen
@@ -128,10 +128,10 @@ class NameSet(Parameter):
     def range(self) -> str:
         return "comma-separated names, or none"
 
-    def checked(self, value: object, before: Values) -> int:
+    def validate(self, value: object, before: Values) -> int:
         """Return the bit mask for comma-separated names, or validate a bit mask."""
         names = self.names(before)
-        expected = f"a comma-separated subset of {', '.join(names)}, or none"
+        expected = f"a comma-separated subset of {', '.join(names)} without repeats, or none"
         if isinstance(value, str):
             chosen = [] if value == "none" else [name.strip() for name in value.split(",")]
             if set(chosen) <= set(names) and len(set(chosen)) == len(chosen):
@@ -140,7 +140,7 @@ class NameSet(Parameter):
             return value
         raise self.invalid(value, expected)
 
-    def shown(self, value: int | None, before: Values) -> str:
+    def display_value(self, value: int | None, before: Values) -> str:
         chosen = (name for index, name in enumerate(self.names(before)) if (value or 0) >> index & 1)
         return ",".join(chosen) or "none"
 
@@ -166,7 +166,7 @@ class Split(Parameter):
     def range(self) -> str:
         return "group sizes joined by +"
 
-    def checked(self, value: object, before: Values) -> int:
+    def validate(self, value: object, before: Values) -> int:
         """Return the bit mask for sizes joined by ``+``, or validate a bit mask."""
         total = self.whole(before)
         if isinstance(value, str):
@@ -177,15 +177,15 @@ class Split(Parameter):
             return value
         raise self.invalid(value, f"sizes joined by + that add up to {total}, such as {total - 1}+1")
 
-    def shown(self, value: int | None, before: Values) -> str:
-        return "+".join(str(len(part)) for part in parted(range(self.whole(before)), value or 0))
+    def display_value(self, value: int | None, before: Values) -> str:
+        return "+".join(str(len(part)) for part in split_groups(range(self.whole(before)), value or 0))
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return False: splits are not ordered by size."""
         return False
 
 
-def parted(items: Sequence[T], split: int) -> tuple[Sequence[T], ...]:
+def split_groups(items: Sequence[T], split: int) -> tuple[Sequence[T], ...]:
     """Divide items into groups according to the value of a `Split`."""
     ends = [index + 1 for index in range(len(items) - 1) if split >> index & 1]
     return tuple(items[begin:end] for begin, end in pairwise((0, *ends, len(items))))

@@ -22,7 +22,7 @@ Event: TypeAlias = Any
 Record = TypeVar("Record")
 
 
-def evolve(record: Record, /, **changes: Any) -> Record:
+def replace(record: Record, /, **changes: Any) -> Record:
     """Like `attrs.evolve`, but return the record itself if no field changes.
 
     That is the common case in a model, and it preserves the cached hash and comparison by identity.

@@ -13,17 +13,17 @@ from typing import Any, TypeVar
 from attrs import field, frozen
 
 from seatrial.core.renamed import renamed
-from seatrial.core.rule import sentence_of
+from seatrial.core.rule import description_of
 
-Finding = str | None
+PropertyResult = str | None
 
 T = TypeVar("T")
 
-SEEN_AT_ONCE = 1 << 12
+PROJECTION_CACHE_SIZE = 1 << 12
 """How many results of each projection are memoized."""
 
 
-class Kind(StrEnum):
+class PropertyKind(StrEnum):
     """When a property must hold."""
 
     ALWAYS = "always"
@@ -63,35 +63,37 @@ class Property:
     """A safety property or witness. See `always` for the fields."""
 
     name: str
-    sentence: str
+    description: str
     cites: str
-    kind: Kind
+    kind: PropertyKind
     shape: Shape
     of: type
-    check: Callable[..., Finding] = field(eq=False)
-    sees: Callable[[Any], Hashable] | None = field(default=None, eq=False)
-    itself: bool = False
+    check: Callable[..., PropertyResult] = field(eq=False)
+    projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
+    include_self: bool = False
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
     """For a step property: returns whether to ignore a step, which then does not count as exercising it."""
 
-    def __call__(self, *arguments: Any) -> Finding:
+    def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)
 
     @property
     def is_witness(self) -> bool:
         """Whether this is a reachability property."""
-        return self.kind is Kind.SOMETIMES
+        return self.kind is PropertyKind.SOMETIMES
 
 
-Decorator = Callable[[Callable[..., Finding]], Property]
+Decorator = Callable[[Callable[..., PropertyResult]], Property]
 
 
-Sees = Callable[[Any], Hashable] | None
+Projection = Callable[[Any], Hashable] | None
 """Reduces a local state to the part that a property needs, as a value of the same class."""
 
 
 @renamed(sees="projection", itself="include_self")
-def always(shape: Shape, of: type, *, cites: str, sees: Sees = None, itself: bool = False) -> Decorator:
+def always(
+    shape: Shape, of: type, *, cites: str, projection: Projection = None, include_self: bool = False
+) -> Decorator:
     """Declare an invariant. The function returns a violation message, or None if the invariant holds.
 
     Args:
@@ -112,7 +114,7 @@ def always(shape: Shape, of: type, *, cites: str, sees: Sees = None, itself: boo
         >>> one_leader("leader", "leader")
         'two leaders'
     """
-    return _decorator(Kind.ALWAYS, shape, of, cites, sees, itself=itself)
+    return _decorator(PropertyKind.ALWAYS, shape, of, cites, projection, include_self=include_self)
 
 
 def each_step(of: type, *, cites: str) -> Decorator:
@@ -125,12 +127,12 @@ def each_step(of: type, *, cites: str) -> Decorator:
         >>> monotonic(2, 1)
         'it fell to 1'
     """
-    return _decorator(Kind.STEP, Shape.STEP, of, cites)
+    return _decorator(PropertyKind.STEP, Shape.STEP, of, cites)
 
 
 @renamed(sees="projection", itself="include_self")
 def sometimes(
-    shape: Shape, of: type, *, cites: str = "", sees: Sees = None, itself: bool = False
+    shape: Shape, of: type, *, cites: str = "", projection: Projection = None, include_self: bool = False
 ) -> Decorator:
     """Declare a witness: a state or, with `Shape.STEP`, a step that must be reachable.
 
@@ -144,18 +146,26 @@ def sometimes(
         >>> elected("leader")
         'a leader is elected'
     """
-    return _decorator(Kind.SOMETIMES, shape, of, cites, sees, itself=itself)
+    return _decorator(PropertyKind.SOMETIMES, shape, of, cites, projection, include_self=include_self)
 
 
 def _decorator(
-    kind: Kind, shape: Shape, of: type, cites: str, projection: Sees = None, *, itself: bool = False
+    kind: PropertyKind,
+    shape: Shape,
+    of: type,
+    cites: str,
+    projection: Projection = None,
+    *,
+    include_self: bool = False,
 ) -> Decorator:
     projection = projection and _memoized(projection)
 
-    def decorate(check: Callable[..., Finding]) -> Property:
+    def decorate(check: Callable[..., PropertyResult]) -> Property:
         name = check.__name__.replace("_", "-")
         projected = check if projection is None else _with_projection(check, shape, projection)
-        return Property(name, sentence_of(check), cites, kind, shape, of, projected, projection, itself)
+        return Property(
+            name, description_of(check), cites, kind, shape, of, projected, projection, include_self
+        )
 
     return decorate
 
@@ -163,12 +173,12 @@ def _decorator(
 @cache
 def _memoized(projection: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
     """Memoize a projection, with one cache for all properties that use it."""
-    return lru_cache(SEEN_AT_ONCE)(projection)
+    return lru_cache(PROJECTION_CACHE_SIZE)(projection)
 
 
 def _with_projection(
-    check: Callable[..., Finding], shape: Shape, projection: Callable[[Any], Any]
-) -> Callable[..., Finding]:
+    check: Callable[..., PropertyResult], shape: Shape, projection: Callable[[Any], Any]
+) -> Callable[..., PropertyResult]:
     """Wrap a property function so that its arguments are projected first."""
     if shape is Shape.ALL:
         return lambda local_states: check(tuple(map(projection, local_states)))
@@ -177,9 +187,9 @@ def _with_projection(
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:
     """Return the properties of some modules in definition order."""
-    return stated_in(modules, Property)
+    return instances_in(modules, Property)
 
 
-def stated_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]:
+def instances_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]:
     """Return the module-level instances of a class in definition order."""
     return tuple(value for module in modules for value in vars(module).values() if isinstance(value, cls))

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Mapping
 from functools import wraps
-from inspect import signature
 from typing import Any, TypeVar
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -15,9 +14,6 @@ def renamed(**names: str) -> Callable[[F], F]:
     """
 
     def decorate(target: Any) -> Any:
-        first = next(iter(names))  # TRANSITION
-        if hasattr(target, first) or first in signature(target).parameters:  # TRANSITION
-            return target  # TRANSITION
         if not isinstance(target, type):
             return _accept_keywords(target, names)
 

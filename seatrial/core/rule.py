@@ -25,7 +25,7 @@ class Rule:
     """The name, description and source citation of a rule."""
 
     name: str
-    sentence: str
+    description: str
     cites: str
 
 
@@ -38,7 +38,7 @@ class Mutant:
     """
 
     name: str
-    sentence: str
+    description: str
     cites: str
     protocol: type
     rule: str
@@ -63,7 +63,7 @@ def rule(*, cites: str) -> Callable[[F], F]:
     """
 
     def mark(method: F) -> F:
-        record = Rule(method.__name__, sentence_of(method), cites)
+        record = Rule(method.__name__, description_of(method), cites)
         method.__rule__ = record  # type: ignore[attr-defined]  # a function takes any attribute
         return method
 
@@ -135,6 +135,10 @@ def mutant(name: str, *, cites: str) -> Callable[[C], C]:
     return mark
 
 
+def _is_helper(name: str, member: object) -> bool:
+    return callable(member) and not name.startswith("_") and not hasattr(member, "__rule__")
+
+
 def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | None = None) -> Mutant:
     """Describe a class as a mutant of its bases, or of the ancestor `correct`.
 
@@ -142,7 +146,7 @@ def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | Non
     """
     rules = overridden(protocol, correct)
     if len(rules) != 1:
-        others = [key for key, value in vars(protocol).items() if callable(value) and key[0] != "_"]
+        others = [key for key, value in vars(protocol).items() if _is_helper(key, value)]
         actual = ", ".join(rules) or (f"none (not rules: {', '.join(others)})" if others else "none")
         raise TypeError(f"a mutant must override exactly one rule; {protocol.__name__} overrides {actual}")
     if non_rules := _overridden_non_rules(protocol, correct):
@@ -151,7 +155,7 @@ def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | Non
             f"{', '.join(non_rules)}; give helpers new names"
         )
     _check_arguments(protocol, rules[0])
-    return Mutant(name, sentence_of(protocol), cites, protocol, rules[0])
+    return Mutant(name, description_of(protocol), cites, protocol, rules[0])
 
 
 def mutants_in(*modules: ModuleType) -> tuple[Mutant, ...]:
@@ -186,6 +190,6 @@ def _check_arguments(protocol: type, rule: str) -> None:
         ) from None
 
 
-def sentence_of(thing: object) -> str:
+def description_of(thing: object) -> str:
     """Return the first paragraph of an object's docstring on one line."""
     return " ".join((inspect.getdoc(thing) or "").split("\n\n")[0].split())

@@ -8,16 +8,16 @@ from typing import Any
 from attrs import Attribute, Factory, field, frozen
 
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, check_tuple, unknown
+from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import Parameter
-from seatrial.core.property import Kind, Property
+from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 
-Statement = Property | LivenessProperty
+AnyProperty = Property | LivenessProperty
 
 Fields = Sequence[tuple[str, Any]]
 """Names and values in display order."""
@@ -128,7 +128,7 @@ class Description:
         """Return the number that selects the colour of a message, or 0 for none."""
         return 0
 
-    def look(self, value: Any) -> Any:
+    def projection(self, value: Any) -> Any:
         """Return a hashable key for a local state or delayed message, for the macro-step search.
 
         That search keeps one state per key. By default, the key is the value without process names.
@@ -143,7 +143,7 @@ class Description:
         """Return the label for a message's arrow."""
         return None
 
-    def plainly(self, message: Any, before: Any, after: Any, sent: Sequence[Any]) -> str | None:
+    def delivery(self, message: Any, before: Any, after: Any, sent: Sequence[Any]) -> str | None:
         """Describe the effect of delivering a message, such as "n3 votes for n2".
 
         `before` and `after` are the receiver's local states, and `sent` the messages that it sends.
@@ -155,18 +155,20 @@ class Description:
         return ()
 
     @renamed(stated="prop")
-    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:
+    def explain_violation(
+        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
+    ) -> str | None:
         """Explain how a run violates the property named `prop`.
 
         `run` has a tuple of local states for each state, and `actions` the steps between them.
         """
         return None
 
-    def refusal(self, process: str, local: Any, event: Any) -> str | None:
+    def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         """Return why an event is disabled in a local state, without a final period."""
         return None
 
-    def fate(self, action: Any) -> str | None:
+    def message_status(self, action: Any) -> str | None:
         """Return whether an action's message is ``received``, ``lost``, ``duplicated`` or ``read``.
 
         The last two leave it in flight. By default, a consumed message is received if an event contains it
@@ -176,7 +178,7 @@ class Description:
 
 
 @frozen
-class Hunt:
+class MutationTest:
     """A mutant, the property that it must violate, and how to search for that. See `mutation_test`."""
 
     mutant: Mutant
@@ -194,7 +196,7 @@ def mutation_test(
     *,
     late: int | None = None,
     **more: int | None,
-) -> Hunt:
+) -> MutationTest:
     """Declare that a mutant must violate a property. ``seatrial zoo`` runs these tests.
 
     Args:
@@ -217,7 +219,7 @@ def mutation_test(
     """
     mutant: Mutant = protocol.__mutant__  # type: ignore[attr-defined]  # set by @mutant
     extra = {name.replace("_", "-"): value for name, value in more.items()}
-    return Hunt(mutant, killed_by.name, {**parameters, **extra}, weights or {}, late)
+    return MutationTest(mutant, killed_by.name, {**parameters, **extra}, weights or {}, late)
 
 
 hunt = mutation_test  # its name in release 0.1
@@ -276,25 +278,25 @@ class Scenario:
     """
 
     name: str
-    sentence: str
+    summary: str
     parameters: tuple[Parameter, ...] = field(validator=_is_tuple)
     build: Callable[[Mapping[str, Any], type | None], System] = field(eq=False)
     properties: tuple[Property, ...] = field(validator=_is_tuple)
     liveness: tuple[LivenessProperty, ...] = field(default=(), validator=_is_tuple)
-    hunts: tuple[Hunt, ...] = ()
+    mutation_tests: tuple[MutationTest, ...] = ()
     protocol: type | None = None
     expected: str = "holds"
-    objection: Callable[[Mapping[str, Any]], str | None] = field(default=lambda _: None, eq=False)
+    check_parameters: Callable[[Mapping[str, Any]], str | None] = field(default=lambda _: None, eq=False)
     description: Description = field(factory=Description, eq=False)
     never: tuple[str, ...] = ()
-    playing: Mapping[str, int | None] = field(factory=dict)
-    apart: Mapping[str, str] = field(factory=dict)
+    play_parameters: Mapping[str, int | None] = field(factory=dict)
+    independent_properties: Mapping[str, str] = field(factory=dict)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides one rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)
 
-    def said(self, message: Json) -> Json:
+    def stored_payload(self, message: Json) -> Json:
         """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
 
         Raises WrongUsage if the destination is known to have no handler for it.
@@ -326,7 +328,7 @@ class Scenario:
         return self
 
     @property
-    def statements(self) -> tuple[Statement, ...]:
+    def all_properties(self) -> tuple[AnyProperty, ...]:
         """The safety properties, witnesses and liveness properties, including ``no-failure``."""
         return (*self.properties, no_failure, *self.liveness)
 
@@ -335,23 +337,25 @@ class Scenario:
         """Whether the scenario declares a safety or liveness property."""
         return bool(self.liveness) or not all(prop.is_witness for prop in self.properties)
 
-    def named(self, name: str) -> tuple[Statement, ...]:
+    def named(self, name: str) -> tuple[AnyProperty, ...]:
         """Return the property with exactly this name, or else the liveness properties of this family.
 
         Underscores and hyphens are interchangeable.
         """
         name = name.replace("_", "-")
-        exact = tuple(prop for prop in self.statements if prop.name.replace("_", "-") == name)
+        exact = tuple(prop for prop in self.all_properties if prop.name.replace("_", "-") == name)
         return exact or tuple(prop for prop in self.liveness if prop.family == name)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
-        off = (p for p in self.parameters if p.enables and values[p.name] == 0 and p.by_default(values) != 0)
+        off = (
+            p for p in self.parameters if p.enables and values[p.name] == 0 and p.default_value(values) != 0
+        )
         return {*self.never, *(name for parameter in off for name in parameter.enables)}
 
-    def kind_of(self, name: str) -> Kind | None:
+    def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""
-        return next((prop.kind for prop in self.statements if prop.name == name), None)
+        return next((prop.kind for prop in self.all_properties if prop.name == name), None)
 
     def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
         """Return the `given` parameter values, completed with defaults.
@@ -361,20 +365,20 @@ class Scenario:
         names = [parameter.name for parameter in self.parameters]
         for name in given:
             if name not in names:
-                raise unknown(f"parameter of {self.name}", name, names)
+                raise unknown_name("parameter", name, names, owner=self.name)
         values: dict[str, int | None] = {}
         for parameter in self.parameters:
-            value = given[parameter.name] if parameter.name in given else parameter.by_default(values)
-            values[parameter.name] = parameter.checked(value, values)
-        problem = self.objection(values)
+            value = given[parameter.name] if parameter.name in given else parameter.default_value(values)
+            values[parameter.name] = parameter.validate(value, values)
+        problem = self.check_parameters(values)
         if problem is not None:
             raise WrongUsage(problem)
         return values
 
-    def shown(self, values: Mapping[str, int | None]) -> dict[str, int | str | None]:
+    def display_values(self, values: Mapping[str, int | None]) -> dict[str, int | str | None]:
         """Return stored parameter values in the form that users type."""
         by_name = {parameter.name: parameter for parameter in self.parameters}
         return {
-            name: by_name[name].shown(value, values) if name in by_name else value
+            name: by_name[name].display_value(value, values) if name in by_name else value
             for name, value in values.items()
         }

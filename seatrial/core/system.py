@@ -19,7 +19,7 @@ from seatrial.core.text import say
 
 
 @frozen(cache_hash=True)
-class World:
+class GlobalState:
     """The local states, in the order of `System.processes`, and the messages in flight."""
 
     locals: tuple[Local, ...]
@@ -33,7 +33,7 @@ class Stutter:
     `is_possible` is called with the `projection` of each local state.
     """
 
-    sees: Callable[[Local], Hashable]
+    projection: Callable[[Local], Hashable]
     is_possible: Callable[[tuple[Any, ...]], bool]
 
 
@@ -61,26 +61,26 @@ class Action:
     parts: tuple[tuple[ProcessId, Event], ...]
     message: Message | None = None
     consumes: bool = True
-    sentence: str = field(default="", eq=False)
+    description: str = field(default="", eq=False)
     unit: Hashable = field(default=None, eq=False)
     fair: bool = field(default=False, eq=False)
     stutter: Stutter | None = field(default=None, eq=False)
 
     def __str__(self) -> str:
-        return self.sentence
+        return self.description
 
 
-About: TypeAlias = Callable[[Message], Action | None]
+MessageAction: TypeAlias = Callable[[Message], Action | None]
 """Returns the action for a message in flight, or None."""
 
-Beyond: TypeAlias = tuple[str, ...]
+ExceededBounds: TypeAlias = tuple[str, ...]
 """The names of the bounds that a step exceeds. Unless it is empty, the step is pruned."""
 
-Reaction: TypeAlias = tuple[Outcome, Beyond] | None
+Reaction: TypeAlias = tuple[Outcome, ExceededBounds] | None
 
 
 @frozen
-class Part:
+class PartResult:
     """The result of one part of an action. `outcome` is None if the event is disabled."""
 
     process: ProcessId
@@ -116,19 +116,19 @@ class ActionKind:
     """
 
     name: str
-    sentence: str
+    description: str
     static: tuple[Action, ...] = ()
-    about: About | None = None
+    for_message: MessageAction | None = None
     urgent: bool = False
-    patient: bool = False
+    waits_for_urgent: bool = False
     fault: bool = False
     required: bool = False
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)
-        if self.urgent and self.patient:
+        if self.urgent and self.waits_for_urgent:
             raise WrongUsage(f"the kind {self.name} sets both urgent and waits_for_urgent; remove one")
-        if self.static and self.about is not None:
+        if self.static and self.for_message is not None:
             raise ValueError(f"the kind {self.name!r} sets both static and for_message; split it in two")
 
 
@@ -141,8 +141,8 @@ class Quotient:
     action for action. `describe_difference` relates two equivalent states, as in "every term + 2".
     """
 
-    normal: Callable[[World], World]
-    told: Callable[[World, World], str]
+    normalize: Callable[[GlobalState], GlobalState]
+    describe_difference: Callable[[GlobalState, GlobalState], str]
 
 
 @renamed(met="interned", menu="action_table", world="global_state", refusal="disabled_reason")
@@ -187,13 +187,13 @@ class System:
     checks_purity: bool = False
     trusts_symmetry: bool = False
 
-    met: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
+    interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""
 
     # Memoized versions of `react`, with the exceeded bounds, and of each kind's `for_message`.
     reaction: Callable[[ProcessId, Local, Event], Reaction] = field(init=False, eq=False, repr=False)
     _index: dict[ProcessId, int] = field(init=False, eq=False, repr=False)
-    menu: tuple[tuple[tuple[Action, ...], About | None], ...] = field(
+    action_table: tuple[tuple[tuple[Action, ...], MessageAction | None], ...] = field(
         default=Factory(lambda self: _action_table(self.kinds), takes_self=True),
         init=False,
         eq=False,
@@ -212,7 +212,7 @@ class System:
 
     @reaction.default
     def _memoize_react(self) -> Callable[[ProcessId, Local, Event], Reaction]:
-        known = self.met
+        known = self.interned
         pruned_by = cache(partial(exceeded, self.bounds))
 
         def reaction(process: ProcessId, local: Local, event: Event) -> Reaction:
@@ -236,7 +236,7 @@ class System:
 
     @_waiting.default
     def _waiting_kinds(self) -> frozenset[str]:
-        return frozenset(kind.name for kind in self.kinds if kind.patient)
+        return frozenset(kind.name for kind in self.kinds if kind.waits_for_urgent)
 
     @_faults.default
     def _fault_kinds(self) -> frozenset[str]:
@@ -250,47 +250,47 @@ class System:
         for kind in self.kinds:
             if kind.urgent and waits:
                 raise ValueError(f"the kind {kind.name!r} is urgent; list it before those that wait for it")
-            waits |= kind.patient
+            waits |= kind.waits_for_urgent
 
-    def initial(self) -> World:
+    def initial(self) -> GlobalState:
         """Return the initial state."""
-        return World(self.initial_locals)
+        return GlobalState(self.initial_locals)
 
-    def world(self, local_states: tuple[Local, ...], messages: Messages) -> World:
+    def global_state(self, local_states: tuple[Local, ...], messages: Messages) -> GlobalState:
         """Build a state from local states and messages. The messages may be in any order."""
-        return World(local_states, tuple(sorted(messages, key=order_of)))
+        return GlobalState(local_states, tuple(sorted(messages, key=order_of)))
 
     @renamed(world="state")
-    def candidates(self, world: World) -> Iterator[Action]:
+    def candidates(self, state: GlobalState) -> Iterator[Action]:
         """Yield the actions to try in a state, enabled or not, in the order of `kinds`."""
-        for static, for_message in self.menu:
+        for static, for_message in self.action_table:
             yield from static
             if for_message is not None:
-                for message in dict.fromkeys(world.messages):
+                for message in dict.fromkeys(state.messages):
                     action = for_message(message)
                     if action is not None:
                         yield action
 
     @renamed(world="state")
-    def step(self, world: World, action: Action) -> tuple[World, Beyond] | None:
+    def step(self, state: GlobalState, action: Action) -> tuple[GlobalState, ExceededBounds] | None:
         """Return the successor state and the bounds that it exceeds, or None if the action is disabled."""
-        if action.message is not None and action.message not in world.messages:
+        if action.message is not None and action.message not in state.messages:
             return None
-        if action.kind in self._waiting and self._has_urgent(world):
+        if action.kind in self._waiting and self._has_urgent(state):
             return None
-        return self._apply(world, action)
+        return self._apply(state, action)
 
-    def _has_urgent(self, state: World) -> bool:
+    def _has_urgent(self, state: GlobalState) -> bool:
         """Return whether an urgent action is enabled."""
         return any(
             action.kind in self._urgent and self._apply(state, action) is not None
             for action in self.candidates(state)
         )
 
-    def _apply(self, state: World, action: Action) -> tuple[World, Beyond] | None:
+    def _apply(self, state: GlobalState, action: Action) -> tuple[GlobalState, ExceededBounds] | None:
         after = list(state.locals)
         sends: Messages = ()
-        pruned_by: Beyond = ()
+        pruned_by: ExceededBounds = ()
         passed: Event = None
         for process, event in action.parts:
             index = self._index[process]
@@ -303,50 +303,50 @@ class System:
             sends += outcome.sends
             pruned_by += more
         messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
-        state = World(tuple(after), messages)
+        state = GlobalState(tuple(after), messages)
         if self.quotient is not None:
-            pruned_by = self._exceeded(self.quotient.normal(state))
+            pruned_by = self._exceeded(self.quotient.normalize(state))
         return state, pruned_by + self.network.exceeded(messages)
 
-    def _exceeded(self, state: World) -> Beyond:
+    def _exceeded(self, state: GlobalState) -> ExceededBounds:
         return tuple(dict.fromkeys(name for local in state.locals for name in exceeded(self.bounds, local)))
 
     @renamed(world="state")
-    def parts(self, world: World, action: Action) -> Iterator[Part]:
+    def parts(self, state: GlobalState, action: Action) -> Iterator[PartResult]:
         """Yield the result of each part of an action, up to the first disabled one, without memoization."""
-        after = dict(zip(self.processes, world.locals, strict=True))
+        after = dict(zip(self.processes, state.locals, strict=True))
         passed: Event = None
         for process, event in action.parts:
             event = passed if isinstance(event, Passed) else event  # noqa: PLW2901
             outcome = self.react(process, after[process], event)
-            yield Part(process, event, after[process], outcome)
+            yield PartResult(process, event, after[process], outcome)
             if outcome is None:
                 return
             after[process], passed = outcome.local, outcome.passes
 
     @renamed(world="state")
-    def refusal(self, world: World, action: Action) -> str | None:
+    def disabled_reason(self, state: GlobalState, action: Action) -> str | None:
         """Return why an action is disabled in a state, or None if it is enabled."""
         message = action.message
-        if message is not None and message not in world.messages:
+        if message is not None and message not in state.messages:
             return say("the message is not in flight: {}", message)
-        for part in self.parts(world, action):
+        for part in self.parts(state, action):
             if part.outcome is None:
                 return say(
                     "{} does not accept {} in its current state", part.process, type(part.event).__name__
                 )
-        if action.kind in self._waiting and self._has_urgent(world):
+        if action.kind in self._waiting and self._has_urgent(state):
             return "it waits for an urgent action"
         return None
 
     @renamed(world="state")
-    def actions(self, world: World) -> Iterator[tuple[Action, World, Beyond]]:
+    def actions(self, state: GlobalState) -> Iterator[tuple[Action, GlobalState, ExceededBounds]]:
         """Yield each enabled action, its successor state, and the bounds that it exceeds."""
         has_urgent = False
-        for action in self.candidates(world):
+        for action in self.candidates(state):
             if has_urgent and action.kind in self._waiting:
                 continue
-            result = self._apply(world, action)
+            result = self._apply(state, action)
             if result is not None:
                 has_urgent |= action.kind in self._urgent
                 yield action, *result
@@ -355,13 +355,13 @@ class System:
         """Return whether an action is a fault: see `ActionKind`."""
         return action.kind in self._faults or any(is_fault(event) for _, event in action.parts)
 
-    def is_deadlocked(self, state: World) -> bool:
+    def is_deadlocked(self, state: GlobalState) -> bool:
         """Return whether nothing but faults is enabled. A step beyond a bound counts as enabled."""
         return all(self.is_fault(action) for action, _, _ in self.actions(state))
 
 
-def _action_table(kinds: Sequence[ActionKind]) -> tuple[tuple[tuple[Action, ...], About | None], ...]:
-    return tuple((kind.static, kind.about and cache(kind.about)) for kind in kinds)
+def _action_table(kinds: Sequence[ActionKind]) -> tuple[tuple[tuple[Action, ...], MessageAction | None], ...]:
+    return tuple((kind.static, kind.for_message and cache(kind.for_message)) for kind in kinds)
 
 
 MAX_PROCESSES = 1024

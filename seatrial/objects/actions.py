@@ -6,7 +6,7 @@ from json import dumps
 from typing import Any
 
 from seatrial.core import system as core
-from seatrial.core.encoding import encode, words
+from seatrial.core.encoding import encode, format_value
 from seatrial.core.faults import budget
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
@@ -14,7 +14,7 @@ from seatrial.core.system import Action, ActionKind, Stutter
 from seatrial.objects.choices import choices_of
 from seatrial.objects.faults import Surroundings, arrival, faults_of, parts_of
 from seatrial.objects.limits import field_bounds, network_of
-from seatrial.objects.marks import MAY, TIMEOUT, deeds_of, marks_of, mode_of
+from seatrial.objects.marks import MAY, TIMEOUT, action_methods, marks_of, mode_of
 from seatrial.objects.reaction import Do, Reactions
 from seatrial.objects.system import State, System
 from seatrial.objects.values import Who
@@ -28,11 +28,14 @@ def compiled(system: System) -> core.System:
     reactions = Reactions(system)
     kinds = list(_method_kinds(system, reactions))
     if _has_messages(system):
-        urgent = any(kind.patient for kind in kinds)
+        urgent = any(kind.waits_for_urgent for kind in kinds)
         kinds.insert(
             0,
             ActionKind(
-                "deliver", "a message arrives", about=lambda message: arrival(system, message), urgent=urgent
+                "deliver",
+                "a message arrives",
+                for_message=lambda message: arrival(system, message),
+                urgent=urgent,
             ),
         )
     return core.System(
@@ -66,7 +69,9 @@ def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
     The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
     """
     classes = {type(process) for process in system.participants.values()}
-    origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in deeds_of(cls)}
+    origins = {
+        (cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in action_methods(cls)
+    }
     names = {}
     for (cls, method), origin in origins.items():
         is_ambiguous = any(name == method and other is not origin for (_, name), other in origins.items())
@@ -86,23 +91,23 @@ def _method_kinds(system: System, reactions: Reactions) -> Iterator[ActionKind]:
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
     for process, instance in system.participants.items():
-        for method in deeds_of(type(instance)):
+        for method in action_methods(type(instance)):
             kind = names[type(instance), method]
             kinds[kind] += _actions(system, reactions, process, method, kind)
     for kind, actions in kinds.items():
         description = f"a process: {kind.replace('-', ' ')}"
-        yield ActionKind(kind, description, tuple(actions), patient=kind in timeouts, required=True)
+        yield ActionKind(kind, description, tuple(actions), waits_for_urgent=kind in timeouts, required=True)
 
 
 def _actions(system: System, reactions: Reactions, process: str, method: str, kind: str) -> Iterator[Action]:
     """Yield an action for each choice of arguments and, for a thread, each position."""
     cls = type(system.participants[process])
-    positions = getattr(deeds_of(cls)[method], "stops", {None: ""})
+    positions = getattr(action_methods(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
     calls, units = [], defaultdict[Hashable, list[Do]](list)
     for choice in choices_of(system, process, method):
         arguments = tuple((argument.name, argument.value) for argument in choice if not argument.implicit)
-        suffix = f" ({', '.join(words(argument.value) for argument in choice)})" if choice else ""
+        suffix = f" ({', '.join(format_value(argument.value) for argument in choice)})" if choice else ""
         unit = (process, method, *(argument for argument in choice if isinstance(argument.value, Who)))
         for position, code in positions.items():
             event = Do(method, arguments, at=position)
@@ -118,7 +123,7 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
     }
     for event, unit, description in calls:
         parts = parts_of(system, process, event)
-        yield Action(kind, parts, sentence=description, unit=unit, fair=fair, stutter=stutters.get(unit))
+        yield Action(kind, parts, description=description, unit=unit, fair=fair, stutter=stutters.get(unit))
 
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:

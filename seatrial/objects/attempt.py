@@ -8,7 +8,7 @@ from math import factorial
 from types import FrameType, FunctionType
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.origin import is_process, user_location
 
 MAX_PERMUTED = 4
@@ -39,7 +39,7 @@ class Attempt:
     is_running = False
     is_setup = False
     must_repeat = False
-    model_error: Mistake | None = None
+    model_error: ModelError | None = None
     swallowed = 0
 
     def __init__(self) -> None:

@@ -12,10 +12,10 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from attrs import frozen
 
 from seatrial.core.annotations import signature
-from seatrial.core.errors import Mistake, expected
+from seatrial.core.errors import ModelError, expected
 from seatrial.objects.bytecode import layers
 from seatrial.objects.message import InFlight
-from seatrial.objects.process import Place, Process, Shared
+from seatrial.objects.process import Participant, Process, Shared
 from seatrial.objects.system import System
 
 BEFORE, AFTER, MESSAGE = "<before>", "<after>", "<message>"
@@ -81,7 +81,7 @@ def _value(argument: Argument, objects: Mapping[str, Any]) -> Any:
 
 
 class Binder:
-    """Finds the bindings of one function in one system. Raises Mistake for a parameter it cannot bind."""
+    """Finds the bindings of one function in one system. Raises ModelError for a parameter it cannot bind."""
 
     def __init__(self, function: Callable[..., Any], system: System, values: Mapping[str, Any]) -> None:
         self._system, self._values = system, values
@@ -105,7 +105,7 @@ class Binder:
             for choice in product(*ranges)
         )
         if ranges.count([MESSAGE]) > 1:
-            raise Mistake("comparing several messages is not supported; use one InFlight parameter")
+            raise ModelError("comparing several messages is not supported; use one InFlight parameter")
         return [binding for binding in found if len(set(binding.singles)) == len(binding.singles)]
 
     def step_binding(self) -> tuple[Binding, Collection[str]]:
@@ -128,17 +128,17 @@ class Binder:
         )
         hints = [self._hints[name] for name in sides]
         if len(sides) < 2 or InFlight in hints or any(map(_collection, hints)):
-            raise Mistake(usage)
+            raise ModelError(usage)
         ranges = [set(found) for found in map(self._instances, hints) if found is not None]
         if len(ranges) == 2 and any(ranges) and not set.intersection(*ranges):
-            raise Mistake(usage)
+            raise ModelError(usage)
         arguments: dict[str, Argument] = {}
         for name in names:
             match [(BEFORE, AFTER)[sides.index(name)]] if name in sides else self._range(name):
                 case [argument] if name in sides or isinstance(argument, Fixed):
                     arguments[name] = argument
                 case _:
-                    raise Mistake(usage)
+                    raise ModelError(usage)
         return Binding(arguments, self._positional), set.union(*ranges) if ranges else everyone
 
     def _shared(self, name: str, shared: Binding | None) -> Sequence[Argument]:
@@ -150,7 +150,7 @@ class Binder:
             return []
         instances = self._instances(self._hints[name])
         if instances is not None and not self._user_classes([argument]) & self._user_classes(instances):
-            raise Mistake(
+            raise ModelError(
                 f"{name} has different types in the property and in after=; use the same annotation for the "
                 "same process, or different names for different processes"
             )
@@ -164,7 +164,7 @@ class Binder:
         """Return the values that a parameter takes."""
         parameter, hint = self._parameters[name], self._hints[name]
         if parameter.kind in _VARIADIC:
-            raise Mistake(
+            raise ModelError(
                 f"cannot bind {parameter}; name each parameter, and use functools.wraps in decorators"
             )
         if InFlight in _alternatives(hint):
@@ -177,7 +177,7 @@ class Binder:
             return [name]
         if name in self._values or parameter.default is not parameter.empty:
             return [Fixed(self._values.get(name, parameter.default))]
-        raise Mistake(
+        raise ModelError(
             f"{name} is not a process or a scenario parameter "
             f"({expected(name, [*self._system.groups, *self._values])}); rename it, or annotate it with a "
             "process class"
@@ -198,7 +198,9 @@ class Binder:
         if not instances and name in self._system.participants:  # as after redefining a class in a notebook
             return [name]
         if not instances:
-            raise Mistake(f"no process matches the annotation of {name}; add one to the System, or change it")
+            raise ModelError(
+                f"no process matches the annotation of {name}; add one to the System, or change it"
+            )
         if not self._named(name) or instances == (name,):
             return instances
         listed = ", ".join(instances)
@@ -217,7 +219,7 @@ class Binder:
     def _group(self, name: str) -> Group | None:
         container, element = _collection(self._hints[name]) or (list, None)
         if element is InFlight:
-            raise Mistake("a collection of messages is not supported; use one InFlight parameter")
+            raise ModelError("a collection of messages is not supported; use one InFlight parameter")
         instances = self._instances(element)
         if name not in self._system.groups or name in self._system.participants or self._is_number(name):
             return None if instances is None else Group(instances, container)
@@ -238,7 +240,7 @@ class Binder:
             for name, process in self._system.participants.items()
             if any(_matches(process, cls) for cls in classes)
         )
-        return found if found or any(Place in cls.__mro__ for cls in classes) else None
+        return found if found or any(Participant in cls.__mro__ for cls in classes) else None
 
     def _resolve(self, parameter: Parameter) -> Any:
         """Evaluate an annotation. A string may name any class in the system, even a local one."""
@@ -256,13 +258,13 @@ class Binder:
         try:
             return get_type_hints(holder, fallback | namespace, local)["hint"]
         except (NameError, AttributeError, SyntaxError, TypeError) as error:
-            raise Mistake(
+            raise ModelError(
                 f"cannot evaluate the annotation of {parameter.name} ({error}); name a process class of the "
                 "System, or remove the annotation"
             ) from None
 
 
-def _matches(process: Place, cls: type) -> bool:
+def _matches(process: Participant, cls: type) -> bool:
     if getattr(cls, "_is_protocol", False) and not getattr(cls, "_is_runtime_protocol", False):
         return cls in type(process).__mro__
     return cls.__module__ != Sequence.__module__ and isinstance(process, cls)

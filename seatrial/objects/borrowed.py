@@ -7,7 +7,7 @@ records which of its objects are borrowed, by their numbers in the snapshot, and
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import current
 from seatrial.objects.reads import clear_cached_properties
 from seatrial.objects.scope import SCOPE
@@ -43,14 +43,14 @@ class Borrowed:
         )
 
     def check_unchanged(self) -> None:
-        """Raise Mistake if the step changed a borrowed object. Call this after freezing the new state."""
+        """Raise ModelError if the step changed a borrowed object. Call this after freezing the new state."""
         for value, snapshot, field in self._copies:
             if Freezer().freeze(value) == snapshot:
                 continue
             before = Thawer(self._named).thaw(snapshot)
             clear_cached_properties([before, value])
             if Freezer().freeze(value) != Freezer().freeze(before):
-                raise Mistake(
+                raise ModelError(
                     f"it changes an object in {field} that is also a global, a class attribute, a default "
                     "argument or a cached result; store a copy in the field, such as copy.deepcopy(…)"
                 )

@@ -12,7 +12,7 @@ from itertools import count
 from types import CodeType
 from typing import Any, Never
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.legacy import describe_contents
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.values import Constant, Reference
@@ -65,8 +65,8 @@ def constant_of(value: Any, name: tuple[str, str] | None = None) -> Constant:
         return known
     if name is None and name_of(value) in SCOPE.get().names and not is_importable(value):
         if value.__module__ == "unittest.mock":
-            raise Mistake("a Mock cannot be part of the state; write a small class that records its calls")
-        raise Mistake(f"{value.__qualname__} is defined again by each step; define it outside the method")
+            raise ModelError("a Mock cannot be part of the state; write a small class that records its calls")
+        raise ModelError(f"{value.__qualname__} is defined again by each step; define it outside the method")
     return _add(value, *(name or name_of(value)))
 
 
@@ -107,7 +107,7 @@ class CopiedToken:
         return self is other
 
     def _refuse(self) -> Never:
-        raise Mistake(
+        raise ModelError(
             "it compares an object() that a step created and a message copied; use a number as the token"
         )
 

@@ -14,7 +14,7 @@ from seatrial.objects.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.fields import class_attribute, class_location, scope_of, user_bases
 from seatrial.objects.layout import layout_of
 from seatrial.objects.origin import is_generated
-from seatrial.objects.process import Place
+from seatrial.objects.process import Participant
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer, Thawer
 from seatrial.objects.usage import functions_of, location_of
@@ -86,7 +86,7 @@ def check_durable_syntax(classes: list[type]) -> None:
             )
 
 
-def check_can_crash(process: Place) -> None:
+def check_can_crash(process: Participant) -> None:
     """Raise WrongUsage for a `Durable` that would have no effect, or a ``restart`` that cannot be called."""
     cls = type(process)
     durable, location = durable_fields(cls), class_location(cls)
@@ -119,7 +119,7 @@ def check_can_crash(process: Place) -> None:
 
 def _parts(value: Any) -> Mapping[Any, Any]:
     """Return the items and attributes of a value by position, key or name."""
-    if isinstance(value, Place | type | FunctionType | ModuleType):
+    if isinstance(value, Participant | type | FunctionType | ModuleType):
         return {}
     parts: dict[Any, Any] = {}
     if isinstance(value, dict):
@@ -145,14 +145,14 @@ def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, An
 class Reset:
     """Returns the volatile fields of a process to the values that they have when this is created."""
 
-    def __init__(self, process: Place) -> None:
+    def __init__(self, process: Participant) -> None:
         self._names = durable_fields(type(process))
         freezer, values = Freezer(), vars(process).items()
         self._durable = {name: freezer.freeze(value) for name, value in values if name in self._names}
         self._volatile = {name: freezer.freeze(value) for name, value in values if name not in self._names}
         self._has_aliases = freezer.has_aliases
 
-    def apply(self, process: Place, thawer: Thawer) -> None:
+    def apply(self, process: Participant, thawer: Thawer) -> None:
         """Reset a process. References into `Durable` fields lead to the surviving objects."""
         values = vars(process)
         kept = {name: value for name, value in values.items() if name in self._names}

@@ -8,10 +8,10 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.cleanup import on_finish
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, Plan, current
 from seatrial.objects.origin import user_location
-from seatrial.objects.watch import call_with_timeout
+from seatrial.objects.watchdog import call_with_timeout
 
 if TYPE_CHECKING:
     from seatrial.objects.monitor import Monitor
@@ -35,14 +35,14 @@ def evaluate(
     results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that a timeout is
     waited for only once. With `is_setup` the code may have side effects, but must give the same result twice.
 
-    Raises Mistake with the file and line, also for a Mistake that the model caught.
+    Raises ModelError with the file and line, also for a ModelError that the model caught.
     """
     evaluation = _Evaluation(attempt, cache_key, is_setup=is_setup)
     try:
         first, result = evaluation.run()
         if first.choices or is_setup:
             return evaluation.compare_orders(first, result, key or (lambda value: value))
-    except Mistake as error:
+    except ModelError as error:
         where = user_location(error) or evaluation.location
         if where and not re.search(r", line \d+", str(error)):
             error.args = (f"{error} ({where})",)
@@ -100,7 +100,7 @@ class _Evaluation(Generic[T]):
         """Return the result that all iteration orders agree on."""
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
-            raise Mistake("it builds a different system each time; use only its parameters and constants")
+            raise ModelError("it builds a different system each time; use only its parameters and constants")
         plans, spare = deque(first.alternatives()), MAX_COMBINATIONS
         while plans:
             plan = plans.popleft()
@@ -114,7 +114,7 @@ class _Evaluation(Generic[T]):
                     return self.compare_orders(*self.run(), key)
                 choices = self.run(plan, is_locating=True)[0].choices[: len(plan)]
                 where = choices[-1][1] if choices else self.location
-                raise Mistake(
+                raise ModelError(
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
                     f"use sorted(), or make the choice a parameter of an action ({where})"
                 )

@@ -43,7 +43,7 @@ def arrival(system: System, message: Message, event: type[Receive] = Receive) ->
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
         parts += ((system.environment, Carry(link)),)
     description = f"{message.destination} gets {message.payload} from {message.source}"
-    return Action("deliver", parts, message, sentence=description, fair=True)
+    return Action("deliver", parts, message, description=description, fair=True)
 
 
 def faults_of(system: System) -> Iterator[ActionKind]:
@@ -55,18 +55,22 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
         if system.has_queues:
             missed = ((message.source, Dequeue(message)),)
-        return Action("lose", (*missed, *_cost(system, "losses")), message, sentence=description)
+        return Action("lose", (*missed, *_cost(system, "losses")), message, description=description)
 
     def duplicated(message: Message) -> Action:
         once = arrival(system, message, ReceiveOnce)
         parts = (*once.parts, *_cost(system, "duplicates"))
         description = f"{once}, and a duplicate stays in flight"
-        return evolve(once, kind="duplicate", parts=parts, consumes=False, fair=False, sentence=description)
+        return evolve(
+            once, kind="duplicate", parts=parts, consumes=False, fair=False, description=description
+        )
 
     def failing(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
         actions = [
             Action(
-                kind, (*parts_of(system, name, event), *_cost(system, counter)), sentence=f"{name} {phrase}"
+                kind,
+                (*parts_of(system, name, event), *_cost(system, counter)),
+                description=f"{name} {phrase}",
             )
             for name in processes
         ]
@@ -75,9 +79,11 @@ def faults_of(system: System) -> Iterator[ActionKind]:
     kinds: dict[str, Callable[[], list[ActionKind]]] = {
         "crashes": lambda: [failing("crash", Crash(), "crashes", "crashes and restarts")],
         "stops": lambda: [failing("stop", Stop(), "stops", "stops permanently")],
-        "losses": lambda: [ActionKind("lose", "a message is lost", about=lost)],
+        "losses": lambda: [ActionKind("lose", "a message is lost", for_message=lost)],
         "duplicates": lambda: [
-            ActionKind("duplicate", "a message arrives, and a duplicate stays in flight", about=duplicated)
+            ActionKind(
+                "duplicate", "a message arrives, and a duplicate stays in flight", for_message=duplicated
+            )
         ],
         "cuts": lambda: _cuts(system, processes),
         "partitions": lambda: _partitions(system, processes),
@@ -99,7 +105,7 @@ def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
             Action(
                 kind,
                 ((system.environment, event(frozenset(ends))),),
-                sentence=f"the link {' to '.join(ends)} {phrase}",
+                description=f"the link {' to '.join(ends)} {phrase}",
             )
             for ends in combinations(processes, 2)
         ]
@@ -126,8 +132,8 @@ def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKi
             links = frozenset(frozenset(pair) for pair in product(left, right))
             description = f"the network separates {', '.join(left)} from {', '.join(right)}"
             parts = ((system.environment, Partition(links)), *_cost(system, "partitions"))
-            actions.append(Action("partition", parts, sentence=description))
-    repair = Action("reunite", ((system.environment, Reunite()),), sentence="the partition heals")
+            actions.append(Action("partition", parts, description=description))
+    repair = Action("reunite", ((system.environment, Reunite()),), description="the partition heals")
     return [
         ActionKind("partition", "the network separates two groups", tuple(actions)),
         ActionKind("reunite", str(repair), (repair,)),

@@ -35,7 +35,7 @@ class Unknown:
 UNKNOWN = Unknown()
 
 
-class Field(NamedTuple):
+class DeclaredField(NamedTuple):
     """A declared field: its annotation, the class that annotates it, and its ``dataclasses.field()``."""
 
     hint: Any
@@ -121,9 +121,9 @@ def _is_descriptor(value: object) -> bool:
     return hasattr(type(value), "__get__") and not isinstance(value, Unknown | MemberDescriptorType | partial)
 
 
-def _collect(cls: type) -> dict[str, Field]:
+def _collect(cls: type) -> dict[str, DeclaredField]:
     """Return the declarations in the order of the constructor's parameters, with dataclass pseudo-fields."""
-    fields: dict[str, Field] = {}
+    fields: dict[str, DeclaredField] = {}
     constants = set(BOOKKEEPING)
     for base in user_bases(cls):
         hints = class_annotations(base)
@@ -138,13 +138,13 @@ def _collect(cls: type) -> dict[str, Field]:
                 fields.pop(name, None)
             elif name in hints:
                 inherited = fields[name].options if name in fields and name not in vars(base) else None
-                fields[name] = Field(hints[name], base, options or inherited)
+                fields[name] = DeclaredField(hints[name], base, options or inherited)
             elif isinstance(value, Unknown | MemberDescriptorType):
                 continue
             elif name in fields:
                 fields[name] = fields[name]._replace(options=options)
             elif name not in constants and (not _is_code(value) or name in usage_of(cls).assigned):
-                fields[name] = Field(Any, base, options)
+                fields[name] = DeclaredField(Any, base, options)
     return fields
 
 
@@ -153,20 +153,20 @@ def _is_code(value: object) -> bool:
     return isinstance(value, type | BuiltinFunctionType) or bool(get_args(value))
 
 
-def _pseudo_type(field: Field) -> Any:
+def _pseudo_type(field: DeclaredField) -> Any:
     """Return the annotation if it is `KW_ONLY` or an `InitVar`, and otherwise None."""
     hint = resolve(field.hint, scope_of(field.owner))
     return hint if hint is KW_ONLY or hint is InitVar or isinstance(hint, InitVar) else None
 
 
-def _fields_of(cls: type) -> Mapping[str, Field]:
+def _fields_of(cls: type) -> Mapping[str, DeclaredField]:
     return {name: field for name, field in _collect(cls).items() if _pseudo_type(field) is None}
 
 
-fields_of: Callable[[type], Mapping[str, Field]] = per_check(_fields_of)
+fields_of: Callable[[type], Mapping[str, DeclaredField]] = per_check(_fields_of)
 
 
-def may_be_wired(field: Field) -> bool:
+def may_be_wired(field: DeclaredField) -> bool:
     """Return whether an annotation is a process class or a list of one. Undefined names come later."""
     scope = scope_of(field.owner)
     hint = resolve(field.hint, scope)
@@ -179,7 +179,7 @@ def may_be_wired(field: Field) -> bool:
     return isinstance(hint, type) and issubclass(hint, Named)
 
 
-def _as_dataclass(cls: type, fields: Mapping[str, Field], *, init: bool) -> Any:
+def _as_dataclass(cls: type, fields: Mapping[str, DeclaredField], *, init: bool) -> Any:
     """Return a dataclass with the same fields, whose constructor assigns UNKNOWN in place of defaults."""
     specifications = []
     for name, field in fields.items():

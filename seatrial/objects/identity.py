@@ -7,7 +7,7 @@ from enum import Enum
 from types import FunctionType, MethodType
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.constants import CopiedToken
 from seatrial.objects.layout import layout_of
 from seatrial.objects.scope import SCOPE
@@ -16,7 +16,7 @@ from seatrial.objects.values import Named
 
 
 def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kind of value
-    """Return ``left is right``. Raises Mistake if a snapshot may have changed the answer."""
+    """Return ``left is right``. Raises ModelError if a snapshot may have changed the answer."""
     if left is right:
         return True
     cls = type(left)
@@ -30,7 +30,7 @@ def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kin
     if isinstance(left, bool | Enum | MethodType) or id(left) in constants or id(right) in constants:
         return False
     if (id(left) in copied) != (id(right) in copied) and Freezer().freeze(left) == Freezer().freeze(right):
-        raise Mistake(
+        raise ModelError(
             f"`is` compares two equal {cls.__name__} objects, of which the state has a copy; use =="
         )
     if id(left) in copied or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
@@ -39,7 +39,7 @@ def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kin
     keeps_identity = cls is not FunctionType and getattr(snapshot, "can_change", False)
     if keeps_identity or snapshot != Freezer().freeze(right):
         return False
-    raise Mistake(
+    raise ModelError(
         f"`is` compares two equal immutable values, {snapshot}, whose identity is not part of the state; "
         "use ==, with a version number if equal values must differ"
     )

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, Self
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.core.process import Message
 from seatrial.objects.message import InFlight
 from seatrial.objects.snapshot import Thawer
@@ -22,7 +22,9 @@ class _ProcessName(str):
     def __getattr__(self, name: str) -> Any:
         if name.startswith("__"):
             raise AttributeError(name)
-        raise Mistake(f"it reads {self}.{name}, but InFlight has only the names of processes; send the value")
+        raise ModelError(
+            f"it reads {self}.{name}, but InFlight has only the names of processes; send the value"
+        )
 
     def __deepcopy__(self, _: object) -> Self:
         return self

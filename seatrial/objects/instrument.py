@@ -20,14 +20,14 @@ from weakref import WeakSet
 from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.cleanup import on_finish
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import running
 from seatrial.objects.identity import is_same
 from seatrial.objects.origin import ORIGINALS, original_code
 from seatrial.objects.purity import checked
 from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, InOrder, Mirror, StandIn, mirror, original
 from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
-from seatrial.objects.watch import Interrupted
+from seatrial.objects.watchdog import Interrupted
 
 MAX_SWALLOWED = 100
 """After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""
@@ -142,8 +142,8 @@ def _is_same(left: object, right: object) -> bool:
 
 
 def _note_exception(error: BaseException) -> BaseException:
-    if isinstance(error, Mistake | Interrupted) and (attempt := running()):
-        if isinstance(error, Mistake):
+    if isinstance(error, ModelError | Interrupted) and (attempt := running()):
+        if isinstance(error, ModelError):
             attempt.model_error = attempt.model_error or error
         attempt.swallowed += 1
         if attempt.swallowed > MAX_SWALLOWED:

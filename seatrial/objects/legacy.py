@@ -6,7 +6,7 @@ from pickle import PicklingError
 from types import BuiltinFunctionType, FunctionType
 from typing import Any
 
-from seatrial.core.encoding import words
+from seatrial.core.encoding import format_value
 from seatrial.core.process import ProcessId
 from seatrial.objects import values
 from seatrial.objects.layout import unpack_recipe
@@ -85,6 +85,6 @@ _SCALARS: dict[type, Any] = {
 def describe_contents(value: object) -> str | None:
     """Describe a sentinel as stored traces do. Return None if it cannot be copied."""
     try:
-        return words(LegacyFreezer().freeze(value))
+        return format_value(LegacyFreezer().freeze(value))
     except UNSUPPORTED:
         return None

@@ -7,7 +7,7 @@ from numbers import Real
 from sys import maxsize
 from typing import Any
 
-from seatrial.core.errors import Mistake, WrongUsage, expected
+from seatrial.core.errors import ModelError, WrongUsage, expected
 from seatrial.core.network import Network
 from seatrial.core.process import Bound
 from seatrial.objects.system import State, System
@@ -87,7 +87,7 @@ def _follow(name: str, value: Any, path: Sequence[str]) -> Any:
             raise WrongUsage(
                 f"the limit on {name}: {type(value).__name__} has no {attribute} ({hint})"
             ) from None
-        except Mistake:
+        except ModelError:
             raise WrongUsage(f"the limit on {name} reads another process; name that one directly") from None
         if value is None or value is Unset.UNSET:
             return 0

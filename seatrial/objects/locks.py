@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable
 from typing import Any, Never
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 
 
 class Lock:
@@ -21,7 +21,7 @@ class Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:  # noqa: FBT001, FBT002  # as threading's
         if self._is_held and blocking and timeout < 0:
-            raise Mistake("it waits for a lock that is held; call require(not lock.locked()) first")
+            raise ModelError("it waits for a lock that is held; call require(not lock.locked()) first")
         was_held, self._is_held = self._is_held, True
         return not was_held
 
@@ -44,14 +44,14 @@ def condition(lock: Any) -> threading.Condition:
 
 
 def _refuse_waiting(*_: object, **__: object) -> Never:
-    raise Mistake(
+    raise ModelError(
         "it waits for another thread; test first, as in `if event.is_set()` or require(not queue.empty())"
     )
 
 
 def _reduce_reentrant(lock: Any) -> tuple[Any, ...]:
     if lock._is_owned():  # noqa: SLF001  # there is no public method before Python 3.14
-        raise Mistake("an RLock is held between steps; use a Lock, or keep its owner in a field")
+        raise ModelError("an RLock is held between steps; use a Lock, or keep its owner in a field")
     return threading.RLock, ()
 
 

@@ -197,7 +197,7 @@ def _action_methods(cls: type) -> Mapping[str, Any]:
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
 
 
-deeds_of: Callable[[type], Mapping[str, Any]] = per_check(_action_methods)
+action_methods: Callable[[type], Mapping[str, Any]] = per_check(_action_methods)
 
 
 def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:

@@ -12,16 +12,16 @@ from typing import Any, Final, Never
 from attrs import frozen
 
 from seatrial.core.annotations import signature
-from seatrial.core.encoding import words
-from seatrial.core.errors import Mistake
+from seatrial.core.encoding import format_value
+from seatrial.core.errors import ModelError
 from seatrial.objects.field_types import has_qualifier
 from seatrial.objects.fields import class_attribute, fields_of, scope_of
-from seatrial.objects.marks import deeds_of
+from seatrial.objects.marks import action_methods
 from seatrial.objects.origin import instructions_of
 from seatrial.objects.process import (
     REFERENCE,
     STEP,
-    Place,
+    Participant,
     Shared,
     Unreadable,
     is_method,
@@ -43,7 +43,7 @@ class Call:
     number: int | None = None
 
     def __str__(self) -> str:
-        return f"{self.method}({', '.join(words(value) for _, value in self.arguments)})"
+        return f"{self.method}({', '.join(format_value(value) for _, value in self.arguments)})"
 
 
 POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
@@ -66,7 +66,7 @@ class Handler:
         self._positional = tuple(parameter.name for parameter in parameters if parameter.kind in POSITIONAL)
         self._arity = len(parameters) if len(parameters) == len(self._positional) else None
 
-        def send(process: Place, /, *args: Any, **kwargs: Any) -> Sent:
+        def send(process: Participant, /, *args: Any, **kwargs: Any) -> Sent:
             return self._send(name_of(process), args, kwargs)
 
         send.__name__ = name  # a bound method is copied by this name
@@ -74,7 +74,7 @@ class Handler:
 
     def _send(self, destination: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> "Sent":
         if STEP.outbox is None:
-            raise Mistake(
+            raise ModelError(
                 f"{self._name} is sent to {destination} outside a step; a property may only read, and takes "
                 "the processes that it reads as parameters"
             )
@@ -133,7 +133,7 @@ class Sent:
         self._description = description
 
     def _refuse(self, *_: object) -> Never:
-        raise Mistake(f"{self._description} is a message and has no result; send the reply as a message")
+        raise ModelError(f"{self._description} is a message and has no result; send the reply as a message")
 
     __dict__ = property(_refuse)  # so that no snapshot is taken
     __bool__ = __iter__ = __len__ = __getitem__ = __hash__ = __call__ = __index__ = __neg__ = _refuse
@@ -164,7 +164,7 @@ class Reference:
     """
 
     def __init__(
-        self, process: Place, fields: set[str], constants: dict[str, Any], handlers: set[str]
+        self, process: Participant, fields: set[str], constants: dict[str, Any], handlers: set[str]
     ) -> None:
         cls = type(process)
         self._process, self._name, self._handlers = process, name_of(process), handlers
@@ -176,7 +176,7 @@ class Reference:
             if has_qualifier(field.hint, scope_of(field.owner), Final)
         }
         self._read, self._changed = set[str](), set[str]()
-        self.detached: Place = object.__new__(cls)
+        self.detached: Participant = object.__new__(cls)
         """An instance that remains a reference even during the process's own step."""
         object.__setattr__(self.detached, "name_", self._name)
         set_role(self.detached, REFERENCE, partial(self._get, self.detached), self._set)
@@ -193,7 +193,7 @@ class Reference:
             return object.__getattribute__(self._process, name)
         return self._get(self._process, name)
 
-    def _get(self, instance: Place, name: str) -> Any:
+    def _get(self, instance: Participant, name: str) -> Any:
         cls = type(self._process)
         if name in self._handlers and not STEP.is_formatting:
             return MethodType(handler_of(cls, name).send, instance)
@@ -201,13 +201,13 @@ class Reference:
             return self._get_field(name)
         if not name.startswith("__") and is_method(class_attribute(cls, name)) and not _is_comparing():
             self._refuse_shared()
-            if name in deeds_of(cls):
+            if name in action_methods(cls):
                 problem = "is an action; call a method without @may, @will or @timeout"
             elif name.startswith("_"):
                 problem = "is private; remove the leading underscore"
             else:
                 problem = "is not a message handler; define one with another name"
-            raise Mistake(f"{name} is sent to {self._name}, and {problem}")
+            raise ModelError(f"{name} is sent to {self._name}, and {problem}")
         return object.__getattribute__(instance, name)
 
     def _get_field(self, name: str) -> Any:
@@ -218,14 +218,14 @@ class Reference:
         if STEP.is_formatting:
             raise Unreadable
         if STEP.outbox is None:
-            raise Mistake(
+            raise ModelError(
                 f"it reads {self._name}.{name}; make {self._name} a parameter (not possible in each_step)"
             )
         self._refuse_shared()
         remedy = "send the value in a message"
         if _is_comparing():
             remedy = "compare only fields that never change, or use @dataclass(eq=False)"
-        raise Mistake(f"{self._name}.{name} is read by another process; {remedy}")
+        raise ModelError(f"{self._name}.{name} is read by another process; {remedy}")
 
     def note_change(self, name: str) -> None:
         """Record that a supposed constant was changed, for example by `setattr`."""
@@ -234,17 +234,21 @@ class Reference:
 
     def _check_constant(self, name: str) -> None:
         if name in self._read and name in self._changed:
-            raise Mistake(f"{self._name}.{name} changes and is read by another process; send it in a message")
+            raise ModelError(
+                f"{self._name}.{name} changes and is read by another process; send it in a message"
+            )
 
     def _set(self, name: str, _: object) -> Never:
         if STEP.outbox is None:
-            raise Mistake(f"{self._name}.{name} is set outside a step; set it before creating the System")
+            raise ModelError(f"{self._name}.{name} is set outside a step; set it before creating the System")
         self._refuse_shared()
-        raise Mistake(f"{self._name}.{name} is set by another process; send a message whose handler sets it")
+        raise ModelError(
+            f"{self._name}.{name} is set by another process; send a message whose handler sets it"
+        )
 
     def _refuse_shared(self) -> None:
         if isinstance(self._process, Shared):
-            raise Mistake(
+            raise ModelError(
                 f"{self._name} is shared, but not with this process; keep it in a field from the start"
             )
 

@@ -10,7 +10,7 @@ from random import Random
 from types import CodeType, FrameType, FunctionType
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import Attempt, sort_key
 from seatrial.objects.external import ExternalState
 from seatrial.objects.layout import layout_of
@@ -35,7 +35,7 @@ from seatrial.objects.purity import (
 )
 from seatrial.objects.reducers import REBUILT
 from seatrial.objects.scope import SCOPE
-from seatrial.objects.survey import Survey
+from seatrial.objects.survey import ModelSurvey
 
 _SEED = Random.seed.__code__
 
@@ -49,7 +49,7 @@ class Monitor:
     def __init__(self, function: Callable[..., Any]) -> None:
         self._function = function
         self._classes: set[type] = set()
-        self._surveys: dict[type, Survey] = {}
+        self._surveys: dict[type, ModelSurvey] = {}
         self._attempt = Attempt()
         self._is_seeded: dict[Random, bool] = {}
         self._stale_caches: list[Any] = []
@@ -67,7 +67,7 @@ class Monitor:
         self._hook = self._make_hook()
 
     def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        """Call the function. Raise Mistake if it is impure, whatever else it returns or raises."""
+        """Call the function. Raise ModelError if it is impure, whatever else it returns or raises."""
         if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
             self._reset()  # the program changed something between two calls
         if not self._classes.issuperset(map(type, args)):
@@ -117,7 +117,9 @@ class Monitor:
             raise attempt.model_error
         if name and not attempt.is_setup:
             subject = name if " " in name else f"global {name}"
-            raise Mistake(f"it changes the {subject}, which is not part of the state; {self._remedy(name)}")
+            raise ModelError(
+                f"it changes the {subject}, which is not part of the state; {self._remedy(name)}"
+            )
 
     def _remedy(self, name: str) -> str:
         if name == "numpy.random":
@@ -237,7 +239,7 @@ class Monitor:
         if layout.is_hashed_by_value and any("__eq__" in vars(base) for base in cls.__mro__[:-1]):
             return cls, hash(argument)
         if cls not in self._surveys:
-            self._surveys[cls] = Survey([cls, self._function, *self._classes])
+            self._surveys[cls] = ModelSurvey([cls, self._function, *self._classes])
         return cls, frozenset(
             (name, sort_key(value))
             for name, value in attributes.items()
@@ -249,7 +251,7 @@ class Monitor:
         """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
         value = sort_key(result)
         if _cached_results.setdefault((code, self._cache_key(arguments)), value) != value:
-            self._attempt.model_error = Mistake(
+            self._attempt.model_error = ModelError(
                 f"the cache of {code.co_name} is not part of the state, but its result varies; "
                 f"remove the decorator or use functools.cached_property ({location(code)})"
             )

@@ -5,18 +5,18 @@ from itertools import product
 from operator import itemgetter
 from typing import Any
 
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import raised
-from seatrial.core.liveness import When
+from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
-from seatrial.core.property import Finding, Kind
+from seatrial.core.property import PropertyKind, PropertyResult
 from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, Binding
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import view_of
-from seatrial.objects.looks import Look, Memo, describe_state, describe_step
 from seatrial.objects.preflight import Preflight
-from seatrial.objects.process import NotNow, no_field
+from seatrial.objects.process import StepDisabled, no_field
+from seatrial.objects.read_cache import Memo, Read, describe_state, describe_step
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
@@ -37,24 +37,26 @@ def located(name: str, function: Callable[..., Any], text: object) -> str:
 class Predicate:
     """The function of a property or trigger. Its checks raise WrongUsage if it is unsupported.
 
-    A check returns a message if the property is violated or a witness (`Kind.SOMETIMES`) is reached.
+    A check returns a message if the property is violated or a witness (`PropertyKind.SOMETIMES`) is reached.
     """
 
-    def __init__(self, name: str, function: Callable[..., Any], when: Kind | When, system: System) -> None:
+    def __init__(
+        self, name: str, function: Callable[..., Any], when: PropertyKind | TemporalOperator, system: System
+    ) -> None:
         self._name, self._function, self._when, self._system = name, function, when, system
         self.preflight = Preflight(function, system)
-        self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is Kind.SOMETIMES)
+        self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
 
     def title(self, subject: str) -> str:
         """Return how messages refer to the property: ``“is free” of lock``."""
         return f"“{self._name.replace('-', ' ')}” of {subject}"
 
-    def state_check(self, binding: Binding) -> Callable[[States], Finding]:
+    def state_check(self, binding: Binding) -> Callable[[States], PropertyResult]:
         """Return a memoized check of local states, which are passed by process name."""
         memo, subject, scope = Memo(), ", ".join(binding.names), self.preflight.scope(binding.names)
 
-        def check(states: States) -> Finding:
-            cached: tuple[Finding] | None = memo.find(states)
+        def check(states: States) -> PropertyResult:
+            cached: tuple[PropertyResult] | None = memo.find(states)
             if cached is not None:
                 return cached[0]
             used = {name: states[name] for name in scope}
@@ -68,17 +70,17 @@ class Predicate:
 
         return check
 
-    def step_check(self, binding: Binding) -> Callable[[State, State], Finding]:
+    def step_check(self, binding: Binding) -> Callable[[State, State], PropertyResult]:
         """Return a memoized check of one process before and after a step."""
         memos = {name: Memo() for name in self._system.participants}
 
-        def check(before: State, after: State) -> Finding:
+        def check(before: State, after: State) -> PropertyResult:
             name, states = after.place_, {BEFORE: before, AFTER: after}
-            cached: tuple[Finding] | None = memos[name].find(states)
+            cached: tuple[PropertyResult] | None = memos[name].find(states)
             if cached is not None:
                 return cached[0]
 
-            def thaw(reads: list[Look]) -> dict[str, Any]:
+            def thaw(reads: list[Read]) -> dict[str, Any]:
                 # The process exists twice, so its references to itself point to neither copy.
                 return {
                     side: state.system_.thaw([state], linked=False, reads=reads)[name]
@@ -93,10 +95,10 @@ class Predicate:
 
         return check
 
-    def message_check(self, binding: Binding) -> Callable[[Message], Finding]:
+    def message_check(self, binding: Binding) -> Callable[[Message], PropertyResult]:
         """Return a check of one message in flight."""
 
-        def check(message: Message) -> Finding:
+        def check(message: Message) -> PropertyResult:
             def attempt(call: Callable[..., Any]) -> _Result:
                 view = view_of(message, self._system.participants)
                 original = Freezer().freeze(view.arguments)
@@ -111,13 +113,13 @@ class Predicate:
         return check
 
     def _evaluate(
-        self, binding: Binding, states: States, thaw: Callable[[list[Look]], Mapping[str, Any]]
-    ) -> tuple[_Result, list[Look]]:
+        self, binding: Binding, states: States, thaw: Callable[[list[Read]], Mapping[str, Any]]
+    ) -> tuple[_Result, list[Read]]:
         """Return the result, and what was read under any set order that the monitor tried."""
-        all_reads: list[Look] = []
+        all_reads: list[Read] = []
 
         def attempt(call: Callable[..., Any]) -> _Result:
-            reads: list[Look] = []
+            reads: list[Read] = []
             objects = thaw(reads)
             result = self._call(call, binding, objects)
             all_reads.extend(reads)
@@ -133,7 +135,7 @@ class Predicate:
     def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
         try:
             return evaluate(attempt, itemgetter(0), cache_key=(self, *inputs))
-        except Mistake as error:
+        except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 
     def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[str, Any]) -> _Result:
@@ -144,8 +146,10 @@ class Predicate:
         except AssertionError as error:
             message = str(error).partition("\n")[0]
             return False, "" if message.startswith("assert ") else message  # pytest adds the comparison
-        except NotNow:
-            raise Mistake("require() works only in a step; write `if not condition: return True`") from None
+        except StepDisabled:
+            raise ModelError(
+                "require() works only in a step; write `if not condition: return True`"
+            ) from None
         except (Exception, SystemExit) as error:  # noqa: BLE001  # the user's code
             return self._failure(error)
         except BaseException as error:
@@ -155,22 +159,22 @@ class Predicate:
 
     def _failure(self, error: BaseException) -> _Result:
         """Turn an exception into a violation. Only safety properties can be violated by a single state."""
-        if isinstance(refusal := no_field(error), Mistake | WrongUsage):
+        if isinstance(refusal := no_field(error), ModelError | WrongUsage):
             raise refusal
-        if self._when not in {Kind.ALWAYS, Kind.STEP}:
-            raise Mistake(f"it raised {raised(error)}; it must return a result in every reachable state")
+        if self._when not in {PropertyKind.ALWAYS, PropertyKind.STEP}:
+            raise ModelError(f"it raised {raised(error)}; it must return a result in every reachable state")
         return False, f"{self._name} raised {raised(error)}"
 
-    def _message(self, result: _Result, subject: str, describe: Callable[[], str]) -> Finding:
+    def _message(self, result: _Result, subject: str, describe: Callable[[], str]) -> PropertyResult:
         is_satisfied, message = result
         # Tests generated by ``--format pytest`` compare these messages exactly.
-        if self._when is Kind.SOMETIMES:
+        if self._when is PropertyKind.SOMETIMES:
             return (message or f"seen of {subject}") if is_satisfied else None
         return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"
 
 
-def _mutation(subject: str) -> Mistake:
-    return Mistake(f"it changes {subject}; a property may only read, so work on a copy")
+def _mutation(subject: str) -> ModelError:
+    return ModelError(f"it changes {subject}; a property may only read, so work on a copy")
 
 
 def _without_reads(process: Any, state: State) -> State:

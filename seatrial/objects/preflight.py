@@ -7,11 +7,11 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from textwrap import dedent
 from typing import Any
 
-from seatrial.core.errors import Mistake, expected
+from seatrial.core.errors import ModelError, expected
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
 from seatrial.objects.origin import is_user_class
-from seatrial.objects.process import Place
-from seatrial.objects.system import System, places_of
+from seatrial.objects.process import Participant
+from seatrial.objects.system import System, process_ids
 
 
 class Preflight:
@@ -29,23 +29,25 @@ class Preflight:
             self.assigned.append("__dict__")
 
     def validate(self, processes: Collection[str]) -> None:
-        """Raise Mistake if the property, applied to these processes, would not check what it appears to."""
+        """Raise ModelError if the property, applied to these processes, would not check what it seems to."""
         lazy = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
         if self.bodies and self.bodies[0].code.co_flags & lazy:
-            raise Mistake("a generator or coroutine does not run when called; use a plain def with return")
+            raise ModelError("a generator or coroutine does not run when called; use a plain def with return")
         if sys.flags.optimize and any(map(_lost_assertions, self._reachable)):
-            raise Mistake("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
+            raise ModelError("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
         participants = self._system.participants
         labels = [
-            places_of(type(participants[name]))
+            process_ids(type(participants[name]))
             for name in processes
             if "at" in self._system.start[name].names_
         ]
         if labels and all(labels):  # otherwise `at` may be an ordinary field
-            known = sorted({label for process in participants.values() for label in places_of(type(process))})
+            known = sorted(
+                {label for process in participants.values() for label in process_ids(type(process))}
+            )
             for label in sorted({label for body in self._reachable for label in _labels_tested(body)}):
                 if label not in known:
-                    raise Mistake(f"no thread is ever at {label!r} ({expected(label, known)})")
+                    raise ModelError(f"no thread is ever at {label!r} ({expected(label, known)})")
 
     def scope(self, processes: Sequence[str]) -> tuple[str, ...]:
         """Return these processes and those that the code may read through them, as in ``client.lock.free``.
@@ -81,7 +83,7 @@ def _model_classes(system: System) -> tuple[type, ...]:
             module = getattr(sys.modules.get(type(value).__module__), "__dict__", {})
             children = [*getattr(value, "__dict__", {}).values()]
             children += [
-                cls for cls in module.values() if isinstance(cls, type) and not issubclass(cls, Place)
+                cls for cls in module.values() if isinstance(cls, type) and not issubclass(cls, Participant)
             ]
         values.extend([child for child in children if id(child) not in seen])
         seen.update(map(id, children))

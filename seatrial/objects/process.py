@@ -11,7 +11,7 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.annotations import class_annotations
-from seatrial.core.errors import Mistake, WrongUsage, expected
+from seatrial.core.errors import ModelError, WrongUsage, expected
 from seatrial.objects.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.fields import (
     UNKNOWN,
@@ -26,7 +26,7 @@ from seatrial.objects.fields import (
     may_be_wired,
     user_bases,
 )
-from seatrial.objects.marks import deeds_of
+from seatrial.objects.marks import action_methods
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, copy_default
 from seatrial.objects.thread import make_thread
@@ -36,7 +36,7 @@ from seatrial.objects.values import Named
 T = TypeVar("T")
 
 
-class NotNow(BaseException):
+class StepDisabled(BaseException):
     """Raised by `require` to abandon a step."""
 
 
@@ -73,7 +73,7 @@ def require(condition: object) -> None:
     """
     if not condition:
         STEP.is_disabled = True
-        raise NotNow
+        raise StepDisabled
 
 
 def remote(process: T) -> T:
@@ -95,10 +95,10 @@ def remote(process: T) -> T:
         ...             remote(self).retry(attempts - 1)
     """
     if STEP.outbox is None:
-        raise Mistake("only an action or a handler can send a message; send it from a @will action")
+        raise ModelError("only an action or a handler can send a message; send it from a @will action")
     name = _sort_key(process)
     if name not in STEP.references:
-        raise Mistake(f"it sends to {process!r}, an unknown process ({expected(name, STEP.references)})")
+        raise ModelError(f"it sends to {process!r}, an unknown process ({expected(name, STEP.references)})")
     return STEP.references[name]  # type: ignore[no-any-return]
 
 
@@ -115,7 +115,7 @@ NEW, ACTING, REFERENCE, VIEW = "new", "acting", "reference", "view"
 """The roles of an instance: under construction, in its own step, seen by others, or given to a property."""
 
 
-class Place(Named):
+class Participant(Named):
     """The common base of processes and shared objects.
 
     Attribute access depends on the role of the instance, and goes through its `reader_` and `writer_`. During
@@ -145,7 +145,7 @@ class Place(Named):
     def __new__(cls: Any, /, *_: Any, **__: Any) -> Any:
         actual = _with_mutant(cls, MUTANT.get())
         _prepare(actual)
-        process: Place = object.__new__(actual)
+        process: Participant = object.__new__(actual)
         object.__setattr__(process, "defaults_", {})
         set_role(process, NEW, partial(_read_new, process), partial(_write_new, process))
         return process
@@ -173,12 +173,12 @@ class Place(Named):
             return True
         if role_of(self) is NEW:
             return NotImplemented
-        if isinstance(other, Place):
+        if isinstance(other, Participant):
             if role_of(other) is NEW or name_of(self) != name_of(other):
                 return False
             return vars(self) == vars(other) if role_of(self) is role_of(other) is VIEW else True
         if isinstance(other, str) and other == name_of(self):
-            raise Mistake(
+            raise ModelError(
                 f"the process {other} is compared with its name {other!r}, which is never equal to it; "
                 "use str(process) to compare names"
             )
@@ -195,16 +195,16 @@ class Place(Named):
 
 
 # Python binds a special method through its descriptor, and that of a slot yields the slot's value.
-_reader, _writer, _role = (vars(Place)[slot] for slot in ("reader_", "writer_", "role_"))
-Place.__getattribute__ = _reader  # type: ignore[method-assign]
-Place.__setattr__ = _writer  # type: ignore[method-assign]
+_reader, _writer, _role = (vars(Participant)[slot] for slot in ("reader_", "writer_", "role_"))
+Participant.__getattribute__ = _reader  # type: ignore[method-assign]
+Participant.__setattr__ = _writer  # type: ignore[method-assign]
 
-name_of: Callable[[Place], str] = vars(Named)["name_"].__get__
-role_of: Callable[[Place], str] = _role.__get__
+name_of: Callable[[Participant], str] = vars(Named)["name_"].__get__
+role_of: Callable[[Participant], str] = _role.__get__
 
 
 def set_role(
-    process: Place, role: str, reader: Callable[[str], Any], writer: Callable[[str, Any], None]
+    process: Participant, role: str, reader: Callable[[str], Any], writer: Callable[[str, Any], None]
 ) -> None:
     """Set the role of an instance and the functions that access its attributes."""
     _role.__set__(process, role)
@@ -213,23 +213,23 @@ def set_role(
 
 
 def _sort_key(value: object) -> str:
-    return Place.__repr__(value) if isinstance(value, Place) else str(value)
+    return Participant.__repr__(value) if isinstance(value, Participant) else str(value)
 
 
-def _copy(process: Place, copy_fields: Callable[[Any], Any], memo: dict[int, Any] | None = None) -> Any:
+def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[int, Any] | None = None) -> Any:
     """Copy a process that is not in a system yet. Afterwards it keeps its identity, as a class does."""
     if role_of(process) is not NEW:
         if role_of(process) is not REFERENCE and _is_copied_for_its_fields(process):
-            raise Mistake(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
+            raise ModelError(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
         return process
-    clone = Place.__new__(type(process))
+    clone = Participant.__new__(type(process))
     if memo is not None:
         memo[id(process)] = clone
     vars(clone).update(copy_fields(vars(process)))
     return clone
 
 
-def _is_copied_for_its_fields(process: Place) -> bool:
+def _is_copied_for_its_fields(process: Participant) -> bool:
     """Return whether the caller of `copy` wants a snapshot: it passes ``self`` or a shared object."""
     caller = sys._getframe(4)  # noqa: SLF001  # documented
     if caller.f_globals.get("__name__") in {"copy", "dataclasses"}:  # the process is inside a container
@@ -242,7 +242,7 @@ def _is_copied_for_its_fields(process: Place) -> bool:
 
 def mutant_base(mutant: type) -> type:
     """Return the class that a mutant replaces."""
-    return next((base for base in mutant.__bases__ if issubclass(base, Place)), mutant.__bases__[0])
+    return next((base for base in mutant.__bases__ if issubclass(base, Participant)), mutant.__bases__[0])
 
 
 @cache
@@ -273,7 +273,7 @@ def _prepare(cls: Any) -> None:
             value = class_attribute(cls, name)
             if name in RESERVED:
                 raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
-            if isinstance(value, Place):
+            if isinstance(value, Participant):
                 raise WrongUsage(
                     f"the default of {cls.__name__}.{name} is a process; write `{name}: "
                     f"{type(value).__name__}` and pass the process to System{class_location(cls)}"
@@ -309,16 +309,16 @@ def _constructor_provider(bases: tuple[type, ...]) -> Any:
 def _inherited_constructor(cls: type) -> Callable[..., None]:
     """Return an ``__init__`` that skips that of a dataclass base, which lacks the fields of this class."""
 
-    def construct(process: Place, /, *args: Any, **kwargs: Any) -> None:
+    def construct(process: Participant, /, *args: Any, **kwargs: Any) -> None:
         bases = type(process).__mro__
         provider = _constructor_provider(bases[bases.index(cls) :])
-        (provider if _has_own_constructor(provider) else Place).__init__(process, *args, **kwargs)
+        (provider if _has_own_constructor(provider) else Participant).__init__(process, *args, **kwargs)
 
     return construct
 
 
-def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Place, object], Any]:
-    def by_name(process: Place, other: object) -> Any:
+def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Participant, object], Any]:
+    def by_name(process: Participant, other: object) -> Any:
         if _has_own_order(type(process)):
             return NotImplemented
         return compare(_sort_key(process), _sort_key(other))
@@ -335,7 +335,7 @@ def _has_own_order(cls: type) -> bool:
 
 
 def _adapt_special_methods(cls: type) -> None:
-    """Let the user's special methods take precedence over those of `Place`, but respect roles."""
+    """Let the user's special methods take precedence over those of `Participant`, but respect roles."""
     written = {name: value for base in user_bases(cls) for name, value in _written(base).items()}
     for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__", *ORDERINGS}:
         _inject(cls, name, written[name])  # it may be in a mixin that follows Process
@@ -346,15 +346,15 @@ def _adapt_special_methods(cls: type) -> None:
         if name in written:
             _inject(cls, name, _with_roles(written[name], slot))
     for name in ("__repr__", "__str__"):
-        if getattr(cls, name) is not Place.__repr__:
+        if getattr(cls, name) is not Participant.__repr__:
             _inject(cls, name, _named_when_remote(getattr(cls, name)))
 
 
 def _with_roles(method: Any, slot: Any) -> Any:
-    """Wrap a user's attribute hook, which may bypass `Place` by calling `object` directly."""
+    """Wrap a user's attribute hook, which may bypass `Participant` by calling `object` directly."""
 
     @wraps(method)
-    def access(process: Place, name: str, *value: Any) -> Any:
+    def access(process: Participant, name: str, *value: Any) -> Any:
         role = role_of(process)
         if role is REFERENCE or name in RESERVED or (value and value[0] is UNKNOWN):
             return slot.__get__(process)(name, *value)
@@ -369,7 +369,7 @@ def _named_when_remote(method: Any) -> Any:
     """Wrap a user's ``__str__`` or ``__repr__``, so that logging another process is never refused."""
 
     @wraps(method)
-    def text(process: Place) -> Any:
+    def text(process: Participant) -> Any:
         if role_of(process) is not REFERENCE or STEP.is_formatting:
             return method(process)
         try:
@@ -383,7 +383,7 @@ def _named_when_remote(method: Any) -> Any:
     return text
 
 
-def fill_default(process: Place, name: str) -> None:
+def fill_default(process: Participant, name: str) -> None:
     """Give a field its own copy of the default, if it has one."""
     cls = type(process)
     options, defaults = fields_of(cls)[name].options, object.__getattribute__(process, "defaults_")
@@ -398,21 +398,21 @@ def fill_default(process: Place, name: str) -> None:
         vars(process)[name] = defaults[name]
 
 
-def _read_new(process: Place, name: str) -> Any:
+def _read_new(process: Participant, name: str) -> Any:
     cls, values = type(process), object.__getattribute__(process, "__dict__")
     if name in fields_of(cls) and values.get(name, UNKNOWN) is UNKNOWN:
         fill_default(process, name)
         if values.get(name, UNKNOWN) is UNKNOWN:
             if not may_be_wired(fields_of(cls)[name]):
                 raise AttributeError(f"{cls.__name__}.{name} has no value yet")
-            raise Mistake(
+            raise ModelError(
                 f"{cls.__name__}.{name} is used before System fills it in; pass it as an argument, or use it "
                 "in a @will action"
             )
     return object.__getattribute__(process, name)
 
 
-def _write_new(process: Place, name: str, value: Any) -> None:
+def _write_new(process: Participant, name: str, value: Any) -> None:
     if name in RESERVED:
         cls = type(process)
         raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
@@ -424,19 +424,19 @@ def _write_new(process: Place, name: str, value: Any) -> None:
 
 def missing_attribute(error: BaseException) -> str | None:
     """Describe an AttributeError about a process, with the nearest name. Return None for other errors."""
-    if not isinstance(error, AttributeError) or not isinstance(error.obj, Place):
+    if not isinstance(error, AttributeError) or not isinstance(error.obj, Participant):
         return None
     names = [*object.__getattribute__(error.obj, "__dict__"), *messages_of(type(error.obj))]
     return f"{_sort_key(error.obj)} has no {error.name} ({expected(str(error.name), names)})"
 
 
 def no_field(error: BaseException) -> BaseException:
-    """Convert an AttributeError about a process to a `Mistake`, and return other errors unchanged."""
+    """Convert an AttributeError about a process to a `ModelError`, and return other errors unchanged."""
     description = missing_attribute(error)
-    return error if description is None else Mistake(description)
+    return error if description is None else ModelError(description)
 
 
-class Process(Place):
+class Process(Participant):
     """A participant with private fields, which communicates by messages.
 
     Calling a method of another process sends it a message. Methods marked `may`, `will` or `timeout` are
@@ -466,7 +466,7 @@ class Process(Place):
         remote(to).receive(message, self)  # type: ignore[attr-defined]
 
 
-class Shared(Place):
+class Shared(Participant):
     """An object that several processes access directly within their steps, such as memory.
 
     Fields and constructor arguments work as in `Process`.
@@ -493,7 +493,7 @@ def is_method(value: object) -> bool:
 def _handler_names(cls: type) -> tuple[str, ...]:
     """Return the names of the methods that other processes can call."""
     names = {name for base in user_bases(cls) for name in vars(base) if not name.startswith("_")}
-    names -= {*deeds_of(cls), *fields_of(cls)}
+    names -= {*action_methods(cls), *fields_of(cls)}
     return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
 
 

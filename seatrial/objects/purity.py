@@ -9,7 +9,7 @@ from functools import partial
 from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.core.platform import is_idle_poller
 from seatrial.objects.attempt import running
 from seatrial.objects.origin import is_internal, is_user_code, user_location
@@ -103,7 +103,7 @@ def is_exempt(frame: FrameType) -> bool:
 
 
 def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> None:
-    """Raise Mistake for an impure call, unless the caller is exempt."""
+    """Raise ModelError for an impure call, unless the caller is exempt."""
     attempt = running()
     if attempt is None or is_exempt(frame):
         return
@@ -112,7 +112,7 @@ def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> Non
             break
         if not is_internal(module := caller.f_globals.get("__name__")):
             name = f"{module}.{caller.f_code.co_name}"  # the function that the model called
-    model_error = Mistake(
+    model_error = ModelError(
         f"it calls {name}, which is not determined by the state; {remedy} ({user_location()})"
     )
     attempt.model_error = attempt.model_error or model_error

@@ -10,21 +10,29 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.core import faults
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, raised
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.fields import class_attribute
 from seatrial.objects.links import Dequeue, Outbox, accept, dequeue, enqueue, number_messages
-from seatrial.objects.marks import call_action, deeds_of, parameters_of
+from seatrial.objects.marks import action_methods, call_action, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
-from seatrial.objects.process import STEP, NotNow, Place, Shared, is_method, missing_attribute, name_of
+from seatrial.objects.process import (
+    STEP,
+    Participant,
+    Shared,
+    StepDisabled,
+    is_method,
+    missing_attribute,
+    name_of,
+)
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.system import State, System
 from seatrial.objects.usage import location_of
-from seatrial.objects.watch import CallTimeoutError
+from seatrial.objects.watchdog import CallTimeoutError
 
 
 @frozen(cache_hash=True)
@@ -77,7 +85,7 @@ class Reactions:
     def __init__(self, system: System) -> None:
         self._system = system
         for process in system.participants.values():
-            for name, method in deeds_of(type(process)).items():
+            for name, method in action_methods(type(process)).items():
                 if iscoroutinefunction(method) or isasyncgenfunction(method):
                     raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
 
@@ -121,7 +129,7 @@ class Reactions:
             links = links if isinstance(event, ReceiveOnce) else advanced
         try:
             return evaluate(partial(self._attempt, states, event, links), _effect, cache_key=(event, states))
-        except (Mistake, WrongUsage) as error:
+        except (ModelError, WrongUsage) as error:
             method = call_of(event).method
             reason = f"{local.place_} in {method}: {error}"
             if ", line " not in reason:
@@ -143,10 +151,10 @@ class Reactions:
             freezers: dict[str, Freezer] = {}
             after = tuple([system.freeze(*pair, freezers) for pair in zip(processes, states, strict=True)])
             system.borrowed.check_unchanged()
-        except NotNow:
+        except StepDisabled:
             system.borrowed.check_unchanged()  # the condition may have read the original
             return None
-        except (Mistake, WrongUsage):
+        except (ModelError, WrongUsage):
             raise
         except BaseException as error:  # noqa: BLE001  # whatever the model raises is a violation
             reason = _describe(error)
@@ -163,7 +171,7 @@ class Reactions:
             system.check_private(*pair)
         return self._outcome(after, outbox, links)
 
-    def _run(self, process: Place, event: Event, call: Callable[..., Any]) -> None:
+    def _run(self, process: Participant, event: Event, call: Callable[..., Any]) -> None:
         """Call the method for an event through the monitor's `call`."""
         if isinstance(event, Stop):
             object.__setattr__(process, "is_stopped", True)
@@ -222,13 +230,13 @@ def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
 
 
 def _check_result(result: object, event: Event) -> None:
-    """Raise Mistake if the body of a method has not run, or if a sender may be relying on its result."""
+    """Raise ModelError if the body of a method has not run, or if a sender may be relying on its result."""
     if isinstance(result, Coroutine | Generator):
         result.close()
     if isinstance(result, Coroutine | Generator | AsyncGenerator):
-        raise Mistake(NOT_PLAIN)
+        raise ModelError(NOT_PLAIN)
     if isinstance(event, Receive):
-        raise Mistake(f"it returns {result!r}, which the sender never gets; send the reply as a message")
+        raise ModelError(f"it returns {result!r}, which the sender never gets; send the reply as a message")
 
 
 def _describe(error: BaseException) -> str:

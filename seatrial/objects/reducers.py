@@ -9,7 +9,7 @@ from operator import length_hint
 from types import CodeType, FunctionType, MappingProxyType, MethodType
 from typing import Any
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.constants import globals_of, register_code
 from seatrial.objects.layout import layout_of
 from seatrial.objects.locks import LOCK_REDUCERS
@@ -86,7 +86,9 @@ def _reduce_dict_iterator(iterator: Any) -> Recipe:
     except RuntimeError:
         remaining = -1
     if remaining != length_hint(iterator):
-        raise Mistake("a dict's keys change while an iterator over it is kept; iterate over list(...) of it")
+        raise ModelError(
+            "a dict's keys change while an iterator over it is kept; iterate over list(...) of it"
+        )
     return dict_iterator, (mapping, *DICT_ITERATORS[type(iterator)], remaining)
 
 
@@ -119,7 +121,7 @@ def _reduce_weak_reference(reference: Any) -> Recipe:
     target = reference()
     is_value = not isinstance(target, Named | None) and layout_of(type(target)).is_hashed_by_value
     if reference.__callback__ or is_value:
-        raise Mistake(
+        raise ModelError(
             "weak containers, and weak references with a callback or to a hashable value, are not supported; "
             "use a set, a dict or a normal reference"
         )
@@ -127,7 +129,9 @@ def _reduce_weak_reference(reference: Any) -> Recipe:
 
 
 def _refuse_iterator(iterator: object) -> Recipe:
-    raise Mistake(f"a {type(iterator).__name__} is kept between steps; iterate over list(...) or sorted(...)")
+    raise ModelError(
+        f"a {type(iterator).__name__} is kept between steps; iterate over list(...) or sorted(...)"
+    )
 
 
 REDUCERS: dict[type, Callable[[Any], Recipe]] = {

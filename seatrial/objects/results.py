@@ -11,7 +11,7 @@ from enum import Enum, auto
 from functools import cached_property
 from inspect import isawaitable, isroutine
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name
 
 _COMPARISONS = {"COMPARE_OP", "CONTAINS_OP", "IS_OP", "UNARY_NOT"}
@@ -39,13 +39,13 @@ class Interpreter:
         self._is_condition = is_condition
 
     def is_satisfied(self, result: object) -> bool:
-        """Return whether a result means success. Raises Mistake if it has no clear meaning."""
+        """Return whether a result means success. Raises ModelError if it has no clear meaning."""
         if result is True or result is False:
             return result
         if result is None and self._none_is_success:
             return True
         if isinstance(result, Iterator) or isroutine(result) or isawaitable(result):
-            raise Mistake(
+            raise ModelError(
                 f"it returned a {type(result).__name__}, which is always true; call a method with (), and "
                 "pass an iterator to all() or any()"
             )
@@ -56,11 +56,11 @@ class Interpreter:
         if type(result).__module__ == "numpy" and type(result).__name__ in {"bool", "bool_"}:
             return bool(result)
         if result is None:
-            raise Mistake(
+            raise ModelError(
                 "it returned None; return the condition as a bool on every path, or end with `return True` "
                 "if it only asserts"
             )
-        raise Mistake(
+        raise ModelError(
             f"it returned {result!r}; return True, False or a failure message, for example with bool()"
         )
 

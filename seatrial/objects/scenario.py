@@ -13,13 +13,13 @@ from seatrial.core import system as core
 from seatrial.core.annotations import class_annotations, signature
 from seatrial.core.catalogue import property_name
 from seatrial.core.encoding import Json, encode
-from seatrial.core.errors import Mistake, WrongUsage, unknown
-from seatrial.core.liveness import LivenessProperty, When
+from seatrial.core.errors import ModelError, WrongUsage, unknown_name
+from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.migrations import shows_object
 from seatrial.core.parameter import Parameter
-from seatrial.core.property import Kind, Property
+from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
-from seatrial.core.rule import Mutant, sentence_of
+from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compiled
@@ -30,10 +30,10 @@ from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
 from seatrial.objects.origin import is_generated, is_user_module, user_location
 from seatrial.objects.process import MUTANT, Process, messages_of
+from seatrial.objects.properties import PropertyDefinition, PropertyFunction
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.snapshot import Thawer
-from seatrial.objects.statement import PropertyFunction, Statement
 from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
 
@@ -80,25 +80,25 @@ class Scenario:
         self.make = make
         self.name = property_name(make)
         self._functions: list[object] = []  # properties and triggers
-        self.definitions: list[Statement] = []
+        self.definitions: list[PropertyDefinition] = []
         self.enables: Mapping[str, Collection[str]] = {}
         self.never: Collection[str] = ()
-        self.description: Description = Told()
+        self.description: Description = ObjectDescription()
 
     @renamed(says="function")
     def always(self, function: F = _OMITTED) -> F:
         """Add an invariant, which must hold in every reachable state."""
-        return self._add(function, Kind.ALWAYS)
+        return self._add(function, PropertyKind.ALWAYS)
 
     @renamed(says="function")
     def each_step(self, function: F = _OMITTED) -> F:
         """Add a property of every step that changes a process: ``def f(before: Server, after: Server)``."""
-        return self._add(function, Kind.STEP)
+        return self._add(function, PropertyKind.STEP)
 
     @renamed(says="function")
     def sometimes(self, function: F = _OMITTED) -> F:
         """Add a reachability property (a witness). If no state satisfies it, the verdict is vacuous."""
-        return self._add(function, Kind.SOMETIMES)
+        return self._add(function, PropertyKind.SOMETIMES)
 
     @overload
     def eventually(self, function: F, *, after: PropertyFunction | None = None) -> F: ...
@@ -107,19 +107,23 @@ class Scenario:
     @renamed(says="function")
     def eventually(self, function: Any = _OMITTED, *, after: PropertyFunction | None = None) -> Any:
         """Add a goal that every fair run must reach; with ``after=``, whenever that function is true."""
-        return self._add(function, When.EVENTUALLY if after is None else When.LEADS_TO, after)
+        return self._add(
+            function, TemporalOperator.EVENTUALLY if after is None else TemporalOperator.LEADS_TO, after
+        )
 
     @renamed(says="function")
     def always_eventually(self, function: F = _OMITTED) -> F:
         """Add a goal that every fair run must reach infinitely often."""
-        return self._add(function, When.ALWAYS_EVENTUALLY)
+        return self._add(function, TemporalOperator.ALWAYS_EVENTUALLY)
 
     @renamed(says="function")
     def eventually_always(self, function: F = _OMITTED) -> F:
         """Add a goal that must hold from some point on in every fair run."""
-        return self._add(function, When.EVENTUALLY_ALWAYS)
+        return self._add(function, TemporalOperator.EVENTUALLY_ALWAYS)
 
-    def _add(self, function: F, when: Kind | When, after: PropertyFunction | None = None) -> F:
+    def _add(
+        self, function: F, when: PropertyKind | TemporalOperator, after: PropertyFunction | None = None
+    ) -> F:
         if function is _OMITTED:
             return cast("F", partial(self._add, when=when, after=after))
         given: list[object] = [function] if after is None else [function, after]
@@ -131,7 +135,7 @@ class Scenario:
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
             name += f"-{earlier + 1}" if earlier else ""
-        self.definitions.append(Statement(name, function, when, after))
+        self.definitions.append(PropertyDefinition(name, function, when, after))
         return function
 
     def name_of(self, prop: object) -> str:
@@ -171,7 +175,7 @@ class Scenario:
         token = MUTANT.set(mutant)
         try:
             system = evaluate(attempt, _initial_states, is_setup=True)
-        except (Mistake, WrongUsage) as error:
+        except (ModelError, WrongUsage) as error:
             where = "" if ", line " in str(error) else user_location(error)
             raise WrongUsage(f"{error} ({where})" if where else str(error)) from None
         finally:
@@ -190,7 +194,7 @@ class Scenario:
         declared = signature(self.make).parameters
         for name in self.enables:
             if name not in declared:
-                raise unknown(f"parameter of {self.name}", name, declared)
+                raise unknown_name("parameter", name, declared, owner=self.name)
         with _locating(self.make):
             parameters = tuple(
                 _parameter(given, self.enables.get(name, ())) for name, given in declared.items()
@@ -261,7 +265,7 @@ def _parameter(given: Any, enables: Collection[str]) -> Parameter:
     maximum = 1 if isinstance(given.default, bool) else None
     name = given.name.replace("_", "-")
     names = (enables,) if isinstance(enables, str) else tuple(enables)
-    return Parameter(name, name.replace("-", " "), int(given.default), most=maximum, enables=names)
+    return Parameter(name, name.replace("-", " "), int(given.default), maximum=maximum, enables=names)
 
 
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:
@@ -275,7 +279,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
 
     return _Compiled(
         name=source.name,
-        sentence=sentence_of(source.make) or source.name,
+        summary=description_of(source.make) or source.name,
         parameters=parameters,
         build=build,
         properties=tuple(prop for prop in properties if isinstance(prop, Property)),
@@ -298,7 +302,7 @@ class _Compiled(CoreScenario):
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
 
-    def said(self, message: Json) -> Json:
+    def stored_payload(self, message: Json) -> Json:
         match message:
             case {"destination": str(to), "payload": {"method": str(method), "arguments": list(arguments)}}:
                 pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
@@ -366,11 +370,11 @@ class _Compiled(CoreScenario):
         changed = [name for name in own if name in known]
         if not changed:
             raise TypeError("it overrides nothing; override a method or a field of its base class")
-        return Mutant(name, sentence_of(protocol), "", protocol, rule=changed[0])
+        return Mutant(name, description_of(protocol), "", protocol, rule=changed[0])
 
 
 @frozen
-class Told(Description):
+class ObjectDescription(Description):
     """The default description of a Python model, which shows each process by its fields."""
 
     def is_background(self, identity: str) -> bool:
@@ -401,11 +405,11 @@ class Told(Description):
         environment = local_states[-1]
         return sorted(map(sorted, environment.cut_links)) if isinstance(environment, Surroundings) else ()
 
-    def refusal(self, process: str, local: Any, event: Any) -> str | None:
+    def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         call = event.event if isinstance(event, With) else event
         if isinstance(call, Do) and call.at is not None:
             return f"{process} cannot continue from {call.at} now"
         return f"{process} cannot run {call_of(call).method} now" if isinstance(local, State) else None
 
-    def fate(self, action: Any) -> str | None:
+    def message_status(self, action: Any) -> str | None:
         return {"deliver": "received", "lose": "lost", "duplicate": "duplicated"}.get(action.kind)

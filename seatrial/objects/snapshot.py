@@ -21,7 +21,7 @@ from types import BuiltinFunctionType, CellType, CodeType, FunctionType, ModuleT
 from typing import Any
 
 from seatrial.core.encoding import encode
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.core.process import ProcessId
 from seatrial.objects.constants import CopiedToken, code_constant, constant_of, is_importable
@@ -29,7 +29,7 @@ from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layou
 from seatrial.objects.reducers import REDUCERS
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.sets import FrozenInOrder, FrozenMirror, InOrder, Mirror, UnorderedDict, canonical
-from seatrial.objects.survey import Survey
+from seatrial.objects.survey import ModelSurvey
 from seatrial.objects.values import (
     Again,
     Constant,
@@ -97,14 +97,14 @@ class Freezer:
             self._numbers[key] -= len(self._earlier)
 
     def freeze(self, value: Any, where: str = "it") -> Any:
-        """Return the snapshot of a value. Raises Mistake, which mentions `where`, if there is none."""
+        """Return the snapshot of a value. Raises ModelError, which mentions `where`, if there is none."""
         if type(value) in PLAIN:
             return value
         self._where = where
         try:
             return _FREEZERS[type(value)](self, value)
         except RecursionError:
-            raise Mistake(
+            raise ModelError(
                 f"{where} is nested too deeply, or contains itself through a set; use a flat list or dict"
             ) from None
 
@@ -133,7 +133,7 @@ class Freezer:
         key = id(value)
         if key in self._numbers:
             if key in self._unbuilt:
-                raise Mistake(
+                raise ModelError(
                     f"{self._where} has a {type(value).__name__} that contains itself; use a list or dict"
                 )
             self.has_aliases = True
@@ -154,7 +154,7 @@ class Freezer:
         if constant.reference.contents is None:
             constant.reference.contents = contents
         if constant.reference.contents != contents:
-            raise Mistake(
+            raise ModelError(
                 f"{self._where} is {constant.name}, which is defined outside the state and was modified; "
                 "store a copy of it"
             )
@@ -163,7 +163,7 @@ class Freezer:
     def _can_freeze(self, value: object) -> bool:
         try:
             self._fork().freeze(value)
-        except Mistake:
+        except ModelError:
             return False
         return True
 
@@ -214,7 +214,7 @@ class Freezer:
             if fork._objects:
                 fork, is_numbered = self._fork(message=self._is_message), True
         if len(by_snapshot) < len(members):
-            raise Mistake(
+            raise ModelError(
                 f"{self._where} has a set of objects that differ only in identity; "
                 "give each a distinct attribute, or use a list"
             )
@@ -226,7 +226,7 @@ class Freezer:
         try:
             name = value.name_
         except AttributeError:
-            raise Mistake(
+            raise ModelError(
                 f"{self._where} is a {type(value).__name__} that is not in the System; pass it to System too"
             ) from None
         self._processes[name] = value
@@ -248,7 +248,7 @@ class Freezer:
         if id(value) in self._constants or is_importable(value):
             return constant_of(value)
         if id(value) in self._unbuilt:
-            raise Mistake(f"{self._where} has a recursive nested function; make it a method")
+            raise ModelError(f"{self._where} has a recursive nested function; make it a method")
         if isinstance(value, FunctionType) and id(value) not in self._numbers:
             self._shareable.add(id(value))
             for name, cell in zip(value.__code__.co_freevars, value.__closure__ or (), strict=True):
@@ -272,7 +272,7 @@ class Freezer:
 
         for other in self._objects:
             if isinstance(other, ndarray) and other is not array and shares_memory(other, array):
-                raise Mistake(f"{self._where} shares memory with another array; store a .copy()")
+                raise ModelError(f"{self._where} shares memory with another array; store a .copy()")
         return self._instance(array)
 
     # Instances
@@ -290,7 +290,7 @@ class Freezer:
         count, before = len(self._objects), (self.has_aliases, self._where, self._unbuilt)
         try:
             return self._directly(value, layout)
-        except Mistake:
+        except ModelError:
             if layout.hooks <= {"__new__"}:
                 raise
         # It holds something like a file or a socket, and its class says how to do without.
@@ -305,7 +305,7 @@ class Freezer:
             snapshot = self._fork()._by_protocol(value, layout_of(type(value)))
             copy = Thawer(self._processes.__getitem__).thaw(snapshot)
             return bool(self._fork()._any(copy) == self._fork()._any(value))
-        except (Exception, Mistake):  # noqa: BLE001  # the class's own hooks may raise anything
+        except (Exception, ModelError):  # noqa: BLE001  # the class's own hooks may raise anything
             return False
 
     def _directly(self, value: Any, layout: Layout) -> Object:
@@ -326,15 +326,15 @@ class Freezer:
     def _by_protocol(self, value: Any, layout: Layout) -> Any:
         cls = type(value)
         if cls is weakref.ref and self._is_message:
-            raise Mistake(f"{self._where} has a weak reference; send the object itself")
+            raise ModelError(f"{self._where} has a weak reference; send the object itself")
         reducer = REDUCERS.get(cls) or copyreg.dispatch_table.get(cls)
         try:
             recipe: Any = reducer(value) if reducer else value.__reduce_ex__(3)
         except (TypeError, PicklingError, NotImplementedError, RuntimeError) as error:
             if isinstance(error, RecursionError):
                 raise
-            raise Mistake(
-                f"{self._where} is a {cls.__name__}, of which no snapshot can be taken; "
+            raise ModelError(
+                f"{self._where} is a {cls.__name__}, which cannot be part of the state; "
                 "use numbers, strings, lists, sets, dicts, and objects made of them"
             ) from error
         if isinstance(recipe, str):
@@ -408,7 +408,7 @@ class Freezer:
             self._owners[key] = value
             return attributes
         if isinstance(value, SimpleNamespace):  # its __dict__ cannot be assigned
-            raise Mistake(f"the __dict__ of {self._where} is also stored elsewhere; store a copy of it")
+            raise ModelError(f"the __dict__ of {self._where} is also stored elsewhere; store a copy of it")
         return {name: item for name, item in attributes.items() if name not in namespace} | {
             "__dict__": namespace
         }
@@ -612,11 +612,11 @@ def copy_default(cls: type, default: Any) -> Any:
     """Return a deep copy of the default of a field, in which constants keep their identity."""
     if type(default) in PLAIN or type(default) is bool:
         return default
-    Survey([cls, default]).register()
+    ModelSurvey([cls, default]).register()
     freezer = Freezer()
     freezer._checks_constants = False  # they may change between systems
     try:
         snapshot = freezer.freeze(default)
-    except Mistake:  # System reports it, with the name of the field
+    except ModelError:  # System reports it, with the name of the field
         return default
     return Thawer(freezer._processes.__getitem__).thaw(snapshot)

@@ -83,7 +83,7 @@ def _is_foreign_class(cls: type) -> bool:
     return _is_foreign(cls.__module__) and not is_generated
 
 
-class Survey:
+class ModelSurvey:
     """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
 
     def __init__(self, roots: Iterable[object], reach: Reach = Reach.FIELD) -> None:
@@ -240,14 +240,14 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
                 yield name, object.__getattribute__(value, attribute)
 
 
-def register_model(processes: Iterable[object]) -> Survey:
+def register_model(processes: Iterable[object]) -> ModelSurvey:
     """Register the constants of a system in a new scope. Call this before freezing its processes."""
     SCOPE.set(SCOPE.get().derive())
-    survey = Survey(processes)
+    survey = ModelSurvey(processes)
     survey.register(is_new_model=True)
     return survey
 
 
 def register_function(function: object) -> None:
     """Register the constants that a property mentions."""
-    Survey([function], Reach.MENTIONED).register()
+    ModelSurvey([function], Reach.MENTIONED).register()

@@ -9,8 +9,8 @@ from typing import Any, ClassVar
 import attrs
 from attrs import frozen
 
-from seatrial.core.encoding import words
-from seatrial.core.errors import Mistake, WrongUsage, expected
+from seatrial.core.encoding import format_value
+from seatrial.core.errors import ModelError, WrongUsage, expected
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
 from seatrial.core.renamed import renamed
@@ -18,14 +18,13 @@ from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
-from seatrial.objects.looks import Look, value_of
 from seatrial.objects.message import Reference
 from seatrial.objects.process import (
     ACTING,
     MUTANT,
     NEW,
     VIEW,
-    Place,
+    Participant,
     Shared,
     fill_default,
     messages_of,
@@ -34,6 +33,7 @@ from seatrial.objects.process import (
     role_of,
     set_role,
 )
+from seatrial.objects.read_cache import Read, value_of
 from seatrial.objects.scope import SCOPE, per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.survey import register_model
@@ -66,7 +66,7 @@ class State:
         return [(name, value_of(self, name)) for name in self.names_ if not name.endswith("_")]
 
     def __str__(self) -> str:
-        return ", ".join(f"{name} {words(value)}" for name, value in self.shown_())
+        return ", ".join(f"{name} {format_value(value)}" for name, value in self.shown_())
 
 
 @cache
@@ -120,7 +120,7 @@ class System:
         ordered: bool = False,
         merge_messages: bool = False,
         limits: Mapping[str, int] | None = None,
-        **processes: Place | Sequence[Place],
+        **processes: Participant | Sequence[Participant],
     ) -> None:
         self.faults = {
             "crashes": crashes, "stops": stops, "losses": losses, "duplicates": duplicates, "cuts": cuts,
@@ -136,7 +136,7 @@ class System:
             self.use_sequence_numbers()
 
         self.groups: dict[str, tuple[str, ...]] = {}
-        self.participants: dict[str, Place] = {}
+        self.participants: dict[str, Participant] = {}
         check_process_count(
             sum(len(group) if isinstance(group, list | tuple) else 1 for group in processes.values())
         )
@@ -194,7 +194,7 @@ class System:
         for name, process in members.items():
             if isinstance(process, type):
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
-            if not isinstance(process, Place):
+            if not isinstance(process, Participant):
                 options = [*self.faults, "ordered", "merge_messages", "limits"]
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
@@ -223,7 +223,9 @@ class System:
                 freezer = Freezer()
                 snapshot = freezer.freeze(value)
                 self.wired_peers[name][field] = list(freezer.names)
-                if field not in usage.assigned and (isinstance(value, Place) or field not in usage.mutated):
+                if field not in usage.assigned and (
+                    isinstance(value, Participant) or field not in usage.mutated
+                ):
                     wired[field] = snapshot
         return wired
 
@@ -235,7 +237,7 @@ class System:
             for field, value in vars(self.participants[current]).items():
                 try:
                     freezer.freeze(value, f"{current}.{field}")
-                except Mistake as error:
+                except ModelError as error:
                     raise WrongUsage(f"{error}{class_location(type(self.participants[current]))}") from None
             reached = {other for other in freezer.names if isinstance(self.participants.get(other), Shared)}
             pending += reached - found
@@ -299,7 +301,7 @@ class System:
 
     # Steps
 
-    def activate(self, states: Sequence[State]) -> list[Place]:
+    def activate(self, states: Sequence[State]) -> list[Participant]:
         """Load states into the processes for a step. Call `deactivate` afterwards."""
         self.borrowed.clear()
         processes = [self.participants[state.place_] for state in states]
@@ -315,7 +317,7 @@ class System:
             _set_fields(self.participants[state.place_], self._initial[state.place_])
             self._references[state.place_].attach()
 
-    def _load(self, process: Place, state: State, processes: Mapping[str, Place]) -> None:
+    def _load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
         name, values = state.place_, {}
         SCOPE.set(self.scope)
         thawer = Thawer(processes.__getitem__)
@@ -334,8 +336,8 @@ class System:
         _set_fields(process, values)
         object.__setattr__(process, "is_stopped", state.is_stopped_)
 
-    def freeze(self, process: Place, before: State, others: dict[str, Freezer] | None = None) -> State:
-        """Return the state of a process that was loaded from `before`. Raises Mistake if it has none.
+    def freeze(self, process: Participant, before: State, others: dict[str, Freezer] | None = None) -> State:
+        """Return the state of a process that was loaded from `before`. Raises ModelError if it has none.
 
         `others` collects the freezers of one step, whose processes must not share a mutable object.
         """
@@ -347,7 +349,7 @@ class System:
             raise self._changed_fields(before, values)
         for field, snapshot in wired.items():
             if freezer.freeze(values.get(field), f"{name}.{field}") != snapshot:
-                raise Mistake(
+                raise ModelError(
                     f"{name} changes {field}, which System filled in; use a copy, or assign {field} before "
                     "creating the System"
                 )
@@ -360,7 +362,7 @@ class System:
         if others is not None:
             for other, earlier in others.items():
                 if common := set(freezer.object_ids()).intersection(earlier.object_ids()):
-                    raise Mistake(
+                    raise ModelError(
                         f"{self._holder(name, common)} and {self._holder(other, common)} now share a mutable "
                         "object; store a copy, or keep such objects in a list of the Shared object and refer "
                         "to them by index"
@@ -379,24 +381,24 @@ class System:
                 return f"{name}.{field}"
         return name
 
-    def _changed_fields(self, before: State, values: Mapping[str, Any]) -> Mistake:
+    def _changed_fields(self, before: State, values: Mapping[str, Any]) -> ModelError:
         name = before.place_
         declared = [*before.names_, *self._wired[name]]
         for field in values:
             if field not in declared:
-                return Mistake(
+                return ModelError(
                     f"{name} sets {field}, which {type(self.participants[name]).__name__} does not declare "
                     f"({expected(field, declared)}); give it an initial value in the class or in __init__"
                 )
         deleted = next(field for field in declared if field not in values)
-        return Mistake(f"{name} deletes {deleted}; assign None instead")
+        return ModelError(f"{name} deletes {deleted}; assign None instead")
 
     def check_private(self, before: State, after: State) -> None:
-        """Raise Mistake if a step changed something that another process can see."""
+        """Raise ModelError if a step changed something that another process can see."""
         name = before.place_
         for field, other in self._common[name].items():
             if value_of(before, field) != value_of(after, field):
-                raise Mistake(
+                raise ModelError(
                     f"{name}.{field} changes, and {other} has the same object; give each its own copy, or "
                     "use a subclass of Shared for shared memory"
                 )
@@ -409,7 +411,7 @@ class System:
 
     @renamed(meet="linked", looks="reads")
     def thaw(
-        self, states: Iterable[State], *, linked: bool = True, reads: list[Look] | None = None
+        self, states: Iterable[State], *, linked: bool = True, reads: list[Read] | None = None
     ) -> dict[str, Any]:
         """Return new processes with the given states, by name, for reading.
 
@@ -433,7 +435,7 @@ _get_fields, _set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict_
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 
 
-def _make_acting(process: Place) -> None:
+def _make_acting(process: Participant) -> None:
     set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
 
 
@@ -443,12 +445,12 @@ def _thread_labels(cls: type) -> frozenset[str]:
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 
 
-places_of: Callable[[type], frozenset[str]] = per_check(_thread_labels)
+process_ids: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 
-def _view(cls: type, name: str, reads: list[Look] | None) -> Place:
+def _view(cls: type, name: str, reads: list[Read] | None) -> Participant:
     """Return an empty instance that records which attributes are read."""
-    view: Place = object.__new__(cls)
+    view: Participant = object.__new__(cls)
     target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
 
     def read(attribute: str) -> Any:
@@ -460,9 +462,9 @@ def _view(cls: type, name: str, reads: list[Look] | None) -> Place:
             if isinstance(descriptor, cached_property):
                 return descriptor.func(process)  # caching would change the state
         value = object.__getattribute__(process, attribute)
-        if attribute == "at" and places_of(cls):
+        if attribute == "at" and process_ids(cls):
             value = At(value)
-            value.labels_ = places_of(cls)
+            value.labels_ = process_ids(cls)
         return value
 
     set_role(view, VIEW, read, lambda attribute, value: object.__setattr__(target(), attribute, value))
@@ -472,7 +474,9 @@ def _view(cls: type, name: str, reads: list[Look] | None) -> Place:
 
 def _check_options(faults: Mapping[str, object], switches: Mapping[str, object], limits: object) -> None:
     for option, value in {**faults, **switches, "limits": limits}.items():
-        if any(isinstance(item, Place) for item in (value if isinstance(value, list | tuple) else [value])):
+        if any(
+            isinstance(item, Participant) for item in (value if isinstance(value, list | tuple) else [value])
+        ):
             raise WrongUsage(f"{option} is an option of System and does not take processes; use another name")
     for fault, budget in faults.items():
         if not isinstance(budget, int) or budget < 0:

@@ -15,10 +15,10 @@ from types import FunctionType
 from typing import Any
 
 from seatrial.core.annotations import class_annotations
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.marks import definitions_of, mode_of
 from seatrial.objects.origin import original_code
-from seatrial.objects.survey import Survey
+from seatrial.objects.survey import ModelSurvey
 from seatrial.objects.threads.loans import Lending, Redeeming, register_shared
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
 from seatrial.objects.threads.syntax import hidden, refusal
@@ -73,7 +73,7 @@ def make_thread(cls: type) -> None:
     setattr(cls, name, step)
 
 
-def link_threads(processes: Collection[object], shared: type, survey: Survey) -> None:
+def link_threads(processes: Collection[object], shared: type, survey: ModelSurvey) -> None:
     """Give the threads of a system what depends on the whole model: shared fields and helpers' labels."""
     register_shared((process for process in processes if isinstance(process, shared)), survey)
     bases = {base for process in processes for base in type(process).__mro__}
@@ -130,7 +130,7 @@ def _thread(method: Any, generator: FunctionType, taken: set[str]) -> Any:
         finally:
             _IS_RUNNING.reset(token)
         if label not in stops and (label != DONE or kept):
-            raise Mistake(f"a helper yields the reserved or unknown label {label!r}; rename or remove it")
+            raise ModelError(f"a helper yields the reserved or unknown label {label!r}; rename or remove it")
         lending = Lending(process)
         values.update({fields[name]: lending.convert(value) for name, value in kept.items()}, at=label)
         lending.refuse_generators()

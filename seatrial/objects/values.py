@@ -7,8 +7,8 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.core.encoding import Opaque, words
-from seatrial.core.errors import Mistake, expected
+from seatrial.core.encoding import Opaque, format_value
+from seatrial.core.errors import ModelError, expected
 from seatrial.core.process import ProcessId
 
 BUILT_IN_ATTRIBUTES = frozenset({"__dict__", "__cause__", "__context__", "__suppress_context__"})
@@ -51,7 +51,9 @@ class At(str):
 
     def __eq__(self, other: object) -> bool:
         if type(other) is str and other not in self.labels_:
-            raise Mistake(f"no thread of that class is ever at {other!r} ({expected(other, self.labels_)})")
+            raise ModelError(
+                f"no thread of that class is ever at {other!r} ({expected(other, self.labels_)})"
+            )
         return str.__eq__(self, other)
 
     def __ne__(self, other: object) -> bool:
@@ -107,7 +109,7 @@ class Tuple(Opaque):
     items: tuple[Any, ...]
 
     def __str__(self) -> str:
-        return f"({', '.join(map(words, self.items))})"
+        return f"({', '.join(map(format_value, self.items))})"
 
 
 @frozen(cache_hash=True)
@@ -117,7 +119,7 @@ class FrozenSet(Opaque):
     items: frozenset[Any]
 
     def __str__(self) -> str:
-        return words(self.items)
+        return format_value(self.items)
 
 
 @frozen(cache_hash=True)
@@ -133,7 +135,9 @@ class Dict(Opaque):
         return len(self.pairs)
 
     def __str__(self) -> str:
-        return "{" + ", ".join(f"{words(key)}: {words(value)}" for key, value in self.pairs) + "}"
+        return (
+            "{" + ", ".join(f"{format_value(key)}: {format_value(value)}" for key, value in self.pairs) + "}"
+        )
 
 
 @frozen(cache_hash=True)
@@ -202,12 +206,12 @@ class Object(Opaque):
     def __str__(self) -> str:
         takes_class = getattr(self.make, "name", None) in {"__newobj__", "allocate"}
         cls, *arguments = self.arguments if takes_class else (self.make, *self.arguments)
-        parts = [*map(words, arguments)]
+        parts = [*map(format_value, arguments)]
         attributes, state = self.attributes, self.state
         if state and takes_class and (fields := _generated_state(cls.reference.target, state)):
             attributes, state = fields, None
-        parts += [f"{name}={words(value)}" for name, value in attributes if not name.startswith("__")]
-        parts += [words(part) for part in (state, self.items, self.pairs) if part]
+        parts += [f"{name}={format_value(value)}" for name, value in attributes if not name.startswith("__")]
+        parts += [format_value(part) for part in (state, self.items, self.pairs) if part]
         return f"{str(cls).rpartition('.')[2]}({', '.join(parts)})"
 
 

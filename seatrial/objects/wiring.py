@@ -8,7 +8,7 @@ from typing import Any, Self, get_args, get_origin
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.field_types import Undefined, alternatives
 from seatrial.objects.fields import class_location, fields_of, scope_of
-from seatrial.objects.process import Place
+from seatrial.objects.process import Participant
 
 COLLECTIONS: dict[Any, type] = {
     **dict.fromkeys((list, abc.Sequence, abc.MutableSequence, abc.Collection, abc.Iterable), list),
@@ -20,7 +20,7 @@ COLLECTIONS: dict[Any, type] = {
 }
 
 
-def wire(name: str, field: str, processes: Mapping[str, Place]) -> Any:
+def wire(name: str, field: str, processes: Mapping[str, Participant]) -> Any:
     """Return the value for a field without a default. Raises WrongUsage unless its annotation implies one."""
     cls = type(processes[name])
     hint, owner, _ = fields_of(cls)[field]
@@ -41,7 +41,9 @@ def wire(name: str, field: str, processes: Mapping[str, Place]) -> Any:
     for option in wanted:
         if isinstance(option, Undefined):
             raise WrongUsage(f"{name}.{field} needs a {option.__name__}, but there is none; {remedy}")
-    if not wanted or not all(isinstance(option, type) and issubclass(option, Place) for option in wanted):
+    if not wanted or not all(
+        isinstance(option, type) and issubclass(option, Participant) for option in wanted
+    ):
         raise WrongUsage(f"{name}.{field} has no value; {remedy}")
 
     found = {

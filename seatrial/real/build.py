@@ -15,7 +15,7 @@ from seatrial.core.errors import WrongUsage
 
 SOURCES = Path(__file__).with_name("go")
 
-OURS = "go.etcd.io/raft/v3"
+MODULE_PATH = "go.etcd.io/raft/v3"
 """The module path in the Go sources. It is replaced for versions published under another path."""
 
 NEWEST = "v3.7.0"
@@ -23,8 +23,8 @@ NEWEST = "v3.7.0"
 MODULES = {
     r"v0\.5\.0-alpha\.5": ("github.com/coreos/etcd", "january2015"),
     r"v3\.5\.\d+": ("go.etcd.io/etcd/raft/v3", "values"),
-    r"v3\.6\.\d+": (OURS, "values"),
-    r"v3\.[7-9]\.\d+": (OURS, "pointers"),
+    r"v3\.6\.\d+": (MODULE_PATH, "values"),
+    r"v3\.[7-9]\.\d+": (MODULE_PATH, "pointers"),
 }
 """Maps a version pattern to its Go module path and the build tag that selects its adapter."""
 
@@ -60,7 +60,7 @@ def _build(module: str, version: str, tag: str, sources: dict[str, str], program
     program.parent.mkdir(parents=True, exist_ok=True)
     with TemporaryDirectory(prefix="etcd-", dir=program.parent) as directory:
         for name, text in sources.items():
-            (Path(directory) / name).write_text(text.replace(OURS, module), "utf-8")
+            (Path(directory) / name).write_text(text.replace(MODULE_PATH, module), "utf-8")
         (Path(directory) / "go.mod").write_text("module seatrial/driver\n\ngo 1.23\n", "utf-8")
         for arguments in (["get", f"{module}@{version}"], ["build", "-tags", tag, "-o", "driver", "."]):
             _go(arguments, directory, label)

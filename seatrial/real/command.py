@@ -5,8 +5,8 @@ from collections.abc import Sequence
 import click
 
 from seatrial.real.build import NEWEST, etcd
-from seatrial.real.conformance import Nonconformity, conformity
-from seatrial.real.driver import join_command, words_of
+from seatrial.real.conformance import ConformanceError, check_conformance
+from seatrial.real.driver import join_command, split_command
 
 VIOLATED = 12
 
@@ -27,9 +27,9 @@ def check(command: str) -> int:
     Example: seatrial driver check "python my_driver.py"
     """
     try:
-        for line in conformity(words_of(command)):
+        for line in check_conformance(split_command(command)):
             click.echo(line)
-    except Nonconformity as error:
+    except ConformanceError as error:
         click.echo(str(error))
         return VIOLATED
     return 0

@@ -11,9 +11,9 @@ from collections.abc import Iterable
 
 from attrs import evolve
 
-from seatrial.core.encoding import words
+from seatrial.core.encoding import format_value
 from seatrial.core.process import Event, Message, Outcome, Receive
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.text import Text, joined, say
 from seatrial.model.raft import handlers
 from seatrial.model.raft.events import ElectionTimeout
@@ -27,7 +27,7 @@ from seatrial.real.server import Beat, InstallSnapshot, RealServer, TimeoutNow, 
 
 
 @always(Shape.ONE, RealServer, cites="")
-def as_the_model(server: RealServer) -> Finding:
+def as_the_model(server: RealServer) -> PropertyResult:
     """Every transition of a real server matches the model."""
     return (
         say("{} does not do what the model does: {}", server.id, server.differs_) if server.differs_ else None
@@ -60,7 +60,7 @@ def difference(
     return joined(
         "; ",
         (
-            say("{} is {}, the model's {}", name, words(real[name]), words(model.get(name)))
+            say("{} is {}, the model's {}", name, format_value(real[name]), format_value(model.get(name)))
             for name in differing
         ),
     )

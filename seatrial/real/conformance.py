@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from random import Random
 from typing import Any
 
-from seatrial.real.answer import change, short
-from seatrial.real.driver import Program
+from seatrial.real.driver import DriverClient
+from seatrial.real.response import first_difference, truncate
 
 Message = dict[str, Any]
 
@@ -23,34 +23,34 @@ WALKS, STEPS = 40, 60
 OFTEN, RARE = ("campaign", "propose", "beat"), ("crash", "restart")
 
 
-class Nonconformity(Exception):  # noqa: N818
+class ConformanceError(Exception):
     """The driver is nondeterministic or makes no progress, so it cannot be model-checked."""
 
 
-def conformity(command: Sequence[str]) -> Iterator[str]:
+def check_conformance(command: Sequence[str]) -> Iterator[str]:
     """Yield a line for each check that passes, and raise ConformanceError at the first failure."""
-    driver = Program(command)
+    driver = DriverClient(command)
     responses = _record_runs(driver)
     yield f"{driver.about()}: {len(responses)} requests in {WALKS} random runs of {len(NODES)} nodes"
     yield _check_progress(responses)
-    ask_again(driver, responses, "when repeated", other_order(responses, 0))
+    resend(driver, responses, "when repeated", shuffled_requests(responses, 0))
     yield "States can be restored: every repeated request got the same response."
-    ask_again(Program(command), responses, "in another process", responses)
+    resend(DriverClient(command), responses, "in another process", responses)
     yield "The driver is deterministic: a second process gave the same responses."
     for seed in range(3):
         when = "when its state was first reached by another path, so the state id is incomplete"
-        ask_again(Program(command), responses, when, other_order(responses, seed))
+        resend(DriverClient(command), responses, when, shuffled_requests(responses, seed))
     yield f"State ids are consistent: {driver.states} states gave the same responses in every order tried."
 
 
-def _record_runs(driver: Program) -> dict[str, Message]:
+def _record_runs(driver: DriverClient) -> dict[str, Message]:
     """Perform random runs and return the responses, keyed by the JSON text of each request."""
     rng = Random(1)  # noqa: S311  # not cryptographic
     responses: dict[str, Message] = {}
 
     def send(request: Message) -> Message:
         line = json.dumps(request)
-        response = driver.ask(request)
+        response = driver.request(request)
         if responses.setdefault(line, response) != response:
             raise _mismatch(line, responses[line], response, "when repeated")
         return response
@@ -78,15 +78,15 @@ def _check_progress(responses: Mapping[str, Message]) -> str:
     views = [response["view"] for response in responses.values() if "view" in response]
     commit = max(view["commit"] for view in views)
     if not any(view["role"] == "leader" for view in views):
-        raise Nonconformity("No leader was ever elected.")
+        raise ConformanceError("No leader was ever elected.")
     if not commit:
-        raise Nonconformity("Leaders were elected, but nothing was ever committed.")
+        raise ConformanceError("Leaders were elected, but nothing was ever committed.")
     panics = [response["panic"] for response in responses.values() if "panic" in response]
     panicked = f" The code panicked {len(panics)} times, first with: {panics[0]}" if panics else ""
     return f"Leaders are elected, and up to {commit} entries committed.{panicked}"
 
 
-def other_order(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
+def shuffled_requests(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
     """Yield the requests in random order, each after a request that produces its starting state."""
     rng = Random(seed)  # noqa: S311  # not cryptographic
     waiting = defaultdict(list)
@@ -99,15 +99,16 @@ def other_order(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
         ready += waiting.pop(responses[line].get("state", ""), ())
 
 
-def ask_again(driver: Program, responses: Mapping[str, Message], when: str, order: Iterable[str]) -> None:
+def resend(driver: DriverClient, responses: Mapping[str, Message], when: str, order: Iterable[str]) -> None:
     """Resend requests in `order`, and raise ConformanceError if a response differs from the recording."""
     for line in order:
-        response = driver.ask(json.loads(line))
+        response = driver.request(json.loads(line))
         if response != responses[line]:
             raise _mismatch(line, responses[line], response, when)
 
 
-def _mismatch(line: str, before: Message, after: Message, when: str) -> Nonconformity:
-    return Nonconformity(
-        f"A request got a different response {when}: {change(before, after)}; the request was {short(line)}"
+def _mismatch(line: str, before: Message, after: Message, when: str) -> ConformanceError:
+    return ConformanceError(
+        f"A request got a different response {when}: {first_difference(before, after)}; "
+        f"the request was {truncate(line)}"
     )

@@ -19,16 +19,16 @@ from weakref import finalize
 
 from seatrial.core import platform
 from seatrial.core.errors import WrongUsage
-from seatrial.real.answer import Told, change, flaw, short
+from seatrial.real.response import Response, first_difference, protocol_error, truncate
 
-PATIENCE = 60.0
+RESPONSE_SECONDS = 60.0
 """Seconds to wait for output before concluding that the driver has hung."""
 
 MAX_UNREAD_CHUNKS = 4096
 """Limit on buffered output, so that a runaway driver cannot exhaust memory."""
 
 
-def words_of(command: str) -> list[str]:
+def split_command(command: str) -> list[str]:
     """Split a command line without invoking a shell. Raise WrongUsage if it is empty or malformed."""
     try:
         argv = _split_windows(command) if platform.WINDOWS else shlex.split(command)
@@ -53,18 +53,18 @@ def join_command(argv: Sequence[str]) -> str:
     return subprocess.list2cmdline(argv) if platform.WINDOWS else shlex.join(argv)
 
 
-class Program:
+class DriverClient:
     """A connection to a driver, which starts on the first request and is killed when this is collected.
 
     Any driver failure raises WrongUsage with the request and the offending output.
     """
 
-    def __init__(self, command: Sequence[str], patience: float = PATIENCE) -> None:
+    def __init__(self, command: Sequence[str], patience: float = RESPONSE_SECONDS) -> None:
         self.command = tuple(command)
-        self.questions = 0
+        self.requests = 0
         self._timeout = patience
         self._state_ids: set[str] = set()
-        self._last: tuple[str, Told] = ("", {})
+        self._last: tuple[str, Response] = ("", {})
         self._stdin: IO[bytes] | None = None
         self._is_waiting = False
         self._stop: Callable[[], object] = lambda: None
@@ -79,16 +79,16 @@ class Program:
         request = '{"state":"","id":1,"peers":1,"do":"about"}'
         return str(self._round_trip(request).get("about") or " ".join(self.command))
 
-    def ask(self, body: Told) -> dict[str, Any]:
+    def request(self, body: Response) -> dict[str, Any]:
         """Send a request and return the validated response: a new state, a disabled event or a panic."""
         request = json.dumps(body, separators=(",", ":"))
-        self.questions += 1
+        self.requests += 1
         response = self._round_trip(request)
-        if problem := flaw(response, body["peers"]):
+        if problem := protocol_error(response, body["peers"]):
             raise self._failure(request, f"returned {problem}")
         previous, self._last = self._last, (request, response)
         if previous[0] == request and previous[1] != response:  # the engine repeats some calls to test purity
-            raise self._failure(request, f"is not deterministic: {change(previous[1], response)}")
+            raise self._failure(request, f"is not deterministic: {first_difference(previous[1], response)}")
         if "state" in response:
             self._state_ids.add(response["state"])
         return response
@@ -105,7 +105,7 @@ class Program:
         except ValueError:
             response = None
         if not isinstance(response, dict):
-            text = short(line.decode(errors="replace")) or "an empty line"
+            text = truncate(line.decode(errors="replace")) or "an empty line"
             raise self._failure(request, f"returned {text}, but must return a JSON object on one line")
         return response
 
@@ -113,7 +113,7 @@ class Program:
         if self._stdin is None:
             self._stdin = self._start()
         elif not self._output.empty() and (extra := self._read(request)):
-            text = short(extra.decode(errors="replace"))
+            text = truncate(extra.decode(errors="replace"))
             raise self._failure(request, f"wrote extra output {text}, but must write one line per request")
         with suppress(OSError):  # the driver has exited, which reading reports
             self._stdin.write(request.encode() + b"\n")
@@ -163,12 +163,12 @@ class Program:
         self._errors.seek(0)
         lines = self._errors.read(100_000).decode(errors="replace").strip().splitlines()
         is_python = lines[:1] == ["Traceback (most recent call last):"]
-        summary = short(" ".join(lines[-1:] if is_python else lines[:2]))
+        summary = truncate(" ".join(lines[-1:] if is_python else lines[:2]))
         return summary and f": {summary}"
 
     def _failure(self, request: str, problem: str) -> WrongUsage:
         return WrongUsage(
-            f"the driver {' '.join(self.command)!r} {problem}; the request was {short(request)}"
+            f"the driver {' '.join(self.command)!r} {problem}; the request was {truncate(request)}"
         )
 
 

@@ -12,7 +12,7 @@ from seatrial.core import faults as environment
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import ENVIRONMENT, Spend
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
-from seatrial.core.system import About, Action, ActionKind, System
+from seatrial.core.system import Action, ActionKind, MessageAction, System
 from seatrial.core.text import say
 from seatrial.model.raft.events import ChangeRequest
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
@@ -20,26 +20,29 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.real.answer import short
 from seatrial.real.comparison import difference
-from seatrial.real.driver import Program
+from seatrial.real.driver import DriverClient
 from seatrial.real.operations import (
     BUDGETS,
     Read,
     Requests,
     Transfer,
     TransferTimeout,
-    come_by,
     count,
     kinds_of,
+    observe_commit,
 )
+from seatrial.real.response import truncate
 from seatrial.real.server import Beat, RealServer, Torn, message_of, number_of, request_of, server_of
 
-MOMENTS = ("before", "while", "after")
+CRASH_POINTS = ("before", "while", "after")
 
 
 def real_group(
-    driver: Program, bounds: RaftBounds, protocol: type[Raft], more: Mapping[str, int] = MappingProxyType({})
+    driver: DriverClient,
+    bounds: RaftBounds,
+    protocol: type[Raft],
+    more: Mapping[str, int] = MappingProxyType({}),
 ) -> System:
     """Build a cluster of real nodes whose transitions are compared with `protocol`.
 
@@ -51,7 +54,7 @@ def real_group(
     model = _build_model(bounds, protocol)
 
     def send(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
-        return driver.ask(
+        return driver.request(
             {"state": state, "id": number_of(server.id), "peers": len(servers), **settings, **request}
         )
 
@@ -59,7 +62,7 @@ def real_group(
         if process == ENVIRONMENT:
             return environment.react(local, event) or count(local, event)
         if isinstance(event, Read):
-            read = come_by(local, event)
+            read = observe_commit(local, event)
             return apply_event(local, read) if read.at == process else Outcome(local, passes=read)
         return apply_event(local, event)
 
@@ -104,7 +107,7 @@ def real_group(
 
 def _initial_server(server: Server, response: Mapping[str, Any]) -> RealServer:
     if "view" not in response:
-        text = short(json.dumps(response))
+        text = truncate(json.dumps(response))
         raise WrongUsage(f"the driver returned {text} for a new node, but must return 'state' and 'view'")
     return server_of(server, response)
 
@@ -140,24 +143,24 @@ def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any]
 
 
 def _heartbeat(server: ServerId) -> Action:
-    return Action("heartbeat", ((server, Beat()),), sentence=say("{} sends heartbeats", server))
+    return Action("heartbeat", ((server, Beat()),), description=say("{} sends heartbeats", server))
 
 
 def _mid_step_crashes(kinds: Sequence[ActionKind]) -> Iterator[ActionKind]:
     """Yield variants of requests, timeouts and deliveries in which the server crashes mid-step."""
     steps = [step for kind in kinds if kind.name in {"request", "time-out"} for step in kind.static]
-    for moment in MOMENTS:
+    for moment in CRASH_POINTS:
         name, crashes = f"crash-{moment}-saving", f"a server crashes {moment} it saves"
         yield ActionKind(
             name, f"{crashes} the result of a step", tuple(_with_crash(moment, name, step) for step in steps)
         )
         for kind in kinds:
-            if kind.name == "deliver" and kind.about is not None:
-                about = partial(_delivery_with_crash, kind.about, moment, f"{name}-message")
-                yield ActionKind(f"{name}-message", f"{crashes} the result of a delivery", about=about)
+            if kind.name == "deliver" and kind.for_message is not None:
+                about = partial(_delivery_with_crash, kind.for_message, moment, f"{name}-message")
+                yield ActionKind(f"{name}-message", f"{crashes} the result of a delivery", for_message=about)
 
 
-def _delivery_with_crash(about: About, moment: str, name: str, message: Message) -> Action | None:
+def _delivery_with_crash(about: MessageAction, moment: str, name: str, message: Message) -> Action | None:
     step = about(message)
     return step and _with_crash(moment, name, step)
 
@@ -167,4 +170,4 @@ def _with_crash(moment: str, name: str, step: Action) -> Action:
     *others, (server, event) = step.parts
     parts = (*others, (ENVIRONMENT, Spend("crashes")), (server, Torn(event, moment)))
     description = say(f"{{}}, and {{}} crashes {moment} it saves", step, server)
-    return evolve(step, kind=name, parts=parts, sentence=description)
+    return evolve(step, kind=name, parts=parts, description=description)

@@ -15,17 +15,17 @@ from seatrial.core.text import say
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 
 OPERATIONS = (
-    Parameter("torn", "1 also allows crashes within a step: before, while or after saving", 0, most=1),
+    Parameter("torn", "1 also allows crashes within a step: before, while or after saving", 0, maximum=1),
     Parameter("transfers", "leadership transfer requests", 0),
     Parameter("compactions", "log compactions", 0),
     Parameter("reads", "client reads", 0),
     Parameter(
-        "lease-reads", "1 serves reads from the leader's lease, 0 confirms leadership first", 0, most=1
+        "lease-reads", "1 serves reads from the leader's lease, 0 confirms leadership first", 0, maximum=1
     ),
 )
 """Parameters that need optional parts of the driver protocol."""
 
-STEP_DOWN = Parameter("step-down", "1 makes a removed leader step down, 0 lets it keep leading", 0, most=1)
+STEP_DOWN = Parameter("step-down", "1 makes a removed leader step down, 0 lets it keep leading", 0, maximum=1)
 
 BUDGETS = ("transfers", "compactions", "reads")
 
@@ -121,7 +121,7 @@ def count(environment: Environment, event: Event) -> Outcome | None:
     return Outcome(evolve(environment, reads=number), passes=evolve(event, number=number))
 
 
-def come_by(server: Server, read: Read) -> Read:
+def observe_commit(server: Server, read: Read) -> Read:
     """Raise the read's `committed` index to the highest that `server` has ever committed."""
     highest = max((commit.index for commit in server.history.committed), default=0)
     return evolve(read, committed=max(read.committed, highest))
@@ -152,25 +152,25 @@ def kinds_of(
 
 def _transfer_timeout(server: ServerId) -> Action:
     description = say("{} aborts its leadership transfer after a timeout", server)
-    return Action("transfer-time-out", ((server, TransferTimeout()),), sentence=description)
+    return Action("transfer-time-out", ((server, TransferTimeout()),), description=description)
 
 
 def _transfer(leader: ServerId, to: ServerId) -> Action:
     parts = ((leader, Transfer(to)), (ENVIRONMENT, Spend("transfers")))
-    return Action("transfer", parts, sentence=say("an administrator asks {} to let {} lead", leader, to))
+    return Action("transfer", parts, description=say("an administrator asks {} to let {} lead", leader, to))
 
 
 def _compact(server: ServerId) -> Action:
     parts = ((server, Compact()), (ENVIRONMENT, Spend("compactions")))
-    return Action("compact", parts, sentence=say("{} compacts its log into a snapshot", server))
+    return Action("compact", parts, description=say("{} compacts its log into a snapshot", server))
 
 
 def _snapshot_lost(leader: ServerId, to: ServerId) -> Action:
     description = say("{} hears that its snapshot did not reach {}", leader, to)
-    return Action("snapshot-lost", ((leader, SnapshotLost(to)),), sentence=description)
+    return Action("snapshot-lost", ((leader, SnapshotLost(to)),), description=description)
 
 
 def _read(leader: ServerId, servers: Sequence[ServerId]) -> Action:
     others = tuple((server, Passed()) for server in servers if server != leader)
     parts = ((ENVIRONMENT, Read(leader)), *others, (leader, Passed()))
-    return Action("read", parts, sentence=say("a client asks {} to read", leader))
+    return Action("read", parts, description=say("a client asks {} to read", leader))

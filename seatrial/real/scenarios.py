@@ -9,7 +9,7 @@ from attrs import evolve, field, frozen
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Message
-from seatrial.core.property import Finding, Shape, always, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.core.text import say
@@ -17,43 +17,43 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
-from seatrial.properties.raft.parameters import bounds_of, membership_bounds_of, with_defaults
+from seatrial.properties.raft.parameters import make_bounds, make_membership_bounds, with_defaults
 from seatrial.properties.raft.reachability import configuration_changed
 from seatrial.real.build import etcd
 from seatrial.real.comparison import as_the_model
-from seatrial.real.driver import Program, words_of
+from seatrial.real.driver import DriverClient, split_command
 from seatrial.real.group import real_group
 from seatrial.real.operations import BUDGETS, OPERATIONS, STEP_DOWN, Change
 from seatrial.real.server import InstallSnapshot, RealServer
 
 
 @always(Shape.ONE, RealServer, cites="")
-def no_panic(server: RealServer) -> Finding:
+def no_panic(server: RealServer) -> PropertyResult:
     """A real server never panics."""
     return say("{} gave up: {}", server.id, server.panic) if server.panic else None
 
 
 @always(Shape.ONE, RealServer, cites="dissertation §6.4")
-def linearizable_reads(server: RealServer) -> Finding:
+def linearizable_reads(server: RealServer) -> PropertyResult:
     """A read sees every entry that was committed before it began."""
     stale = (read for read in server.answered if read.seen < read.committed)
     return next((say("{} answers too early: {}", server.id, read) for read in stale), None)
 
 
 @sometimes(Shape.ONE, RealServer)
-def read_answered(server: RealServer) -> Finding:
+def read_answered(server: RealServer) -> PropertyResult:
     """A read is answered."""
     return next((say("{} answers: {}", server.id, read) for read in server.answered), None)
 
 
 @sometimes(Shape.MESSAGE, InstallSnapshot)
-def snapshot_sent(message: Message) -> Finding:
+def snapshot_sent(message: Message) -> PropertyResult:
     """A leader sends a snapshot."""
     return str(message)
 
 
 @sometimes(Shape.ONE, RealServer)
-def members_changed(server: RealServer) -> Finding:
+def members_changed(server: RealServer) -> PropertyResult:
     """A membership change is committed."""
     changes = (commit for commit in server.history.committed if isinstance(commit.entry.value, Change))
     return next((say("{} knows of {}", server.id, change) for change in changes), None)
@@ -67,18 +67,18 @@ TRIALS = ("crashes", "losses", "duplicates", "cuts", "torn", *BUDGETS)
 class RealScenario(Scenario):
     """A scenario that runs real code. `driver` returns the client, which is created on first use."""
 
-    driver: Callable[[], Program] = field(kw_only=True, eq=False)
+    driver: Callable[[], DriverClient] = field(kw_only=True, eq=False)
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""
         capacity = parameters["in-flight"]
         over_capacity = [] if capacity is None else [f"more than {capacity} messages at once"]
         untried = ", ".join(over_capacity + [name for name in TRIALS if parameters.get(name) == 0])
-        uncompared = "next indices, when entries are sent, heartbeats" if self.apart else ""
+        uncompared = "next indices, when entries are sent, heartbeats" if self.independent_properties else ""
         if uncompared and parameters.get("torn") and parameters["crashes"]:
             uncompared += ", steps in which a server crashes"
         driver = self.driver()
-        states, requests = f"{driver.states:,} node states", f"{driver.questions:,} requests"
+        states, requests = f"{driver.states:,} node states", f"{driver.requests:,} requests"
         return (
             *([f"not tried: {untried}"] if untried else []),
             *([f"not compared: {uncompared}"] if uncompared else []),
@@ -94,8 +94,8 @@ def on_command(scenario: Scenario, command: str) -> Scenario:
     rules = scenario.protocol
     if rules is None or not issubclass(rules, Raft) or issubclass(rules, Membership):
         raise WrongUsage(f"{scenario.name} does not support a driver. Use raft, raft-etcd or raft-prevote")
-    argv = words_of(command)
-    return _with_driver(scenario, f"{scenario.name}@{command}", cache(lambda: Program(argv)), rules)
+    argv = split_command(command)
+    return _with_driver(scenario, f"{scenario.name}@{command}", cache(lambda: DriverClient(argv)), rules)
 
 
 RULES: dict[str, type[Raft]] = {
@@ -120,7 +120,7 @@ def on_etcd(scenario: Scenario, version: str | None) -> Scenario:
     name = f"{scenario.name}@etcd{f'-{version}' if version else ''}"
     rules = RULES[scenario.name]
     operations = (*OPERATIONS, STEP_DOWN) if issubclass(rules, Membership) else OPERATIONS
-    base = _with_driver(scenario, name, cache(lambda: Program(etcd(version))), rules, operations)
+    base = _with_driver(scenario, name, cache(lambda: DriverClient(etcd(version))), rules, operations)
     witnesses = (read_answered, snapshot_sent)
     properties = (*base.properties, linearizable_reads, *witnesses)
     return evolve(base, properties=properties, never=(*base.never, *(prop.name for prop in witnesses)))
@@ -129,7 +129,7 @@ def on_etcd(scenario: Scenario, version: str | None) -> Scenario:
 def _with_driver(
     scenario: Scenario,
     name: str,
-    driver: Callable[[], Program],
+    driver: Callable[[], DriverClient],
     rules: type[Raft],
     operations: Sequence[Parameter] = (),
 ) -> Scenario:
@@ -137,7 +137,7 @@ def _with_driver(
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         operation_values = {parameter.name: parameters[parameter.name] for parameter in operations}
-        bounds = (membership_bounds_of if has_membership else bounds_of)(
+        bounds = (make_membership_bounds if has_membership else make_bounds)(
             {name: value for name, value in parameters.items() if name not in operation_values}
         )
         return real_group(driver(), bounds, protocol or rules, operation_values)
@@ -148,20 +148,20 @@ def _with_driver(
         bounds = {"entries": 3, "requests": 0}
     properties = (members_changed if prop is configuration_changed else prop for prop in scenario.properties)
     parameters = (
-        evolve(parameter, most=1, sentence="entries in one message; always 1 for real nodes")
+        evolve(parameter, maximum=1, description="entries in one message; always 1 for real nodes")
         if parameter.name == "batch"
         else parameter
         for parameter in with_defaults(scenario.parameters, in_flight=3, **bounds)
     )
     return RealScenario(
         name=name,
-        sentence=scenario.sentence,
+        summary=scenario.summary,
         parameters=(*parameters, *operations),
         build=build,
         properties=(*properties, no_panic, *(() if has_membership else (as_the_model,))),
-        apart={} if has_membership else {as_the_model.name: "is it the model?"},
+        independent_properties={} if has_membership else {as_the_model.name: "is it the model?"},
         protocol=None if has_membership else rules,
-        objection=scenario.objection,
+        check_parameters=scenario.check_parameters,
         description=scenario.description,
         never=(*scenario.never, *ONE_TERM) if has_prevote else scenario.never,
         driver=driver,

@@ -45,7 +45,6 @@ from seatrial.model.raft.state import (
     term_at,
 )
 from seatrial.model.raft.variants.new_leader import NO_OP
-from seatrial.real.answer import Told
 from seatrial.real.operations import (
     Answered,
     Compact,
@@ -56,8 +55,9 @@ from seatrial.real.operations import (
     change_to,
     value_of,
 )
+from seatrial.real.response import Response
 
-NOBODY = Configuration(frozenset())
+NO_NODE = Configuration(frozenset())
 
 
 @frozen(cache_hash=True)
@@ -76,7 +76,7 @@ class RealServer(Server):
     panic: str = ""
     differs_: str = ""
     state_: str = ""
-    members_: Configuration = NOBODY
+    members_: Configuration = NO_NODE
     answered: tuple[Answered, ...] = ()
     compacted: int = 0
 
@@ -155,7 +155,7 @@ PLAIN: Mapping[type, str] = {
 """Protocol names of the events that take no arguments."""
 
 
-def request_of(event: Event, members: Configuration) -> Told | None:  # noqa: PLR0911  # one return per event type
+def request_of(event: Event, members: Configuration) -> Response | None:  # noqa: PLR0911  # one return per event type
     """Encode an event as request fields, or return None if the protocol has no equivalent.
 
     `members` is the node's active configuration.
@@ -183,7 +183,7 @@ def request_of(event: Event, members: Configuration) -> Told | None:  # noqa: PL
     return None
 
 
-def message_of(wire: Told, log: Log) -> Message:
+def message_of(wire: Response, log: Log) -> Message:
     """Decode a message. `log` is the sender's log."""
     source, destination = name_of(wire["from"]), name_of(wire["to"])
     assert source is not None
@@ -192,7 +192,7 @@ def message_of(wire: Told, log: Log) -> Message:
     return RealMessage(source, destination, _decode_payload(wire, log), text)
 
 
-def _decode_payload(wire: Told, log: Log) -> Payload | TimeoutNow | InstallSnapshot:  # noqa: C901, PLR0911  # one return per message type
+def _decode_payload(wire: Response, log: Log) -> Payload | TimeoutNow | InstallSnapshot:  # noqa: C901, PLR0911  # one return per message type
     term, index, log_term = wire["term"], wire.get("index", 0), wire.get("logTerm", 0)
     granted, commit = not wire.get("reject", False), wire.get("commit", 0)
     match wire["type"]:
@@ -229,7 +229,7 @@ def is_forced(message: Message) -> bool:
     return isinstance(message, RealMessage) and '"force":true' in message.wire_
 
 
-def log_of(entries: Iterable[Told]) -> Log:
+def log_of(entries: Iterable[Response]) -> Log:
     """Decode log entries. An empty value is a leader's no-op."""
     return tuple(
         Entry(
@@ -240,7 +240,7 @@ def log_of(entries: Iterable[Told]) -> Log:
     )
 
 
-def server_of(before: Server, response: Told, event: Event = None) -> RealServer:
+def server_of(before: Server, response: Response, event: Event = None) -> RealServer:
     """Decode a node's state after `event` and update its history variables."""
     view = response["view"]
     log, term = log_of(view["log"]), view["term"]
@@ -275,14 +275,14 @@ def server_of(before: Server, response: Told, event: Event = None) -> RealServer
     )
 
 
-def _decode_members(members: Told) -> Configuration:
+def _decode_members(members: Response) -> Configuration:
     names = ("voters", "outgoing", "learners")
     return Configuration(
         *(frozenset(ServerId(f"n{node}") for node in members.get(name) or ()) for name in names)
     )
 
 
-def _decode_read(read: Told, applied: int) -> Answered:
+def _decode_read(read: Response, applied: int) -> Answered:
     """Decode a read, which the application serves once its index has been applied."""
     number, committed = map(int, read["value"].split())
     return Answered(number, committed, max(read["index"], applied))
@@ -294,7 +294,7 @@ def _new_commits(history: History, term: int, entries: Iterable[tuple[int, Entry
     return tuple(Committed(index, entry, term) for index, entry in entries if (index, entry) not in recorded)
 
 
-def _decode_volatile(view: Told) -> Volatile:
+def _decode_volatile(view: Response) -> Volatile:
     role = ROLES[view["role"]]
     votes = view["votes"] if role in {Role.CANDIDATE, Role.PRE_CANDIDATE} else {}
     granted, refused = (

@@ -7,13 +7,13 @@ from attrs import evolve
 
 from seatrial.article.claim import Claim, Count, Evidence, Search, Trials, always, some_run
 from seatrial.article.claims import CLAIMS
+from seatrial.article.evaluation import ClaimEvaluator, ClaimVerdict, exit_code
 from seatrial.article.evidence import raft_properties
 from seatrial.article.evidence.raft_scenarios import GROUP
 from seatrial.article.evidence.readings import MajorityOfFollowers
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claim_page, overview
 from seatrial.article.render.report import claim_json
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Court, Standing, exit_code
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Outcome
@@ -35,7 +35,7 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum
 
 BY_ID = {claim.id: claim for claim in CLAIMS}
 
-english, chinese = Speaker(), Speaker("zh-TW")
+english, chinese = Formatter(), Formatter("zh-TW")
 
 
 def stub_evidence(*messages: str | None) -> tuple[Evidence, ...]:
@@ -47,7 +47,7 @@ def stub_evidence(*messages: str | None) -> tuple[Evidence, ...]:
 
 
 def make_claim(*groups: tuple[Evidence, ...]) -> Claim:
-    return Claim("a-claim", "A test claim.", "", *groups, correct="A test claim.")
+    return Claim("a-claim", "A test claim.", "", *groups, correction="A test claim.")
 
 
 # From evidence to verdict
@@ -56,29 +56,31 @@ def make_claim(*groups: tuple[Evidence, ...]) -> Claim:
 @pytest.mark.parametrize(
     ("as_written", "conditional", "corrected", "verdict"),
     [
-        ([None], [], [], Standing.TRUE),
-        ([None, None], ["no"], [None], Standing.TRUE),
-        ([None, "no"], [], [], Standing.FALSE),
-        (["no"], [None], [None], Standing.ONLY_IF),
-        (["no"], [None, "no"], [None], Standing.FALSE),
-        (["no"], [], [None], Standing.FALSE),
-        (["no"], [None], ["no"], Standing.UNSETTLED),
-        ([None], [], ["no"], Standing.UNSETTLED),
+        ([None], [], [], ClaimVerdict.TRUE),
+        ([None, None], ["no"], [None], ClaimVerdict.TRUE),
+        ([None, "no"], [], [], ClaimVerdict.FALSE),
+        (["no"], [None], [None], ClaimVerdict.ONLY_IF),
+        (["no"], [None, "no"], [None], ClaimVerdict.FALSE),
+        (["no"], [], [None], ClaimVerdict.FALSE),
+        (["no"], [None], ["no"], ClaimVerdict.UNSETTLED),
+        ([None], [], ["no"], ClaimVerdict.UNSETTLED),
     ],
 )
 def test_verdict_table(
     as_written: list[str | None],
     conditional: list[str | None],
     corrected: list[str | None],
-    verdict: Standing,
+    verdict: ClaimVerdict,
 ) -> None:
     """A refuted claim is "only if" when its conditional form holds. A refuted correction blocks a verdict."""
     claim = make_claim(stub_evidence(*as_written), stub_evidence(*conditional), stub_evidence(*corrected))
-    assert verdict is Court().settle(claim).standing
+    assert verdict is ClaimEvaluator().evaluate(claim).verdict
 
 
 def test_default_reason_quotes_the_violation() -> None:
-    result = Court().settle(make_claim(stub_evidence(say("{} and {} both lead term {}", "n1", "n2", 2))))
+    result = ClaimEvaluator().evaluate(
+        make_claim(stub_evidence(say("{} and {} both lead term {}", "n1", "n2", 2)))
+    )
     assert english.reason(result) == "The evidence contradicts it: n1 and n2 both lead term 2."
     assert chinese.reason(result) == "執行的結果與它不符：n1 與 n2 都是任期 2 的 Leader。"
 
@@ -87,25 +89,27 @@ def test_trials_decide_the_verdict_and_report_the_measurement() -> None:
     trials = next(
         evidence for evidence in BY_ID["fastest-timer-wins"].evidence if isinstance(evidence, Trials)
     )
-    for holds, verdict in ((True, Standing.TRUE), (False, Standing.FALSE)):
-        result = Court().settle(make_claim((evolve(trials, number=3, holds=lambda _, holds=holds: holds),)))  # type: ignore[misc]
-        assert verdict is result.standing
-        assert (result.finding or "").startswith("it won 3 of 3, 100 %")
+    for holds, verdict in ((True, ClaimVerdict.TRUE), (False, ClaimVerdict.FALSE)):
+        result = ClaimEvaluator().evaluate(
+            make_claim((evolve(trials, number=3, holds=lambda _, holds=holds: holds),))
+        )  # type: ignore[misc]
+        assert verdict is result.verdict
+        assert (result.message or "").startswith("it won 3 of 3, 100 %")
 
 
 def test_incomplete_search_gives_no_verdict() -> None:
-    result = Court(limits=Limits(states=5)).settle(BY_ID["majority-leads"])
-    assert (result.standing, exit_code([result])) == (Standing.UNSETTLED, 20)
+    result = ClaimEvaluator(limits=Limits(states=5)).evaluate(BY_ID["majority-leads"])
+    assert (result.verdict, exit_code([result])) == (ClaimVerdict.UNSETTLED, 20)
     assert "1 UNSETTLED: majority-leads" in overview([result], english)
     assert "This run could not establish the correct statement" in claim_page(result, english)
     assert claim_json(result, english)["correct"] is None
 
 
 def test_searches_are_cached(monkeypatch: pytest.MonkeyPatch) -> None:
-    evaluator = Court()
-    first = evaluator.settle(BY_ID["single-master-no-restart"])
-    monkeypatch.setattr("seatrial.article.settle.search_case", None)
-    again = evaluator.settle(BY_ID["single-master-no-restart"])
+    evaluator = ClaimEvaluator()
+    first = evaluator.evaluate(BY_ID["single-master-no-restart"])
+    monkeypatch.setattr("seatrial.article.evaluation.search_case", None)
+    again = evaluator.evaluate(BY_ID["single-master-no-restart"])
     assert [answer.trace for answer in first.answers] == [answer.trace for answer in again.answers]
 
 
@@ -179,16 +183,19 @@ deep = pytest.mark.deep
     ],
 )
 def test_mutants_change_verdicts(name: str, mutant: type, verdict: str) -> None:
-    result = Court(mutant).settle(BY_ID[name])
-    assert verdict == result.standing.value
-    for trace in (answer.trace for answer in result.answers if not answer.speaks):
+    result = ClaimEvaluator(mutant).evaluate(BY_ID[name])
+    assert verdict == result.verdict.value
+    for trace in (answer.trace for answer in result.answers if not answer.supports_claim):
         if trace is not None and trace.mutant is not None:
             assert replay(trace).finding == trace.finding
 
 
 @pytest.mark.deep
 def test_verdict_is_independent_of_load_balancing_policy() -> None:
-    assert Court(control.StickToLast).settle(BY_ID["needs-load-balancer"]).standing is Standing.ONLY_IF
+    assert (
+        ClaimEvaluator(control.StickToLast).evaluate(BY_ID["needs-load-balancer"]).verdict
+        is ClaimVerdict.ONLY_IF
+    )
 
 
 def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -200,9 +207,9 @@ def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatc
         return outcome and evolve(outcome, local=evolve(outcome.local, sandboxes=local.sandboxes))
 
     monkeypatch.setitem(kubelet.HANDLERS, Crash, survive)
-    result = Court().settle(BY_ID["etcd-holds-state"])
-    assert (result.standing, result.finding) == (
-        Standing.FALSE,
+    result = ClaimEvaluator().evaluate(BY_ID["etcd-holds-state"])
+    assert (result.verdict, result.message) == (
+        ClaimVerdict.FALSE,
         "kubelet-w1 retained state across a crash",
     )
 
@@ -214,8 +221,8 @@ def test_detects_two_values_for_a_key(monkeypatch: pytest.MonkeyPatch) -> None:
         return Data(data.revision + 1, data.items | {Item(key, value, data.revision + 1)})
 
     monkeypatch.setattr(Data, "put", put)
-    result = Court().settle(BY_ID["etcd-holds-state"])
-    assert any("has two values for" in (answer.finding or "") for answer in result.as_said)
+    result = ClaimEvaluator().evaluate(BY_ID["etcd-holds-state"])
+    assert any("has two values for" in (answer.message or "") for answer in result.as_said)
 
 
 def test_detects_apiserver_that_outlives_its_host(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -226,14 +233,14 @@ def test_detects_apiserver_that_outlives_its_host(monkeypatch: pytest.MonkeyPatc
         return Outcome(local) if event.with_host else crash(rules, local, event)
 
     monkeypatch.setitem(kube_apiserver.HANDLERS, Crash, outlive)
-    assert Court().settle(BY_ID["stacked-loses-both"]).standing is Standing.FALSE
+    assert ClaimEvaluator().evaluate(BY_ID["stacked-loses-both"]).verdict is ClaimVerdict.FALSE
 
 
 @pytest.mark.parametrize("name", ["stacked-three", "external-three-three", "external-double-cost"])
 def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    before = Court().settle(BY_ID[name]).standing
+    before = ClaimEvaluator().evaluate(BY_ID[name]).verdict
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2 + 2)
-    assert Court().settle(BY_ID[name]).standing is not before
+    assert ClaimEvaluator().evaluate(BY_ID[name]).verdict is not before
 
 
 @pytest.mark.parametrize(
@@ -247,7 +254,7 @@ def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.
 )
 def test_vote_properties_kill_their_mutants(prop: Property, mutant: type) -> None:
     broken = always(GROUP, prop, terms=2, entries=1, requests=1, protocol=mutant)
-    assert Court().settle(make_claim((broken,))).standing is Standing.FALSE
+    assert ClaimEvaluator().evaluate(make_claim((broken,))).verdict is ClaimVerdict.FALSE
 
 
 def test_message_for_leader_without_votes() -> None:
@@ -271,9 +278,9 @@ def test_lease_claim_depends_on_ignoring_vote_requests() -> None:
     claim = BY_ID["votes-if-no-leader"]
     leased = claim.as_corrected[1]
     assert isinstance(leased, Search)
-    result = Court().settle(make_claim((evolve(leased, protocol=DeafToNobody),)))
-    assert result.standing is Standing.FALSE
-    assert "votes for" in (result.finding or "")
+    result = ClaimEvaluator().evaluate(make_claim((evolve(leased, protocol=DeafToNobody),)))
+    assert result.verdict is ClaimVerdict.FALSE
+    assert "votes for" in (result.message or "")
 
 
 # Reports with a mutant
@@ -281,17 +288,19 @@ def test_lease_claim_depends_on_ignoring_vote_requests() -> None:
 
 def test_correction_refers_to_the_unmutated_model() -> None:
     """With a mutant, the reason is the violation found, but the correction describes the correct model."""
-    result = Court(apiserver.NoAuthoriser).settle(BY_ID["apiserver-authorises"])
+    result = ClaimEvaluator(apiserver.NoAuthoriser).evaluate(BY_ID["apiserver-authorises"])
     assert english.reason(result).startswith("The evidence contradicts it: ")
     for translator, prefix in ((english, "Without the mutant: "), (chinese, "依正確的規則：")):
-        assert translator.correct(result) == prefix + translator(result.claim.correct or result.claim.why)
+        assert translator.correct(result) == prefix + translator(
+            result.claim.correction or result.claim.reason
+        )
         assert prefix.strip() in claim_page(result, translator).replace("*", "")
 
 
 def test_evidence_unaffected_by_the_mutant_is_marked() -> None:
     votes_given = some_run(GROUP, raft_properties.nobody_votes_for_another, terms=1, entries=0, requests=0)
-    result = Court(votes.VoteTwice).settle(make_claim((votes_given, *stub_evidence(None))))
-    assert [answer.unmoved for answer in result.answers] == [False, True]
+    result = ClaimEvaluator(votes.VoteTwice).evaluate(make_claim((votes_given, *stub_evidence(None))))
+    assert [answer.mutant_skipped for answer in result.answers] == [False, True]
     assert english.evidence(result.as_said[1]).endswith("(mutant not applied)")
 
 
@@ -299,7 +308,7 @@ def test_trials_give_no_verdict_if_mutant_elects_no_leader() -> None:
     trials = next(
         evidence for evidence in BY_ID["fastest-timer-wins"].evidence if isinstance(evidence, Trials)
     )
-    result = Court(NobodyIsGranted).settle(make_claim((trials,)))
-    assert result.standing is Standing.UNSETTLED
-    assert result.finding == "this protocol does not elect n1 even with every vote"
+    result = ClaimEvaluator(NobodyIsGranted).evaluate(make_claim((trials,)))
+    assert result.verdict is ClaimVerdict.UNSETTLED
+    assert result.message == "this protocol does not elect n1 even with every vote"
     assert "no trial could be run, with the mutant NobodyIsGranted" in english.evidence(result.as_said[0])

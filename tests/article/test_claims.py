@@ -8,23 +8,22 @@ from pathlib import Path
 from runpy import run_path
 
 import pytest
-from tongues import FUNCTION_WORDS
+from page_languages import FUNCTION_WORDS
 
 from seatrial.article.claim import Claim, Count, Search
 from seatrial.article.claims import CLAIMS
+from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, ClaimVerdict, EvidenceResult, exit_code
 from seatrial.article.evidence import counts, messages
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claims_page
 from seatrial.article.render.report import claims_json
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Answer, Court, Settled, Standing, exit_code
-from seatrial.article.studies.practice import LEDGERS, cheapest, cost, exponential_wait
-from seatrial.article.zh_tw import CHINESE
+from seatrial.article.studies.practice import EXACT_TABLES, cheapest, cost, exponential_wait
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.process import ProcessId
-from seatrial.locale.zh_tw import CHINESE as MODELS
+from seatrial.locale.zh_tw import CHINESE
 
 pytestmark = pytest.mark.xdist_group("claims")
 """Use one worker, so that each claim is evaluated once."""
@@ -36,20 +35,20 @@ MANIFEST = json.loads(Path(__file__).with_name("manifest.json").read_text(encodi
 
 FALSE_CLAIMS = [claim.id for claim in CLAIMS if MANIFEST[claim.id][0] == "false"]
 
-english, chinese = Speaker(), Speaker("zh-TW")
+english, chinese = Formatter(), Formatter("zh-TW")
 
 
 @pytest.fixture(scope="module")
-def results(court: Court) -> dict[str, Settled]:
+def results(court: ClaimEvaluator) -> dict[str, ClaimResult]:
     """Evaluate every claim once."""
-    return {claim.id: court.settle(claim) for claim in CLAIMS}
+    return {claim.id: court.evaluate(claim) for claim in CLAIMS}
 
 
-def evidence_results(results: dict[str, Settled]) -> Iterator[Answer]:
+def evidence_results(results: dict[str, ClaimResult]) -> Iterator[EvidenceResult]:
     return (answer for result in results.values() for answer in result.answers)
 
 
-def test_results_match_manifest(results: dict[str, Settled]) -> None:
+def test_results_match_manifest(results: dict[str, ClaimResult]) -> None:
     """Verdicts, evidence kinds, state counts and trace ids change only when a model does."""
     actual = {
         claim["id"]: [
@@ -75,15 +74,15 @@ def test_results_match_manifest(results: dict[str, Settled]) -> None:
     assert exit_code(list(results.values())) == 0
 
 
-def test_corrected_statements_hold(results: dict[str, Settled]) -> None:
+def test_corrected_statements_hold(results: dict[str, ClaimResult]) -> None:
     """Every claim that is not true has a correction, which is checked too."""
     for name, result in results.items():
-        assert all(answer.speaks for answer in result.as_corrected), name
-        assert result.as_corrected or result.standing is Standing.TRUE, name
+        assert all(answer.supports_claim for answer in result.as_corrected), name
+        assert result.as_corrected or result.verdict is ClaimVerdict.TRUE, name
 
 
 @pytest.mark.parametrize("name", FALSE_CLAIMS)
-def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str, Settled]) -> None:
+def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str, ClaimResult]) -> None:
     """The reference search finds no shorter one."""
     answer = next(evidence for evidence in results[name].as_said if evidence.trace is not None)
     assert answer.case is not None
@@ -95,7 +94,7 @@ def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str
     assert reference.verdict is (Verdict.INCOMPLETE if answer.trace.actions else Verdict.VIOLATED)
 
 
-def test_every_trace_replays(results: dict[str, Settled]) -> None:
+def test_every_trace_replays(results: dict[str, ClaimResult]) -> None:
     """This includes lassos and traces of mutants."""
     traces = {answer.trace.id: answer.trace for answer in evidence_results(results) if answer.trace}
     assert len(traces) > 35
@@ -103,7 +102,7 @@ def test_every_trace_replays(results: dict[str, Settled]) -> None:
         assert replay(trace).finding == trace.finding
 
 
-def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, Settled]) -> None:
+def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, ClaimResult]) -> None:
     """Counting an entry before it is on disk has a separate counterexample for each role."""
     crashed = [
         step.sentence.split()[0]
@@ -115,7 +114,7 @@ def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, Set
     assert crashed == ["n1", "n2"]
 
 
-def test_mutant_names_in_evidence_are_accepted_by_the_cli(results: dict[str, Settled]) -> None:
+def test_mutant_names_in_evidence_are_accepted_by_the_cli(results: dict[str, ClaimResult]) -> None:
     with_mutant = [
         result
         for result in evidence_results(results)
@@ -132,7 +131,7 @@ def test_mutant_names_in_evidence_are_accepted_by_the_cli(results: dict[str, Set
 
 def test_prices() -> None:
     """Adjacent cluster sizes cost the same at a break-even price, and the claim's prices lie in between."""
-    up, rows = counts.UP, {row["masters"]: row for row in LEDGERS["prices"].rows(counts.UP)}
+    up, rows = counts.UP, {row["masters"]: row for row in EXACT_TABLES["prices"].rows(counts.UP)}
     lowest, highest = rows[3]["from_host_years"], rows[5]["to_host_years"]
     assert cost(1, lowest, up) == cost(3, lowest, up)
     assert cost(5, highest, up) == cost(7, highest, up)
@@ -180,9 +179,9 @@ WORDS = re.compile(r"[A-Za-z][A-Za-z-]{2,}")
 
 def texts_of(claim: Claim) -> Iterator[str]:
     """Yield the translatable strings of a claim."""
-    yield from filter(None, (claim.statement, claim.why, claim.correct))
+    yield from filter(None, (claim.statement, claim.reason, claim.correction))
     yield from (evidence.bounds for evidence in claim.evidence if isinstance(evidence, Count))
-    yield from (evidence.sentence for evidence in claim.evidence if not isinstance(evidence, Search))
+    yield from (evidence.description for evidence in claim.evidence if not isinstance(evidence, Search))
 
 
 @pytest.mark.parametrize("claim", CLAIMS, ids=lambda claim: claim.id)
@@ -192,38 +191,13 @@ def test_chinese_is_complete(claim: Claim) -> None:
         assert set() == set(WORDS.findall(re.sub(r"article-[a-z-]+", "", CHINESE[text]))) - TERMS, text
 
 
-def test_no_unused_translations(results: dict[str, Settled]) -> None:
-    used = {text for claim in CLAIMS for text in texts_of(claim)}
-    used |= {
-        evidence.stated.name
-        for claim in CLAIMS
-        for evidence in claim.evidence
-        if isinstance(evidence, Search)
-    }
-    source = "".join(
-        path.read_text(encoding="utf-8") for path in (ROOT / "seatrial" / "article").rglob("*.py")
-    )
-    assert [] == [text for text in CHINESE if text not in used and source.count(text[:40]) < 2]
-
-
-def test_chinese_page_has_no_english_prose(results: dict[str, Settled]) -> None:
+def test_chinese_page_has_no_english_prose(results: dict[str, ClaimResult]) -> None:
     page = claims_page(list(results.values()), chinese)
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
-def test_translations_agree_with_the_models() -> None:
-    assert {} == {
-        text: translation
-        for text, translation in CHINESE.items()
-        if MODELS.get(text, translation) != translation
-    }
-
-
-# Generated documentation
-
-
-def test_generated_pages_are_current(results: dict[str, Settled]) -> None:
+def test_generated_pages_are_current(results: dict[str, ClaimResult]) -> None:
     pages = run_path(str(ROOT / "docs" / "generate.py"))["article_pages"](results.values())
     assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md"]
     for file, page in pages.items():

@@ -7,25 +7,25 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from console import Ran, assert_refused, typed
+from console import CliResult, assert_usage_error, run_in_process
 from rich.cells import cell_len
 
 from seatrial.article.claim import Claim
 from seatrial.article.claims import topologies
 from seatrial.article.commands import claims as commands
+from seatrial.article.evaluation import ClaimEvaluator, ClaimResult
 from seatrial.article.render import page
-from seatrial.article.render.words import LANGUAGES, Speaker
-from seatrial.article.settle import Court, Settled
+from seatrial.article.render.formatter import LANGUAGES, Formatter
 from seatrial.checker.cli.main import main
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def test_single_claim_report(run: Run) -> None:
@@ -64,14 +64,16 @@ def test_mutant_option(run: Run) -> None:
     assert (result.code, result.json["verdict"]) == (0, "false")
     assert result.json["trace"]["mutant"].endswith("apiserver:NoAuthoriser")
     run_with_mutant = partial(run, "claims", "three-to-five", "--mutant")
-    assert_refused(run_with_mutant("vote-twice"), "vote-twice does not affect three-to-five")
-    assert_refused(run_with_mutant("vote-thrice"), "did you mean vote-twice")
-    assert_refused(run_with_mutant("json:dumps"), "json:dumps is not a mutant")
+    assert_usage_error(run_with_mutant("vote-twice"), "vote-twice does not affect three-to-five")
+    assert_usage_error(run_with_mutant("vote-thrice"), "did you mean vote-twice")
+    assert_usage_error(run_with_mutant("json:dumps"), "json:dumps is not a mutant")
 
 
 def test_unknown_claim_or_language(run: Run) -> None:
-    assert_refused(run("claims", "pod-adress"), "there is no claim 'pod-adress'; did you mean pod-address?")
-    assert_refused(run("claims", "--lang", "de"), "en", "zh-TW")
+    assert_usage_error(
+        run("claims", "pod-adress"), "there is no claim 'pod-adress'; did you mean pod-address?"
+    )
+    assert_usage_error(run("claims", "--lang", "de"), "en", "zh-TW")
 
 
 def test_traditional_chinese_aliases(run: Run) -> None:
@@ -82,14 +84,14 @@ def test_traditional_chinese_aliases(run: Run) -> None:
 
 def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ctrl-C reports the claims evaluated so far, and exits with 130."""
-    evaluate = Court.settle
+    evaluate = ClaimEvaluator.evaluate
 
-    def evaluate_first_only(evaluator: Court, claim: Claim, on_progress: Any) -> Settled:
+    def evaluate_first_only(evaluator: ClaimEvaluator, claim: Claim, on_progress: Any) -> ClaimResult:
         if claim.id != "external-double-cost":
             raise KeyboardInterrupt
         return evaluate(evaluator, claim, on_progress)
 
-    monkeypatch.setattr(Court, "settle", evaluate_first_only)
+    monkeypatch.setattr(ClaimEvaluator, "settle", evaluate_first_only)
     monkeypatch.setattr(commands, "CLAIMS", (topologies.EXTERNAL_DOUBLE_COST, topologies.STACKED_THREE))
     result = run("claims", "--format", "json")
     assert (result.code, [claim["id"] for claim in result.json["claims"]]) == (130, ["external-double-cost"])
@@ -101,7 +103,7 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Lines fit the terminal in both languages, and none starts with closing punctuation."""
     monkeypatch.setattr(page, "columns", lambda: width)
-    result, translator = Court().settle(topologies.EXTERNAL_DOUBLE_COST), Speaker(language)
+    result, translator = ClaimEvaluator().evaluate(topologies.EXTERNAL_DOUBLE_COST), Formatter(language)
     output = page.on_screen(page.overview([result], translator) + page.claim_page(result, translator))
     assert width - 20 < max(map(cell_len, output.splitlines())) <= width
     assert [] == [line for line in output.splitlines() if line.lstrip()[:1] in set("，。；：）")]
@@ -115,7 +117,7 @@ def test_a_claim_as_a_diagram(run: Run) -> None:
     no_trace = run("claims", "three-to-five", "--format", "dot")
     assert (no_trace.code, no_trace.out) == (0, "")
     assert "there is no trace to show as dot" in no_trace.err
-    assert_refused(run("claims", "--format", "dot"), "shows a single trace. Name a claim")
+    assert_usage_error(run("claims", "--format", "dot"), "shows a single trace. Name a claim")
 
 
 @pytest.mark.deep

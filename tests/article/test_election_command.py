@@ -6,13 +6,13 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
+from page_languages import FUNCTION_WORDS, HAN
 from rich.cells import cell_len
-from tongues import FUNCTION_WORDS, HAN
 
 from seatrial.article.studies import elections
 from seatrial.article.studies.clock import MS
-from seatrial.article.studies.study import conduct
+from seatrial.article.studies.study import run_study
 from seatrial.core.errors import WrongUsage
 
 TRIALS = 100
@@ -25,7 +25,7 @@ def crash_summaries(
     """Run the leader-crash study, and return its summaries by timeout range in milliseconds."""
     timeouts = tuple((round(low * MS), round(high * MS)) for low, high in spans)
     settings = {"timeouts": timeouts, "logs_differ": logs_differ}
-    study_result = conduct(elections.STUDY, settings, trials, seed)
+    study_result = run_study(elections.STUDY, settings, trials, seed)
     return {span: row.summary for span, row in zip(spans, study_result.rows, strict=True)}
 
 
@@ -84,7 +84,7 @@ def test_shorter_timeouts_reduce_downtime() -> None:
 
 def test_downtime_is_at_least_half_the_minimum_timeout() -> None:
     """The smallest possible downtime was about half of the minimum election timeout (§9.3)."""
-    study_result = conduct(elections.STUDY, {"timeouts": ((150 * MS, 300 * MS),)}, TRIALS)
+    study_result = run_study(elections.STUDY, {"timeouts": ((150 * MS, 300 * MS),)}, TRIALS)
     downtimes = [trial.downtime for trial in study_result.rows[0].observed]
     assert 75 * MS <= min(downtimes) <= 120 * MS
 
@@ -109,16 +109,16 @@ def test_shortest_timer_loses_with_a_stale_log() -> None:
 def test_trials_are_independent_of_trial_count_and_other_rows() -> None:
     study = elections.STUDY
     span, other = (150 * MS, 200 * MS), (150 * MS, 300 * MS)
-    few = conduct(study, {"timeouts": (span,)}, 10).rows[0].observed
-    many = conduct(study, {"timeouts": (other, span)}, 30).rows[1].observed
+    few = run_study(study, {"timeouts": (span,)}, 10).rows[0].observed
+    many = run_study(study, {"timeouts": (other, span)}, 30).rows[1].observed
     assert few == many[:10]
-    assert few != conduct(study, {"timeouts": (span,)}, 10, seed=1).rows[0].observed
+    assert few != run_study(study, {"timeouts": (span,)}, 10, seed=1).rows[0].observed
 
 
 def test_staggered_fixed_timeouts_elect_a_leader() -> None:
     settings = {"timeouts": ((150 * MS, 150 * MS),), "apart": 10 * MS}
     for logs_differ in (True, False):
-        row = conduct(elections.STUDY, {**settings, "logs_differ": logs_differ}, 50).rows[0].summary
+        row = run_study(elections.STUDY, {**settings, "logs_differ": logs_differ}, 50).rows[0].summary
         assert (row["trials"], row["without_leader"]) == (50, 0)
 
 
@@ -128,7 +128,8 @@ SHORT = ("--trials", 10, "--timeouts", "150-155", "--timeouts", "150-300")
 @pytest.mark.parametrize("output_format", ["text", "json"])
 def test_seed_determines_the_output(capsys: pytest.CaptureFixture[str], output_format: str) -> None:
     first, again, other = (
-        typed(capsys, "election", *SHORT, "--format", output_format, "--seed", seed) for seed in (7, 7, 8)
+        run_in_process(capsys, "election", *SHORT, "--format", output_format, "--seed", seed)
+        for seed in (7, 7, 8)
     )
     assert (first.code, first.out) == (0, again.out)
     assert first.out != other.out
@@ -136,7 +137,7 @@ def test_seed_determines_the_output(capsys: pytest.CaptureFixture[str], output_f
 
 def test_command_prints_a_table(capsys: pytest.CaptureFixture[str]) -> None:
     """The table has a row per timeout range, followed by a legend and the assumptions."""
-    result = typed(capsys, "election", *SHORT)
+    result = run_in_process(capsys, "election", *SHORT)
     rows = [line.split()[0] for line in result.out.splitlines() if line.lstrip().startswith("150-")]
     assert rows == ["150-155", "150-300"]
     assert "Up to 10 trials per row, seed 0." in result.out
@@ -144,7 +145,9 @@ def test_command_prints_a_table(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_json_has_settings_and_consistent_counts(capsys: pytest.CaptureFixture[str]) -> None:
-    report = typed(capsys, "election", *SHORT, "--servers", 3, "--logs", "equal", "--format", "json").json
+    report = run_in_process(
+        capsys, "election", *SHORT, "--servers", 3, "--logs", "equal", "--format", "json"
+    ).json
     assert report["settings"] == {
         "vary": [1, 3],
         "servers": 3,
@@ -162,7 +165,7 @@ def test_json_has_settings_and_consistent_counts(capsys: pytest.CaptureFixture[s
 
 def test_timeout_and_broadcast_options(capsys: pytest.CaptureFixture[str]) -> None:
     """--timeouts defines a row, and the request time defaults to a sixth of --broadcast."""
-    result = typed(
+    result = run_in_process(
         capsys, "election", "--timeouts", "150-162.5", "--broadcast", 10, "--trials", 1, "--format", "json"
     )
     assert result.json["settings"]["timeouts"] == [[150_000, 162_500]]
@@ -172,17 +175,19 @@ def test_timeout_and_broadcast_options(capsys: pytest.CaptureFixture[str]) -> No
 def test_mutant_option(capsys: pytest.CaptureFixture[str]) -> None:
     """Without the log check, the first candidate wins even with a stale log. The output names the mutant."""
     args = ("election", "--timeouts", "150-300", "--trials", 30, "--mutant", "no-log-check-in-vote")
-    report = typed(capsys, *args, "--format", "json").json
+    report = run_in_process(capsys, *args, "--format", "json").json
     assert report["mutant"] == "seatrial.model.raft.mutants.votes:NoLogCheckInVote"
     (row,) = report["rows"]
     assert row["first_is_behind_and_wins"] > row["first_is_behind"] / 2 > 0
-    assert "seed 0, with the mutant NoLogCheckInVote." in typed(capsys, *args).out
+    assert "seed 0, with the mutant NoLogCheckInVote." in run_in_process(capsys, *args).out
 
 
 def test_plot_is_drawn(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """Ranges from the paper go in the paper's panels, and other ranges in an extra panel."""
     path = tmp_path / "plot.svg"
-    typed(capsys, "election", "--trials", 5, "--timeouts", "150-300", "--timeouts", "20-30", "--plot", path)
+    run_in_process(
+        capsys, "election", "--trials", 5, "--timeouts", "150-300", "--timeouts", "20-30", "--plot", path
+    )
     svg = path.read_text(encoding="utf-8")
     assert svg.count('class="head"') == 3
     assert ">20-30<" in svg
@@ -219,12 +224,12 @@ def test_plot_is_drawn(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> No
 def test_invalid_options_are_rejected(
     capsys: pytest.CaptureFixture[str], args: tuple[str, ...], message: str
 ) -> None:
-    assert_refused(typed(capsys, "election", *args), message)
+    assert_usage_error(run_in_process(capsys, "election", *args), message)
 
 
 def test_api_rejects_invalid_settings() -> None:
     with pytest.raises(WrongUsage, match="invalid --servers: 9"):
-        conduct(elections.STUDY, {"servers": 9}, 1)
+        run_study(elections.STUDY, {"servers": 9}, 1)
 
 
 @pytest.mark.parametrize(
@@ -232,7 +237,7 @@ def test_api_rejects_invalid_settings() -> None:
 )
 def test_chinese_output(capsys: pytest.CaptureFixture[str], args: tuple[Any, ...]) -> None:
     """No English prose remains, lines fit, and none starts with closing punctuation."""
-    lines = typed(capsys, *args, "--lang", "zh-TW").out.splitlines()
+    lines = run_in_process(capsys, *args, "--lang", "zh-TW").out.splitlines()
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
     assert sum(bool(HAN.search(line)) for line in lines) > 10
     prose = [line for line in lines if not re.search(r"\S  +\S|─", line)]
@@ -242,4 +247,6 @@ def test_chinese_output(capsys: pytest.CaptureFixture[str], args: tuple[Any, ...
 
 @pytest.mark.parametrize("command", ["election", "practice"])
 def test_trace_formats_are_not_offered(capsys: pytest.CaptureFixture[str], command: str) -> None:
-    assert_refused(typed(capsys, command, "--format", "html"), "'html' is not one of 'text', 'json'")
+    assert_usage_error(
+        run_in_process(capsys, command, "--format", "html"), "'html' is not one of 'text', 'json'"
+    )

@@ -8,20 +8,20 @@ from xml.etree import ElementTree as ET
 import pytest
 
 from seatrial.article.render.charts import CLAIM_CHARTS, election_chart, practice_chart
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.plot import BOTTOM, COLOURS, LEFT, RIGHT, TOP, draw
-from seatrial.article.render.words import Speaker
 from seatrial.article.studies import elections
 from seatrial.article.studies.clock import MS
-from seatrial.article.studies.study import Conducted, conduct
+from seatrial.article.studies.study import StudyResult, run_study
 
 SVG = "{http://www.w3.org/2000/svg}"
 
 
 @cache
-def study_result() -> Conducted:
+def study_result() -> StudyResult:
     """Run a study with one range in both of the paper's panels, one in the first, and one in neither."""
     spans = ((150, 300), (150, 150), (20, 30))
-    return conduct(elections.STUDY, {"timeouts": tuple((low * MS, high * MS) for low, high in spans)}, 20)
+    return run_study(elections.STUDY, {"timeouts": tuple((low * MS, high * MS) for low, high in spans)}, 20)
 
 
 def paths(chart):
@@ -43,7 +43,7 @@ def test_cost_chart():
     """One control-plane node is down 87.6 hours a year. At a host-day per hour, that adds 0.24 hosts."""
     chart = CLAIM_CHARTS["three-to-five"](Fraction(99, 100))
     assert chart.panels[0].curves[0].points[0] == (1, 1.24)
-    assert "總成本（主機台數）" in draw(chart, Speaker("zh-TW"))
+    assert "總成本（主機台數）" in draw(chart, Formatter("zh-TW"))
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from itertools import product
 from random import Random
 
 import pytest
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
 
 from seatrial.article.studies import practice
 from seatrial.model.kubernetes.topology import Topology, external, stacked
@@ -123,7 +123,7 @@ def test_writes_wait_longer_in_larger_groups() -> None:
 
 
 def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[str]) -> None:
-    result = typed(capsys, "practice", "--host-availability", "0.999")
+    result = run_in_process(capsys, "practice", "--host-availability", "0.999")
     assert result.code == 0
     assert "Each host is up with probability 999/1000." in result.out
     lines = [line.split() for line in result.out.splitlines()]
@@ -134,7 +134,7 @@ def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[st
 
 def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
     """Each fraction appears both as a number and as an exact string."""
-    report = typed(capsys, "practice", "--format", "json").json
+    report = run_in_process(capsys, "practice", "--format", "json").json
     three = report["groups"][2]
     assert Fraction(three["downtime_hours_exact"]) == 8760 * Fraction(298, 10**6)
     assert three["downtime_hours"] == 2.61048
@@ -159,4 +159,4 @@ def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
 def test_invalid_options_are_rejected(
     capsys: pytest.CaptureFixture[str], args: tuple[str, ...], message: str
 ) -> None:
-    assert_refused(typed(capsys, "practice", *args), message)
+    assert_usage_error(run_in_process(capsys, "practice", *args), message)

@@ -9,40 +9,40 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from console import Ran, assert_refused, typed
-from tongues import FUNCTION_WORDS
+from console import CliResult, assert_usage_error, run_in_process
+from page_languages import FUNCTION_WORDS
 
 from seatrial.article.claim import Search
-from seatrial.article.question import Answered, Question, answer
+from seatrial.article.evaluation import ClaimEvaluator
+from seatrial.article.question import AnsweredQuestion, Question, answer
 from seatrial.article.questions import QUESTIONS, find_question
 from seatrial.article.render.answer import answer_page, command_of, sentences
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Court
-from seatrial.article.zh_tw import CHINESE
+from seatrial.article.render.formatter import Formatter
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.text import say
+from seatrial.locale.zh_tw import CHINESE
 
 ROOT = Path(__file__).parents[2]
 
 BY_ID = {question.id: question for question in QUESTIONS}
 
-english, chinese = Speaker(), Speaker("zh-TW")
+english, chinese = Formatter(), Formatter("zh-TW")
 
 
 @pytest.fixture(scope="module")
-def answered(court: Court) -> dict[str, Answered]:
+def answered(court: ClaimEvaluator) -> dict[str, AnsweredQuestion]:
     """Answer every question once."""
     return {question.id: answer(question, court) for question in QUESTIONS}
 
 
-def test_correct_model_gives_expected_answers(answered: dict[str, Answered]) -> None:
+def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuestion]) -> None:
     """The evidence supports every statement, and every trace replays."""
     for name, result in answered.items():
-        assert [] == [
-            statement.sentence for statement in (*result.short, *result.more) if not statement.holds
-        ], name
+        assert [] == [statement.text for statement in (*result.short, *result.more) if not statement.holds], (
+            name
+        )
         assert all(
             replay(evidence.trace).finding == evidence.trace.finding
             for evidence in result.answers
@@ -50,12 +50,14 @@ def test_correct_model_gives_expected_answers(answered: dict[str, Answered]) -> 
         )
 
 
-def test_every_search_has_its_command(answered: dict[str, Answered]) -> None:
+def test_every_search_has_its_command(answered: dict[str, AnsweredQuestion]) -> None:
     """Each search comes with a command that reproduces it, including its parameters."""
     commands = {command_of(result) for result in answered["two-datacentres"].answers}
     assert "seatrial check raft-split --property entry-committed --split 2+3 --clients 2" in commands
     cases = [item.case for result in answered.values() for item in result.answers if item.case]
-    assert all(item.scenario.complete(item.scenario.playing) for item in cases), "`play` must accept it"
+    assert all(item.scenario.complete(item.scenario.play_parameters) for item in cases), (
+        "`play` must accept it"
+    )
     assert all(
         command_of(item)
         for result in answered.values()
@@ -95,31 +97,31 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
 
 
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda evidence: evidence.id)
-def test_mutant_or_parameters_change_the_answer(question: Question, court: Court) -> None:
+def test_mutant_or_parameters_change_the_answer(question: Question, court: ClaimEvaluator) -> None:
     index, change = CHANGES[question.id]
     statement = (*question.short, *question.more)[index]
     if isinstance(change, str):
-        court = Court(find_protocol(change))
+        court = ClaimEvaluator(find_protocol(change))
     else:
-        searches = (evidence for evidence in statement.asked if isinstance(evidence, Search))
+        searches = (evidence for evidence in statement.evidence if isinstance(evidence, Search))
         statement = evolve(
             statement,
-            asked=tuple(evolve(evidence, given={**evidence.given, **change}) for evidence in searches),
+            evidence=tuple(evolve(evidence, given={**evidence.given, **change}) for evidence in searches),
         )
     (result,) = answer(evolve(question, short=(statement,), more=()), court).short
-    assert (result.holds, result.sentence) == (False, say(statement.no, *statement.filled()))
+    assert (result.holds, result.text) == (False, say(statement.no, *statement.filled()))
 
 
-def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, Answered]) -> None:
+def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, AnsweredQuestion]) -> None:
     """The required cluster size is derived from the model's quorum function."""
     statement = answered["two-failures"].short[0]
-    assert statement.sentence.startswith("You need 3 apiservers and 5 etcd members, or 5 hosts")
+    assert statement.text.startswith("You need 3 apiservers and 5 etcd members, or 5 hosts")
     monkeypatch.setattr("seatrial.model.raft.quorum.majority", lambda _: 1)
-    assert statement.sentence.startswith("You need 3 apiservers and 3 etcd members, or 3 hosts")
+    assert statement.text.startswith("You need 3 apiservers and 3 etcd members, or 3 hosts")
 
 
 def test_incomplete_evidence_replaces_the_answer() -> None:
-    result = answer(BY_ID["deposed-leader"], Court(limits=Limits(states=5)))
+    result = answer(BY_ID["deposed-leader"], ClaimEvaluator(limits=Limits(states=5)))
     assert result.is_open
     assert sentences(result.short, english).startswith("Undecided, because the evidence is incomplete: ")
 
@@ -128,7 +130,7 @@ def test_incomplete_evidence_replaces_the_answer() -> None:
 
 
 def texts_of(question: Question) -> Iterator[str]:
-    yield from filter(None, (question.question, question.documented, question.beyond))
+    yield from filter(None, (question.question, question.documented, question.limitations))
     yield from (text for line in (*question.short, *question.more) for text in (line.yes, line.no))
 
 
@@ -138,13 +140,13 @@ def test_chinese_is_complete(question: Question) -> None:
     assert [] == [text for text in texts_of(question) if text not in CHINESE]
 
 
-def test_chinese_pages_have_no_english_prose(answered: dict[str, Answered]) -> None:
+def test_chinese_pages_have_no_english_prose(answered: dict[str, AnsweredQuestion]) -> None:
     page = "\n".join(answer_page(result, chinese) for result in answered.values())
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
-def test_generated_pages_are_current(answered: dict[str, Answered]) -> None:
+def test_generated_pages_are_current(answered: dict[str, AnsweredQuestion]) -> None:
     pages = run_path(str(ROOT / "docs" / "generate.py"))["question_pages"](answered.values())
     assert [file.name for file in pages] == ["questions.md", "questions.zh-TW.md"]
     for file, page in pages.items():
@@ -163,12 +165,12 @@ def test_links_point_to_upstream_issues_and_docs() -> None:
 
 # The command
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def test_no_arguments_lists_questions(run: Run) -> None:
@@ -205,15 +207,15 @@ def test_question_lookup(run: Run) -> None:
     )
     assert find_question(["no leader"]) is find_question(["lost quorum"]) is BY_ID["lost-quorum"]
     assert find_question(["第四個成員"], "zh-TW") is BY_ID["two-failures"]
-    assert_refused(run("ask", "deposed-leeder"), "did you mean deposed-leader")
+    assert_usage_error(run("ask", "deposed-leeder"), "did you mean deposed-leader")
     for keywords in ("upgrade", "what is the"):
         result = run("ask", keywords)
-        assert_refused(result, f"no question matches '{keywords}': `seatrial ask` lists all")
+        assert_usage_error(result, f"no question matches '{keywords}': `seatrial ask` lists all")
         assert "did you mean" not in result.err
-    assert_refused(run("ask", "0"), f"Choose a number from 1 to {len(QUESTIONS)}")
-    assert_refused(run("ask", "write"), "questions match write. Choose one of ")
-    assert_refused(run("ask", "--format", "dot"), "shows a single trace. Name a question")
-    assert_refused(
+    assert_usage_error(run("ask", "0"), f"Choose a number from 1 to {len(QUESTIONS)}")
+    assert_usage_error(run("ask", "write"), "questions match write. Choose one of ")
+    assert_usage_error(run("ask", "--format", "dot"), "shows a single trace. Name a question")
+    assert_usage_error(
         run("ask", "two-failures", "--mutant", "vote-twice"), "vote-twice does not affect the evidence"
     )
 
@@ -231,25 +233,25 @@ def test_a_page_begins_with_the_question(run: Run) -> None:
 
 
 def test_answer_without_trace_rejects_html_but_allows_markdown(
-    run: Run, answered: dict[str, Answered], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    run: Run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     # Reuse the fixture's answer, which takes seconds to compute.
     monkeypatch.setattr("seatrial.article.commands.ask.answer", lambda question, *_: answered[question.id])
     file = tmp_path / "answer"
     result = run("ask", "two-failures", "--format", "html", "-o", str(file))
-    assert_refused(result, "has no trace to show as html. Use --format text, json or markdown")
+    assert_usage_error(result, "has no trace to show as html. Use --format text, json or markdown")
     assert not file.exists()
     assert run("ask", "two-failures", "--format", "markdown", "-o", str(file)).code == 0
     assert "| 2 | 5 | 3 + 5 |" in file.read_text(encoding="utf-8")
 
 
-def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, Answered]) -> None:
+def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, AnsweredQuestion]) -> None:
     """A mutant's behaviour must not be presented as that of every cluster."""
     page = answer_page(answered["stateful-pod"], english)
     rule = "Pods on an unreachable node are force-deleted, although they may still be running."
     assert f"- Assumption: {rule} Possible: db-0 runs on w1 and on w2 at once" in page
 
 
-def test_markdown_puts_each_command_on_its_own_line(answered: dict[str, Answered]) -> None:
+def test_markdown_puts_each_command_on_its_own_line(answered: dict[str, AnsweredQuestion]) -> None:
     page = answer_page(answered["deposed-leader"], english)
     assert re.search(r"8 steps\*\)\\\n  `seatrial check kubernetes-deposed-leader ", page)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from seatrial.article.studies import elections, raft_time
-from seatrial.article.studies.clock import MS, Experiment, Moments, Scheduler, chance_of
+from seatrial.article.studies.clock import MS, Experiment, Moments, Scheduler, trial_random
 from seatrial.core.catalogue import scenarios
 from seatrial.model.raft.mutants.votes import NoLogCheckInVote
 from seatrial.model.raft.rules import Raft
@@ -16,7 +16,7 @@ RAFT_MUTANTS = sorted(
     {
         hunt.mutant.protocol
         for scenario in scenarios()
-        for hunt in scenario.hunts
+        for hunt in scenario.mutation_tests
         if issubclass(hunt.mutant.protocol, Raft)
     },
     key=lambda mutant: mutant.__name__,
@@ -32,7 +32,7 @@ def experiment(low: int, high: int, **settings: Any) -> Experiment:
 
 
 def run(row: Experiment, trial: int = 0, seed: int = 0) -> Moments:
-    return Scheduler(row).run(chance_of(seed, row, trial))
+    return Scheduler(row).run(trial_random(seed, row, trial))
 
 
 @pytest.mark.parametrize("trial", range(5))
@@ -61,7 +61,7 @@ def test_same_seed_makes_the_same_run() -> None:
     """A run depends only on the seed, the experiment and the trial number."""
     row = experiment(150, 155)
     scheduler = Scheduler(row)
-    runs = [scheduler.run(chance_of(0, row, trial)) for trial in range(3)]
+    runs = [scheduler.run(trial_random(0, row, trial)) for trial in range(3)]
     assert [run(row, trial) for trial in (2, 1, 0)] == runs[::-1]
     assert run(row, 0, seed=1) != runs[0] != runs[1]
 
@@ -69,7 +69,7 @@ def test_same_seed_makes_the_same_run() -> None:
 def winners(row: Experiment, trials: int = 60) -> set[str]:
     """Return the servers that win an election in any trial."""
     scheduler = Scheduler(row)
-    return {row.observe(scheduler.run(chance_of(0, row, trial))).winner for trial in range(trials)}
+    return {row.observe(scheduler.run(trial_random(0, row, trial))).winner for trial in range(trials)}
 
 
 def test_only_up_to_date_logs_win() -> None:

@@ -11,15 +11,15 @@ from pathlib import Path
 
 import manifest
 import pytest
-from console import ROOT, Ran, assert_refused, typed
+from console import ROOT, CliResult, assert_usage_error, run_in_process
 from filelock import FileLock, SoftFileLock
 
 from seatrial.checker.cli import zoo as zoo_command
-from seatrial.checker.cli.folder import left_after
-from seatrial.checker.search import folder
+from seatrial.checker.cli.checkpoint import estimate_remaining
+from seatrial.checker.search.checkpoint import HEADER_FILE, LOCK, read_header
 from seatrial.model.raft.rules import Raft
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 SMALL = ("check", "raft", "--requests", 0)
 """A search that finishes quickly."""
@@ -28,7 +28,7 @@ SMALL = ("check", "raft", "--requests", 0)
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a command in this process."""
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
@@ -38,7 +38,7 @@ def checkpoint(tmp_path: Path, run: Run) -> Path:
     return tmp_path / "run"
 
 
-def assert_matches_manifest(result: Ran) -> None:
+def assert_matches_manifest(result: CliResult) -> None:
     """Assert that a search has the verdict and counts that the manifest records for its scenario."""
     expected = manifest.read()[result.json["scenario"]]
     names = ("verdict", "states", "transitions", "depth")
@@ -68,7 +68,7 @@ def is_killed(syncs: int, *args: object) -> bool:
 def test_resumes_after_a_kill(tmp_path: Path, run: Run) -> None:
     """A kill while writing a checkpoint loses no states and counts none twice."""
     assert is_killed(150, "check", "raft", "--checkpoint", tmp_path)
-    assert folder.read_mark(tmp_path)["told"]["transitions"] > 0
+    assert read_header(tmp_path)["told"]["transitions"] > 0
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
@@ -100,12 +100,12 @@ def test_resumes_after_many_kills(tmp_path: Path, run: Run, *, is_upgrade: bool)
 def test_resume_rejects_different_options(
     checkpoint: Path, run: Run, args: tuple[object, ...], message: str
 ) -> None:
-    assert_refused(run(*SMALL, *args, "--resume", checkpoint), message)
+    assert_usage_error(run(*SMALL, *args, "--resume", checkpoint), message)
 
 
 def test_resume_rejects_changed_model(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Raft, "vote_quorum", lambda *_: 1)
-    assert_refused(run(*SMALL, "--resume", checkpoint), "the model's behaviour has changed")
+    assert_usage_error(run(*SMALL, "--resume", checkpoint), "the model's behaviour has changed")
 
 
 def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, run: Run) -> None:
@@ -117,7 +117,7 @@ def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, ru
 
 def test_resumes_without_system_locks(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """The lock file that another platform left behind does not count as a running search."""
-    (checkpoint / folder.LOCK).touch()
+    (checkpoint / LOCK).touch()
     monkeypatch.setattr("filelock.FileLock", SoftFileLock)
     assert 0 == run(*SMALL, "--resume", checkpoint).code
 
@@ -139,29 +139,31 @@ def _change_a_count(path: Path) -> None:
         ("questions", _flip_bit, "is damaged: questions has the wrong checksum"),
         ("parents", lambda path: path.write_bytes(b""), "is damaged: parents is too short"),
         ("ordinals", Path.unlink, "is damaged: ordinals is too short"),
-        (folder.MARK, lambda path: path.write_text("{"), "has no readable checkpoint"),
-        (folder.MARK, lambda path: path.write_text("{}"), "has no readable checkpoint"),
-        (folder.MARK, _change_a_count, "has no readable checkpoint"),
+        (HEADER_FILE, lambda path: path.write_text("{"), "has no readable checkpoint"),
+        (HEADER_FILE, lambda path: path.write_text("{}"), "has no readable checkpoint"),
+        (HEADER_FILE, _change_a_count, "has no readable checkpoint"),
     ],
 )
 def test_resume_names_the_damaged_file(
     checkpoint: Path, run: Run, name: str, damage: Callable[[Path], object], message: str
 ) -> None:
     damage(checkpoint / name)
-    assert_refused(run(*SMALL, "--resume", checkpoint), str(checkpoint), message)
+    assert_usage_error(run(*SMALL, "--resume", checkpoint), str(checkpoint), message)
 
 
 def test_checkpoint_directory_belongs_to_one_run(checkpoint: Path, run: Run, tmp_path: Path) -> None:
     """Concurrent use, reuse by another run, and directories without a checkpoint are rejected."""
-    assert_refused(run(*SMALL, "--checkpoint", checkpoint), "is not empty. Use a new directory, or --resume")
+    assert_usage_error(
+        run(*SMALL, "--checkpoint", checkpoint), "is not empty. Use a new directory, or --resume"
+    )
     for path in (tmp_path / "none", tmp_path):
-        assert_refused(run(*SMALL, "--resume", path), "has no checkpoint. Start one with --checkpoint")
-    assert_refused(run(*SMALL, "--resume", checkpoint, "--checkpoint", checkpoint), "remove --checkpoint")
-    assert_refused(run("status", tmp_path), "has no readable checkpoint")
-    assert_refused(run("simulate", "raft", "--resume", checkpoint), 'started with command "check"')
-    with FileLock(checkpoint / folder.LOCK):
+        assert_usage_error(run(*SMALL, "--resume", path), "has no checkpoint. Start one with --checkpoint")
+    assert_usage_error(run(*SMALL, "--resume", checkpoint, "--checkpoint", checkpoint), "remove --checkpoint")
+    assert_usage_error(run("status", tmp_path), "has no readable checkpoint")
+    assert_usage_error(run("simulate", "raft", "--resume", checkpoint), 'started with command "check"')
+    with FileLock(checkpoint / LOCK):
         assert "running" == run("status", checkpoint, "--format", "json").json["state"]
-        assert_refused(run(*SMALL, "--resume", checkpoint), "is in use by another run")
+        assert_usage_error(run(*SMALL, "--resume", checkpoint), "is in use by another run")
 
 
 @pytest.fixture
@@ -178,7 +180,7 @@ def test_checkpoint_survives_a_full_disk(tmp_path: Path, run: Run, request: pyte
     request.getfixturevalue("file_size_limit")
     result = run("check", "raft", "--checkpoint", tmp_path / "run")
     resource.setrlimit(resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
-    assert_refused(result, "cannot be written: File too large", "continue from it with --resume")
+    assert_usage_error(result, "cannot be written: File too large", "continue from it with --resume")
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path / "run", "--format", "json"))
 
 
@@ -195,7 +197,7 @@ def test_status(checkpoint: Path, run: Run) -> None:
 )
 def test_remaining_states_are_estimated_once_levels_shrink(levels: list[int], remaining: int | None) -> None:
     """Levels that halve down to 8 leave 4 + 2 + 1 states. Growing or too few levels give no estimate."""
-    assert remaining == left_after(levels)
+    assert remaining == estimate_remaining(levels)
 
 
 def test_simulation_resumes(tmp_path: Path, run: Run) -> None:

@@ -17,7 +17,15 @@ import click
 import pytest
 import z3
 from click.shell_completion import ShellComplete
-from console import HERE, ROOT, Ran, assert_refused, ended, started, typed
+from console import (
+    ROOT,
+    SUPPORT_DIR,
+    CliResult,
+    assert_usage_error,
+    run_in_process,
+    start_subprocess,
+    wait_for_exit,
+)
 
 from seatrial.checker.cli import list as catalogue_command
 from seatrial.checker.cli import main as cli
@@ -25,14 +33,14 @@ from seatrial.checker.cli import prove as prove_command
 from seatrial.checker.cli import screen
 from seatrial.checker.cli.options import ScenarioCommand
 from seatrial.checker.cli.output import publish, write_text
-from seatrial.checker.proof.lemmas import Outcome, Proof
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.core import catalogue
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma, Row, Table
-from seatrial.core.parameter import TAKEN
+from seatrial.core.parameter import RESERVED_NAMES
 from seatrial.core.scenario import Scenario
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 LONG_CHECK = ("check", "raft", "--terms", 3, "--entries", 2, "--in-flight", 6)
 """A search that is too large to finish during a test."""
@@ -45,7 +53,7 @@ REFERENCE = ("--engine", "reference")
 def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Run:
     """Return a function that runs a command in this process, without changing `sys.path` for other tests."""
     monkeypatch.setattr(sys, "path", [*sys.path])
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
@@ -119,7 +127,7 @@ def test_list_single_scenario(run: Run) -> None:
     listing = run("list", "raft", "--format", "json").json
     raft = catalogue.find_scenario("raft")
     assert [item["name"] for item in listing["scenarios"]] == ["raft"]
-    assert [item["name"] for item in listing["mutants"]] == [hunt.mutant.name for hunt in raft.hunts]
+    assert [item["name"] for item in listing["mutants"]] == [hunt.mutant.name for hunt in raft.mutation_tests]
     assert listing["lemmas"] == listing["tables"] == []
     output = run("list", "dining:scenario", "--verbose").out
     assert output.startswith("Scenarios (seatrial check NAME)\n  dining:scenario\n      Philosophers dine ")
@@ -146,7 +154,7 @@ def test_list_module(run: Run, name: str) -> None:
     ],
 )
 def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
-    assert_refused(run("list", name), message)
+    assert_usage_error(run("list", name), message)
 
 
 def test_version(run: Run) -> None:
@@ -242,8 +250,8 @@ def test_option_names_are_reserved() -> None:
         for option in (*parameter.opts, *parameter.secondary_opts)
         if option.startswith("--")
     }
-    assert option_names == TAKEN
-    assert not TAKEN & {
+    assert option_names == RESERVED_NAMES
+    assert not RESERVED_NAMES & {
         parameter.name for scenario in catalogue.scenarios() for parameter in scenario.parameters
     }
 
@@ -342,11 +350,13 @@ def test_single_property(run: Run) -> None:
 def test_check_avoids_unneeded_imports() -> None:
     """Importing every library and model would take longer than most searches."""
     args = ("check", "lease-lock", "--leases", 1, "--writes", 1)
-    results = [ended(started(*args, PYTHONPROFILEIMPORTTIME="1")) for _ in "12"]  # the first run may compile
+    results = [
+        wait_for_exit(start_subprocess(*args, PYTHONPROFILEIMPORTTIME="1")) for _ in "12"
+    ]  # the first run may compile
     loaded = {line.rpartition("|")[2].strip() for line in results[1].err.splitlines()}
     assert {"numpy", "seatrial.checker.search.compiled.search"} <= loaded
     libraries = {"hypothesis", "importlib.metadata", "numba", "rich", "scipy", "z3"}
-    assert loaded & {*libraries, "seatrial.model", "seatrial.checker.search.simulation"} == set()
+    assert loaded & {*libraries, "seatrial.model", "seatrial.checker.fuzzing.plan"} == set()
 
 
 def test_default_engine_agrees_with_reference(run: Run) -> None:
@@ -586,8 +596,8 @@ def test_output_of_any_command(run: Run, tmp_path: Path, args: str) -> None:
         ("", "missing argument 'SCENARIO'; see seatrial check --help"),
         ("rafd", "there is no scenario 'rafd'; did you mean raft"),
         ("''", "there is no scenario ''; expected one of "),
-        ("raft --mutant vote-thrice", "there is no mutant of raft 'vote-thrice'; did you mean vote-twice?"),
-        ("raft --mutant ''", "there is no mutant of raft ''; expected one of 23, such as "),
+        ("raft --mutant vote-thrice", "raft has no mutant 'vote-thrice'; did you mean vote-twice?"),
+        ("raft --mutant ''", "raft has no mutant ''; expected one of 23, such as "),
         ("raft --property log-machine", "raft has no property 'log-machine'; did you mean log-matching"),
         ("raft --servers 0", "invalid --servers: 0; use an integer from 1 to 7"),
         ("raft --servers 8", "invalid --servers: 8; use an integer from 1 to 7"),
@@ -615,7 +625,7 @@ def test_output_of_any_command(run: Run, tmp_path: Path, args: str) -> None:
         ("raft --engine steam", "invalid value for '--engine': 'steam' is not one of"),
         ("raft --set terms", "invalid --set: terms; use NAME=N"),
         ("raft --set terms=many", "invalid --terms: many; use an integer ≥ 0"),
-        ("raft --set term=1", "there is no parameter of raft 'term'; did you mean terms?"),
+        ("raft --set term=1", "raft has no parameter 'term'; did you mean terms?"),
         ("raft --server 3", "no such option '--server'; did you mean --servers"),
         ("raft --qqqqqq", "no such option '--qqqqqq'; see seatrial check raft --help"),
         ("ongaro --down 1", "no such option '--down'; see seatrial check ongaro --help"),
@@ -633,7 +643,7 @@ def test_output_of_any_command(run: Run, tmp_path: Path, args: str) -> None:
 )
 def test_usage_errors(run: Run, args: str, message: str) -> None:
     """A usage error is one line that names the problem and the expected input."""
-    assert_refused(run("check", *shlex.split(args)), message)
+    assert_usage_error(run("check", *shlex.split(args)), message)
 
 
 def test_large_symmetry_group_warns_and_continues(run: Run) -> None:
@@ -646,7 +656,7 @@ def test_large_symmetry_group_warns_and_continues(run: Run) -> None:
 def test_weights_out_of_range(run: Run, weight: str) -> None:
     """Weights are capped so that their sum cannot overflow."""
     result = run("simulate", "raft", "--weight", f"deliver={weight}", "--weight", "send=1")
-    assert_refused(result, "; use KIND=X, with X from 0 to 1,000,000")
+    assert_usage_error(result, "; use KIND=X, with X from 0 to 1,000,000")
 
 
 def test_maximum_weight_is_usable(run: Run) -> None:
@@ -658,19 +668,19 @@ def test_maximum_weight_is_usable(run: Run) -> None:
 
 
 def test_unknown_command_suggests_closest(run: Run) -> None:
-    assert_refused(run("chekc"), "there is no command 'chekc'; did you mean check?")
+    assert_usage_error(run("chekc"), "there is no command 'chekc'; did you mean check?")
 
 
 @pytest.mark.parametrize("args", ["rafd", "raft --servers 0", "raft --qqq", "raft --max-states 0"])
 def test_usage_error_keeps_existing_report(run: Run, tmp_path: Path, args: str) -> None:
     file = tmp_path / "report.json"
     file.write_text("precious", encoding="utf-8")
-    assert_refused(run("check", *args.split(), "-o", file))
+    assert_usage_error(run("check", *args.split(), "-o", file))
     assert file.read_text(encoding="utf-8") == "precious"
 
 
 def test_usage_error_creates_no_file(run: Run, tmp_path: Path) -> None:
-    assert_refused(run("check", "rafd", "-o", tmp_path / "report.json"))
+    assert_usage_error(run("check", "rafd", "-o", tmp_path / "report.json"))
     assert list(tmp_path.iterdir()) == []
 
 
@@ -678,7 +688,7 @@ def test_unwritable_output_is_rejected_before_search(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "access", lambda path, mode: mode != os.W_OK)
-    assert_refused(run(*LONG_CHECK, "-o", tmp_path / "report.json"), "(permission denied)")
+    assert_usage_error(run(*LONG_CHECK, "-o", tmp_path / "report.json"), "(permission denied)")
 
 
 # User-defined scenarios and mutants
@@ -717,7 +727,7 @@ def test_user_parameters(run: Run, args: str) -> None:
     ],
 )
 def test_invalid_user_parameters(run: Run, args: str, message: str) -> None:
-    assert_refused(run("check", "dining:scenario", *args.split()), message)
+    assert_usage_error(run("check", "dining:scenario", *args.split()), message)
 
 
 def test_parameter_with_the_name_of_an_option(run: Run, write_module: Callable[[str, str], None]) -> None:
@@ -735,7 +745,7 @@ def test_parameter_with_the_name_of_an_option(run: Run, write_module: Callable[[
     )
     args = ("check", "engines:engines", *REFERENCE, "--set", "engine=5", "--form", 6, "--format", "json")
     assert run(*args).json["parameters"] == {"seats": 2, "engine": 5, "form": 6, "a/b": 4}
-    assert_refused(run(*args, "--set", "engine=-1"), "invalid --set engine: -1; use an integer ≥ 0")
+    assert_usage_error(run(*args, "--set", "engine=-1"), "invalid --set engine: -1; use an integer ≥ 0")
 
 
 def test_user_mutant_is_described_by_its_docstring(run: Run) -> None:
@@ -790,8 +800,8 @@ def test_user_mutant_with_wrong_signature_is_rejected(
 ) -> None:
     write_module("bad_raft", f"from seatrial.model.raft.rules import Raft\nclass Bad(Raft):\n    {rule}\n")
     for engine in ("reference", "compiled"):
-        assert_refused(run("check", "raft", "--mutant", "bad_raft:Bad", "--engine", engine), message)
-    assert_refused(run("simulate", "raft", "--mutant", "bad_raft:Bad"), message)
+        assert_usage_error(run("check", "raft", "--mutant", "bad_raft:Bad", "--engine", engine), message)
+    assert_usage_error(run("simulate", "raft", "--mutant", "bad_raft:Bad"), message)
 
 
 @pytest.mark.parametrize(
@@ -833,8 +843,8 @@ def test_user_mutant_must_override_exactly_one_rule(
     message = (
         "heirs_raft:Two: a mutant must override exactly one rule; Two overrides commit_quorum, vote_quorum"
     )
-    assert_refused(run("check", "raft", "--mutant", "heirs_raft:Two"), message)
-    assert_refused(
+    assert_usage_error(run("check", "raft", "--mutant", "heirs_raft:Two"), message)
+    assert_usage_error(
         run("check", "raft", "--mutant", "heirs_raft:Typo"), "Typo overrides none (not rules: vote_quorums)"
     )
 
@@ -874,7 +884,7 @@ def test_exception_in_user_scenario(run: Run, write_module: Callable[[str, str],
     """An exception is a usage error in `build`, and a violation in a property."""
     write_module("no_scenario", BROKEN_SCENARIOS)
     message = "cannot be built: KeyError: 2 (no_scenario.py, line 7, in build)"
-    assert_refused(run(command, "no_scenario:unbuilt"), message)
+    assert_usage_error(run(command, "no_scenario:unbuilt"), message)
     result = run(command, "no_scenario:senseless")
     assert (result.code, result.err) == (12, "")
     message = "sense raised AttributeError: 'Philosopher' object has no attribute"
@@ -926,7 +936,7 @@ def test_violation_in_initial_state(run: Run, write_module: Callable[[str, str],
 )  # fmt: skip
 def test_invalid_mutant_is_rejected(run: Run, name: str, message: str) -> None:
     """A mutant must subclass the protocol and override exactly one rule."""
-    assert_refused(run("check", "dining:scenario", "--mutant", name), name, message)
+    assert_usage_error(run("check", "dining:scenario", "--mutant", name), name, message)
 
 
 @pytest.mark.parametrize(
@@ -941,7 +951,7 @@ def test_invalid_mutant_is_rejected(run: Run, name: str, message: str) -> None:
     ],
 )
 def test_invalid_scenario_is_rejected(run: Run, name: str, message: str) -> None:
-    assert_refused(run("check", name), name, message)
+    assert_usage_error(run("check", name), name, message)
 
 
 @pytest.mark.parametrize(
@@ -957,7 +967,7 @@ def test_import_error_is_reported_on_one_line(
     run: Run, write_module: Callable[[str, str], None], source: str, message: str
 ) -> None:
     write_module("broken_module", source)
-    assert_refused(
+    assert_usage_error(
         run("check", "broken_module:scenario"), f"the module 'broken_module' cannot be imported: {message}"
     )
 
@@ -1017,9 +1027,9 @@ def test_show_as_json_equals_trace_in_report(run: Run, report: Path) -> None:
 
 @pytest.mark.parametrize("command", ["replay", "show"])
 def test_missing_trace_file(run: Run, command: str, tmp_path: Path) -> None:
-    assert_refused(run(command), "missing argument 'TRACE'")
+    assert_usage_error(run(command), "missing argument 'TRACE'")
     missing = tmp_path / "nowhere.json"
-    assert_refused(run(command, missing), f"{missing} cannot be read: No such file or directory")
+    assert_usage_error(run(command, missing), f"{missing} cannot be read: No such file or directory")
 
 
 # Proofs and tables
@@ -1091,15 +1101,15 @@ def test_prove_usage_errors(run: Run, arguments: tuple[str, ...], message: str) 
 @pytest.mark.parametrize(
     ("outcomes", "code"),
     [
-        ((Outcome.PROVED, Outcome.PROVED), 0),
-        ((Outcome.PROVED, Outcome.REFUTED), 12),
-        ((Outcome.PROVED, Outcome.VACUOUS), 12),
-        ((Outcome.PROVED, Outcome.UNKNOWN), 20),
-        ((Outcome.UNKNOWN, Outcome.REFUTED), 12),
+        ((ProofOutcome.PROVED, ProofOutcome.PROVED), 0),
+        ((ProofOutcome.PROVED, ProofOutcome.REFUTED), 12),
+        ((ProofOutcome.PROVED, ProofOutcome.VACUOUS), 12),
+        ((ProofOutcome.PROVED, ProofOutcome.UNKNOWN), 20),
+        ((ProofOutcome.UNKNOWN, ProofOutcome.REFUTED), 12),
     ],
 )
 def test_exit_codes_of_prove(
-    run: Run, monkeypatch: pytest.MonkeyPatch, outcomes: tuple[Outcome, ...], code: int
+    run: Run, monkeypatch: pytest.MonkeyPatch, outcomes: tuple[ProofOutcome, ...], code: int
 ) -> None:
     """An unexpected outcome counts as a violation, and an unknown one as incomplete."""
     lemmas = [Lemma(f"lemma-{number}", "A test lemma.", "", bool, str) for number in range(len(outcomes))]
@@ -1109,7 +1119,7 @@ def test_exit_codes_of_prove(
     monkeypatch.setattr(prove_command, "run_proof", lambda lemma: Proof(lemma, by_name[lemma.name], 0.0))
     result = run("prove")
     assert result.code == code
-    unexpected = [name for name, outcome in by_name.items() if outcome is not Outcome.PROVED]
+    unexpected = [name for name, outcome in by_name.items() if outcome is not ProofOutcome.PROVED]
     summary = f"NOT as expected: {', '.join(unexpected)}\n" if unexpected else "all as expected\n"
     assert result.out.endswith(summary)
 
@@ -1145,7 +1155,7 @@ def test_exit_codes_of_table(
     ],
 )
 def test_unknown_lemma_or_table(run: Run, args: str, message: str) -> None:
-    assert_refused(run(*shlex.split(args)), message)
+    assert_usage_error(run(*shlex.split(args)), message)
 
 
 # In a subprocess
@@ -1158,14 +1168,14 @@ def test_subprocess() -> None:
     standard error is not a terminal, even with FORCE_COLOR.
     """
     args = ("check", "dining:scenario", "--mutant", "dining:Grabs", "-o", "/dev/stdout", *REFERENCE)
-    result = ended(started(*args, PYTHONIOENCODING="ascii", FORCE_COLOR="1"))
+    result = wait_for_exit(start_subprocess(*args, PYTHONIOENCODING="ascii", FORCE_COLOR="1"))
     assert (result.code, result.err) == (12, "")
     assert "       f1: held_by p1 -> p2\n" in result.out
     assert '"verdict": "violated"' in result.out
 
 
 def test_broken_pipe_keeps_exit_code() -> None:
-    process = started("check", "dining:scenario", "--mutant", "dining:Grabs", *REFERENCE)
+    process = start_subprocess("check", "dining:scenario", "--mutant", "dining:Grabs", *REFERENCE)
     assert process.stdout is not None
     process.stdout.close()
     process.stdout = None
@@ -1176,12 +1186,12 @@ def test_broken_pipe_keeps_exit_code() -> None:
 
 def run_on_terminal(
     *args: object, interrupt: bool = False, extra_args: tuple[str, ...] = ()
-) -> tuple[Ran, str]:
+) -> tuple[CliResult, str]:
     """Run a command with standard error on a pseudo-terminal; return its result and the terminal's output."""
     primary, secondary = pty.openpty()
     process = subprocess.Popen(
         [sys.executable, "-m", "seatrial", *map(str, args), *extra_args],
-        cwd=HERE,
+        cwd=SUPPORT_DIR,
         env={**os.environ, "PYTHONPATH": str(ROOT), "TERM": "xterm", "COLUMNS": "100", "LINES": "25"},
         stdout=subprocess.PIPE,
         stderr=secondary,
@@ -1202,7 +1212,7 @@ def run_on_terminal(
     assert process.stdout is not None
     out = process.stdout.read().decode()
     process.stdout.close()
-    return Ran(process.wait(), out, ""), received.decode()
+    return CliResult(process.wait(), out, ""), received.decode()
 
 
 def test_interrupted() -> None:
@@ -1227,7 +1237,7 @@ def test_interrupted_as_json() -> None:
 def test_interrupted_during_import(tmp_path: Path) -> None:
     """Ctrl-C at start-up also exits with 130, without a traceback."""
     (tmp_path / "click.py").write_text("import os, signal\nos.kill(os.getpid(), signal.SIGINT)\n")
-    result = ended(started("list", PYTHONPATH=f"{tmp_path}{os.pathsep}{ROOT}"))
+    result = wait_for_exit(start_subprocess("list", PYTHONPATH=f"{tmp_path}{os.pathsep}{ROOT}"))
     assert (130, "", "seatrial: interrupted\n") == (result.code, result.out, result.err)
 
 

@@ -8,10 +8,10 @@ from pathlib import Path
 import numpy as np
 import pytest
 from checkpoint_tools import contents, edit_header, outcome
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
 
 from seatrial.checker.check import check
-from seatrial.checker.search import folder
+from seatrial.checker.search import checkpoint
 from seatrial.checker.search.verdict import Limits
 
 RESUME = ("check", "raft", "--max-states", 200, "--format", "json", "--resume")
@@ -21,7 +21,9 @@ RESUME = ("check", "raft", "--max-states", 200, "--format", "json", "--resume")
 def original(tmp_path_factory):
     """Write a small checkpoint once."""
     path = tmp_path_factory.mktemp("original")
-    check("raft", limits=Limits(states=60), folder=partial(folder.Folder, path, resumes=False))
+    check(
+        "raft", limits=Limits(states=60), open_checkpoint=partial(checkpoint.Checkpoint, path, resumes=False)
+    )
     return path
 
 
@@ -34,8 +36,8 @@ def path(original, tmp_path):
 
 def assert_harmless(capsys, path, message):
     before = contents(path.parent)
-    assert_refused(typed(capsys, *RESUME, path), message)
-    assert typed(capsys, "status", path).code in {None, 2}
+    assert_usage_error(run_in_process(capsys, *RESUME, path), message)
+    assert run_in_process(capsys, "status", path).code in {None, 2}
     assert before == contents(path.parent)
 
 
@@ -84,7 +86,7 @@ def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
 def test_a_hard_link_backup_stays_unchanged(path, capsys):
     backup = shutil.copytree(path, path.with_name("backup"), copy_function=os.link)
     before = contents(backup)
-    assert typed(capsys, *RESUME, path).code == 20
+    assert run_in_process(capsys, *RESUME, path).code == 20
     assert contents(backup) == before
 
 
@@ -110,18 +112,20 @@ def test_never_writes_through_a_link(name, link, path, capsys):
 
 def test_status_escapes_control_characters(path, capsys):
     edit_header(path, ("of", "scenario"), "\x1b[2J")
-    assert "scenario \\x1b[2J" in typed(capsys, "status", path).out
+    assert "scenario \\x1b[2J" in run_in_process(capsys, "status", path).out
 
 
 def test_resumes_with_windows_quirks(path, capsys, monkeypatch):
     """The lock file is missing, the header is UTF-16, and a reader blocks the first attempt to replace it."""
-    expected = outcome(typed(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))
-    (path / folder.LOCK).unlink(missing_ok=True)
-    (path / folder.MARK).write_text((path / folder.MARK).read_text(encoding="utf-8"), encoding="utf-16")
+    expected = outcome(run_in_process(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))
+    (path / checkpoint.LOCK).unlink(missing_ok=True)
+    (path / checkpoint.HEADER_FILE).write_text(
+        (path / checkpoint.HEADER_FILE).read_text(encoding="utf-8"), encoding="utf-16"
+    )
 
     def blocked(*_):
         monkeypatch.undo()
         raise PermissionError
 
     monkeypatch.setattr(Path, "replace", blocked)
-    assert expected == outcome(typed(capsys, *RESUME, path))
+    assert expected == outcome(run_in_process(capsys, *RESUME, path))

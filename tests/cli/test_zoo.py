@@ -13,22 +13,30 @@ from typing import Any
 import dining
 import pytest
 from attrs import evolve
-from console import Ran, assert_refused, typed
+from console import CliResult, assert_usage_error, run_in_process
 from narratives import TRACES
 
-from seatrial.checker import zoo
+from seatrial.checker.mutation import zoo
+from seatrial.checker.mutation.source import correct_and_mutated, side_by_side
+from seatrial.checker.mutation.zoo import (
+    Controls,
+    ZooEntry,
+    exit_code,
+    find_entry,
+    run_mutation_test,
+    simulate_mutant,
+    zoo_entries,
+)
 from seatrial.checker.render.text import zoo as rendered
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import load
-from seatrial.checker.trace.mutant_source import beside, right_and_wrong
 from seatrial.checker.trace.replay import replay
-from seatrial.checker.zoo import Controls, Exhibit, exhibits, exit_code, find_exhibit, hunt, walk
 from seatrial.core.catalogue import scenarios
 from seatrial.core.rule import mutant_of
-from seatrial.core.scenario import Hunt, Scenario
+from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import System
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 SUPPORT = Path(__file__).parents[1] / "support"
 
@@ -38,14 +46,17 @@ def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> 
     """Return a function that runs a command in this process, in the directory that contains `dining`."""
     monkeypatch.setattr(sys, "path", [*sys.path])
     monkeypatch.chdir(SUPPORT)
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def dining_with_mutant(
     protocol: type, killed_by: str = "no-fork-is-snatched", name: str = "wrong"
 ) -> Scenario:
     """Return the dining philosophers scenario with a single mutant."""
-    return evolve(dining.scenario, hunts=(Hunt(mutant_of(protocol, name=name), killed_by, {"seats": 2}),))
+    return evolve(
+        dining.scenario,
+        mutation_tests=(MutationTest(mutant_of(protocol, name=name), killed_by, {"seats": 2}),),
+    )
 
 
 @pytest.fixture
@@ -69,10 +80,10 @@ def build_with_bug(parameters: Mapping[str, Any], _: type | None = None) -> Syst
 
 def test_every_mutant_is_listed_once() -> None:
     """A mutant shared by several scenarios is listed under the first."""
-    names = [exhibit.name for exhibit in exhibits()]
-    assert {hunt.mutant.name for scenario in scenarios() for hunt in scenario.hunts} == set(names)
+    names = [exhibit.name for exhibit in zoo_entries()]
+    assert {hunt.mutant.name for scenario in scenarios() for hunt in scenario.mutation_tests} == set(names)
     assert len(set(names)) == len(names)
-    assert find_exhibit("vote-twice").found_as == "raft"
+    assert find_entry("vote-twice").found_as == "raft"
 
 
 def test_list(run: Run) -> None:
@@ -142,7 +153,7 @@ def test_saved_mutant_report_replays(run: Run, tmp_path: Path) -> None:
 
 
 def test_source_omits_decorators_docstrings_and_pragmas() -> None:
-    right, wrong = right_and_wrong(find_exhibit("vote-twice").hunt.mutant)
+    right, wrong = correct_and_mutated(find_entry("vote-twice").test.mutant)
     signature = "def vote_is_free(self, voted_for: ServerId | None, candidate: ServerId) -> bool:"
     assert ("Raft", (signature, "    return voted_for is None or voted_for == candidate")) == (
         right.owner,
@@ -153,16 +164,16 @@ def test_source_omits_decorators_docstrings_and_pragmas() -> None:
 
 def test_correct_rule_comes_from_nearest_ancestor() -> None:
     """For a mutant of a Raft variant, that is the variant's rule rather than Raft's."""
-    right, _ = right_and_wrong(find_exhibit("leader-grants-prevote").hunt.mutant)
+    right, _ = correct_and_mutated(find_entry("leader-grants-prevote").test.mutant)
     assert right.owner != "Raft"
-    assert right.sentence
+    assert right.description
 
 
 def test_rule_without_source_has_no_lines() -> None:
     namespace: dict[str, Any] = {}
     exec("def first(self, left, right):\n    return left\n", namespace)  # noqa: S102  # code without a source file
     dynamic = type("TypedIn", (dining.Manners,), {"first": namespace["first"]})
-    right, wrong = right_and_wrong(mutant_of(dynamic, name="typed-in"))
+    right, wrong = correct_and_mutated(mutant_of(dynamic, name="typed-in"))
     assert right.lines
     assert wrong.lines == ()
 
@@ -170,18 +181,18 @@ def test_rule_without_source_has_no_lines() -> None:
 def test_side_by_side_layout() -> None:
     """Signatures wrap to fit the width. If the columns still do not fit, the result is None."""
     short = ("def f(a: dict[str, int], b: int) -> int:", "    return a")
-    assert beside(short, ("def f() -> int:", "    return b"), 60) == [
+    assert side_by_side(short, ("def f() -> int:", "    return b"), 60) == [
         "def f(a: dict[str, int], b: int) -> int:   def f() -> int:",
         "    return a                                   return b",
     ]
-    assert beside(short, ("def f() -> int:",), 45) == [
+    assert side_by_side(short, ("def f() -> int:",), 45) == [
         "def f(                   def f(",
         "    a: dict[str, int],   ) -> int:",
         "    b: int,",
         ") -> int:",
         "    return a",
     ]
-    assert beside(short, ("def f() -> int:",), 30) is None
+    assert side_by_side(short, ("def f() -> int:",), 30) is None
 
 
 # All mutants, with their controls
@@ -239,9 +250,9 @@ def test_violated_control_fails(run: Run, register: Callable[[Scenario], str]) -
 
 def test_incomplete_mutation_test() -> None:
     """If the search hits a limit and simulation finds nothing, the mutant has no verdict."""
-    exhibit = Exhibit(dining_with_mutant(dining.JustAsGood), "dining:scenario", Hunt(
+    exhibit = ZooEntry(dining_with_mutant(dining.JustAsGood), "dining:scenario", MutationTest(
         mutant_of(dining.JustAsGood, name="dining:JustAsGood"), "no-fork-is-snatched", {}))  # fmt: skip
-    outcome = hunt(exhibit, Limits(depth=1))
+    outcome = run_mutation_test(exhibit, Limits(depth=1))
     assert ("incomplete", None, None) == (outcome.verdict, outcome.trace, outcome.shortest)
     assert exit_code([outcome]) == 20
     assert rendered.zoo_json([outcome])["score"] == {"killed": 0, "of": 1}  # type: ignore[call-overload, index]
@@ -251,49 +262,49 @@ def test_incomplete_mutation_test() -> None:
 
 
 def test_falls_back_to_simulation_at_a_limit() -> None:
-    outcome = hunt(find_exhibit("vote-twice"), Limits(states=50))
+    outcome = run_mutation_test(find_entry("vote-twice"), Limits(states=50))
     assert ("violated", True, 0) == (outcome.verdict, outcome.is_killed, exit_code([outcome]))
     assert isinstance(outcome.as_json(), dict)
     assert {"found_by": "simulation", "steps": 6, "shortest": True}.items() <= outcome.as_json().items()  # type: ignore[union-attr, operator]
     assert "the search stopped at the limit of 50 states; found by random runs" in " ".join(
-        rendered.render_exhibit(outcome).split()
+        rendered.render_mutant(outcome).split()
     )
 
 
 def test_falls_back_to_macro_step_search(monkeypatch: pytest.MonkeyPatch) -> None:
     """If the state space is too large, a macro-step search kills the mutant; the control is not exhausted."""
     monkeypatch.setattr(zoo, "GLIMPSE", 50)
-    exhibit = find_exhibit("vote-twice")
-    exhibit = evolve(exhibit, hunt=evolve(exhibit.hunt, late=0))
-    outcome = hunt(exhibit)
+    exhibit = find_entry("vote-twice")
+    exhibit = evolve(exhibit, test=evolve(exhibit.test, late=0))
+    outcome = run_mutation_test(exhibit)
     outcome = evolve(outcome, control=Controls().of(exhibit))
     assert (True, "calm search", 0) == (outcome.is_killed, outcome.found_by, exit_code([outcome]))
-    assert "50 states; found by a macro-step search" in " ".join(rendered.render_exhibit(outcome).split())
+    assert "50 states; found by a macro-step search" in " ".join(rendered.render_mutant(outcome).split())
     output = rendered.render_zoo([outcome])
     assert "not exhausted" in output
     assert "\n0 of 1 controls hold" in output
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("name", [exhibit.name for exhibit in exhibits() if not exhibit.is_exhausted])
+@pytest.mark.parametrize("name", [exhibit.name for exhibit in zoo_entries() if not exhibit.is_exhausted])
 def test_deepest_mutants(name: str) -> None:
     """The macro-step search finds the five-server bugs, and reproduces the committed traces."""
-    outcome = hunt(find_exhibit(name), Limits(seconds=3000))
+    outcome = run_mutation_test(find_entry(name), Limits(seconds=3000))
     assert outcome.is_killed
     assert outcome.trace is not None
     assert outcome.trace.id == load(TRACES / "zoo" / f"{name}.json").id
 
 
 def test_interrupt_exits_130_despite_earlier_results() -> None:
-    outcome = hunt(find_exhibit("prevote-raises-term"))
+    outcome = run_mutation_test(find_entry("prevote-raises-term"))
     result = evolve(outcome.report.result, interrupted=True)
     assert [0, 130] == [exit_code([outcome]), exit_code([outcome, evolve(outcome, control=result)])]
 
 
 def test_vacuous_control_is_reported() -> None:
     """A control is weak evidence if it misses witnesses that the mutant reaches."""
-    outcome = hunt(find_exhibit("vote-twice"))
-    control = Controls().of(outcome.exhibit)
+    outcome = run_mutation_test(find_entry("vote-twice"))
+    control = Controls().of(outcome.entry)
     assert evolve(outcome, control=control).unreached == ()
     idle = evolve(outcome, control=evolve(control, witnesses={}))
     assert "leader-elected" in idle.unreached
@@ -311,7 +322,7 @@ def test_a_control_is_searched_once(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(zoo, "search_case", recording_search)
     controls = Controls()
-    first, second, other = map(find_exhibit, ("quorum-half", "vote-twice", "match-index-regress"))
+    first, second, other = map(find_entry, ("quorum-half", "vote-twice", "match-index-regress"))
     assert controls.of(first) is controls.of(second)
     assert controls.of(other) is not controls.of(first)
     assert [first.parameters, other.parameters] == searched
@@ -336,19 +347,19 @@ QUICK = {"vote-twice", "match-index-too-high", "create-over", "take-lease-at-onc
     "name", [name if name in QUICK else pytest.param(name, marks=pytest.mark.deep) for name in DOCUMENTED]
 )
 def test_simulation_matches_documented_figures(name: str) -> None:
-    report = walk(find_exhibit(name))
+    report = simulate_mutant(find_entry(name))
     simulation, shortened = report.simulation, report.shortened
     assert report.trace is not None
     assert shortened is not None
-    assert report.trace.property == find_exhibit(name).hunt.killed_by
+    assert report.trace.property == find_entry(name).test.killed_by
     assert DOCUMENTED[name] == [simulation.runs, simulation.steps, shortened.found, shortened.shrunk]
 
 
 def test_every_safety_mutant_is_documented() -> None:
     """The table omits only the mutants that are too deep for an exhaustive search."""
-    assert {exhibit.name for exhibit in exhibits() if exhibit.liveness is None and exhibit.is_exhausted} == {
-        *DOCUMENTED
-    }
+    assert {
+        exhibit.name for exhibit in zoo_entries() if exhibit.liveness is None and exhibit.is_exhausted
+    } == {*DOCUMENTED}
 
 
 def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
@@ -398,15 +409,17 @@ def test_all_by_simulation(run: Run) -> None:
 
 
 def test_usage_errors(run: Run) -> None:
-    assert_refused(
+    assert_usage_error(
         run("zoo", "vote-twise"), "there is no mutant in the zoo 'vote-twise'; did you mean vote-twice"
     )
-    assert_refused(run("zoo", "vote-twice", "--all"), "--all tests every mutant")
-    assert_refused(run("zoo", "--seed", 1), "require --by simulation")
-    assert_refused(run("zoo", "--all", "--by", "simulation"), "--all needs exhaustive searches")
-    assert_refused(run("zoo", "--scenario", "dining:scenario"), "the zoo has no mutant of dining:scenario")
+    assert_usage_error(run("zoo", "vote-twice", "--all"), "--all tests every mutant")
+    assert_usage_error(run("zoo", "--seed", 1), "require --by simulation")
+    assert_usage_error(run("zoo", "--all", "--by", "simulation"), "--all needs exhaustive searches")
+    assert_usage_error(
+        run("zoo", "--scenario", "dining:scenario"), "the zoo has no mutant of dining:scenario"
+    )
     liveness = run("zoo", "candidate-ignores-same-term-append", "--by", "simulation")
-    assert_refused(
+    assert_usage_error(
         liveness, "violates the liveness property candidates-follow, which finite runs cannot show"
     )
 

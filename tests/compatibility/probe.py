@@ -112,6 +112,10 @@ def describe_signature(function):
     if [p.name for p in parameters if p.kind in {p.VAR_POSITIONAL, p.VAR_KEYWORD}] == ["args", "kwargs"]:
         return {"()": ANY}  # an adapter that forwards its arguments; the programs test those
     named = [p for p in parameters if p.kind not in {p.VAR_POSITIONAL, p.VAR_KEYWORD}]
+    # `seatrial.core.renamed` keeps accepting the released keywords, so describe those.
+    target = function.__init__ if inspect.isclass(function) else function
+    released = {new: old for old, new in getattr(target, "renamed_keywords", {}).items()}
+    named = [p.replace(name=released.get(p.name, p.name)) for p in named]
     return {
         "()": {
             "positional": dict(enumerate(p.name for p in named if p.kind is not p.KEYWORD_ONLY)),
@@ -145,7 +149,8 @@ def describe_import(name, *, recording):
         # Later releases may re-export a name from elsewhere.
         and (not recording or (callable(item) and getattr(item, "__module__", None) == name))
     ]
-    return {key: describe_object(getattr(value, key)) for key in names}
+    old_names = getattr(sys.modules.get("seatrial.aliases"), "NAMES", {}).get(name, ())
+    return {key: describe_object(getattr(value, key)) for key in (*names, *old_names)}
 
 
 def read_lines(path):

@@ -6,9 +6,9 @@ from base64 import b85encode
 from functools import partial
 
 import pytest
-from checkpoint_tools import contents, edit_header, load_tickets, outcome, released
-from console import assert_refused, typed
-from seatrial.checker.search import folder
+from checkpoint_tools import contents, copy_released_checkpoint, edit_header, load_tickets, outcome
+from console import assert_usage_error, run_in_process
+from seatrial.checker.search import checkpoint
 from seatrial.checker.search.compiled.expansion import Expansion
 
 CHECK = "check tickets:office"
@@ -48,7 +48,7 @@ def edit(tmp_path, monkeypatch):
 @pytest.fixture
 def run(capsys, edit):
     """Run a command, with a JSON report."""
-    return lambda command, *more: typed(capsys, *command.split(), *more, "--format", "json")
+    return lambda command, *more: run_in_process(capsys, *command.split(), *more, "--format", "json")
 
 
 @pytest.fixture
@@ -61,10 +61,10 @@ def current(tmp_path, run):
 @pytest.mark.parametrize("name", COMMANDS)
 def test_released_checkpoint_resumes(name, tmp_path, run):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
-    path, expected = released(name, tmp_path), outcome(run(COMMANDS[name]))
+    path, expected = copy_released_checkpoint(name, tmp_path), outcome(run(COMMANDS[name]))
     assert "0.1.0" == run("status", path).json["run"]["version of seatrial"]
     assert expected == outcome(run(COMMANDS[name], "--resume", path))
-    assert folder.FORMAT == folder.read_mark(path)["format"]
+    assert checkpoint.FORMAT == checkpoint.read_header(path)["format"]
     assert {entry.name for entry in path.iterdir()} <= {"checkpoint.json", "lock", "data-1"}
     assert expected == outcome(run(COMMANDS[name], "--resume", path))
     assert not (path / "data-2").exists()
@@ -74,25 +74,25 @@ def test_released_checkpoint_resumes(name, tmp_path, run):
 @pytest.mark.parametrize("change", CHANGES)
 def test_changed_behaviour_is_refused(name, change, tmp_path, run, request):
     """The error says what changed, and the directory stays as it was."""
-    path = request.getfixturevalue(name) if name == "current" else released(name, tmp_path)
+    path = request.getfixturevalue(name) if name == "current" else copy_released_checkpoint(name, tmp_path)
     before, (edits, why) = contents(path), CHANGES[change]
     request.getfixturevalue("edit")(edits)
-    assert_refused(run(COMMANDS.get(name, CHECK), "--resume", path), "behaviour has changed", why)
+    assert_usage_error(run(COMMANDS.get(name, CHECK), "--resume", path), "behaviour has changed", why)
     assert before == contents(path)
 
 
 def test_other_values_are_not_taken_for_a_renaming(current, run, edit):
     """The state graph has the same shape, but the tickets have other numbers."""
     edit({"receive(self.issued)": "receive(self.issued + 10)"})
-    assert_refused(run(CHECK, "--resume", current), "states with other values")
+    assert_usage_error(run(CHECK, "--resume", current), "states with other values")
 
 
 def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     """After an upgrade that renames classes and fields, only the remaining states are expanded."""
-    progress, rows, expand = folder.read_mark(current)["told"], [], Expansion._expand
+    progress, rows, expand = checkpoint.read_header(current)["told"], [], Expansion._expand
     edit(RENAMING)
     expected = outcome(run(CHECK))
-    monkeypatch.setattr(folder, "version", lambda: "9.9")
+    monkeypatch.setattr(checkpoint, "version", lambda: "9.9")
     monkeypatch.setattr(Expansion, "_expand", lambda *args: rows.append(args[-1] - args[-2]) or expand(*args))
     assert 20 == run(CHECK, "--resume", current, "--max-states", 500).code
     assert expected == outcome(run(CHECK, "--resume", current))
@@ -111,7 +111,7 @@ def test_another_representation_is_rebuilt(edits, current, run, edit):
     """Different tables with the same behaviour are accepted."""
     edit(edits)
     assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
-    assert 1 == folder.read_mark(current)["generation"]
+    assert 1 == checkpoint.read_header(current)["generation"]
 
 
 def test_added_liveness_property_sees_all_states(current, run, edit):
@@ -125,7 +125,7 @@ def test_added_liveness_property_sees_all_states(current, run, edit):
 
 def test_rebuild_can_be_resumed(tmp_path, run):
     """A limit stops a rebuild without losing its progress or the original."""
-    path = released("finished", tmp_path)
+    path = copy_released_checkpoint("finished", tmp_path)
     before = contents(path)
     states = run(CHECK, "--resume", path, "--max-states", 100).json["states"]
     assert 100 <= states == run(CHECK, "--resume", path, "--max-states", 1).json["states"]
@@ -135,8 +135,8 @@ def test_rebuild_can_be_resumed(tmp_path, run):
 
 def test_newer_format_is_refused(current, run):
     """The remedy is named."""
-    edit_header(current, ["format"], folder.FORMAT + 1)
-    assert_refused(run(CHECK, "--resume", current), "Upgrade seatrial")
+    edit_header(current, ["format"], checkpoint.FORMAT + 1)
+    assert_usage_error(run(CHECK, "--resume", current), "Upgrade seatrial")
 
 
 def test_zoo_with_another_outcome_is_refused(tmp_path, run):
@@ -146,7 +146,7 @@ def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     edit_header(path, ["mark", "source"], "another")
     edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
     before = contents(path)
-    assert_refused(
+    assert_usage_error(
         run(COMMANDS["zoo"], "--resume", path), "control of first-endpoint-only gave holds (7 states"
     )
     assert before == contents(path)
@@ -161,8 +161,8 @@ def test_zoo_pickle_runs_nothing(data, tmp_path, run, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "planted.py").write_text("thing = list", encoding="utf-8")
-    path = released("zoo", tmp_path)
+    path = copy_released_checkpoint("zoo", tmp_path)
     edit_header(path, ["mark"], b85encode(data).decode())
-    assert_refused(run(COMMANDS["zoo"], "--resume", path), "is damaged")
+    assert_usage_error(run(COMMANDS["zoo"], "--resume", path), "is damaged")
     assert not (tmp_path / "marker").exists()
     assert "planted" not in sys.modules

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from seatrial import replay
-from seatrial.checker.trace.citation import citation_of
+from seatrial.checker.trace.citation import make_citation
 from seatrial.checker.trace.file import read
 from seatrial.checker.trace.library import find_trace
 from seatrial.core.modules import load_module
@@ -25,7 +25,7 @@ def stored(suffix, releases=("f8a2c34", "34ba862")):
 @pytest.mark.parametrize("trace", list(stored("")))
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
-    assert citation_of(read(trace, "trace"), Path("trace")).id == trace["id"]
+    assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
@@ -47,4 +47,4 @@ def test_a_trace_with_earlier_snapshots_replays_and_can_be_cited(trace):
     load_module(str(Path(__file__).with_name("payloads.py")), "payloads")
     result = replay(trace)
     assert (result.trace.id, result.seen_after) == (trace["id"], 2)
-    assert citation_of(read(trace, "trace"), Path("trace")).id == trace["id"]
+    assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]

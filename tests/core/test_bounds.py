@@ -1,19 +1,19 @@
 """Bounds prune transitions from a search without changing the protocol's behaviour."""
 
 import pytest
-from scenes import N1, N2, follower, named, play
+from raft_helpers import N1, N2, action_by_prefix, follower, play
 from toys import Count, Holder, below, counters
 
 from seatrial.checker.search.reference import search
 from seatrial.core.process import Bound, exceeded
-from seatrial.core.system import World
+from seatrial.core.system import GlobalState
 from seatrial.model.raft.group import RaftBounds, raft_group
 
 SMALL = Bound("small", 1, Count, lambda local: local.number)
 TINY = Bound("tiny", 0, Count, lambda local: local.number)
 
 
-def reachable_states(bounds: RaftBounds) -> set[World]:
+def reachable_states(bounds: RaftBounds) -> set[GlobalState]:
     """Return all states that are reachable within the bounds."""
     system = raft_group(bounds)
     visited = {system.initial()}
@@ -65,7 +65,7 @@ def test_action_that_exceeds_a_bound_is_still_enabled() -> None:
     """A state in which only a bound prevents progress is not a deadlock."""
     system = counters(None, bounds=[TINY])
     ((_, successor, exceeded_bounds),) = system.actions(system.initial())
-    assert (World((Count(1),)), ("tiny",)) == (successor, exceeded_bounds)
+    assert (GlobalState((Count(1),)), ("tiny",)) == (successor, exceeded_bounds)
 
 
 # Raft bounds
@@ -111,7 +111,7 @@ def test_each_raft_bound_is_reported_by_name(
 ) -> None:
     system = raft_group(bounds)
     state = play(system, *path)
-    result = system.step(state, named(system, state, last_action))
+    result = system.step(state, action_by_prefix(system, state, last_action))
     assert result is not None
     assert expected == result[1]
 

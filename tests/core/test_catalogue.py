@@ -14,7 +14,7 @@ from attrs import evolve
 
 from seatrial.core import catalogue
 from seatrial.core.catalogue import find_lemma, find_mutant, find_property, find_scenario, find_table
-from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.parameter import NameSet, Parameter
 from seatrial.core.rule import overridden
 from seatrial.core.scenario import Scenario
@@ -25,7 +25,7 @@ def scenario_with(
     *parameters: Parameter, validate: Callable[[Mapping[str, Any]], str | None] = lambda _: None
 ) -> Scenario:
     """Return a scenario with the given parameters and cross-parameter validator."""
-    return evolve(dining.scenario, parameters=parameters, objection=validate)
+    return evolve(dining.scenario, parameters=parameters, check_parameters=validate)
 
 
 def error_message(scenario: Scenario, **values: object) -> str:
@@ -35,10 +35,10 @@ def error_message(scenario: Scenario, **values: object) -> str:
     return str(excinfo.value)
 
 
-SEATS = Parameter("seats", "seats", 2, least=1, most=5)
-FORKS = Parameter("forks", "forks", lambda values: values["seats"] + 1, most=5)
-SPOONS = Parameter("spoons", "spoons", None, least=1, none_is="unlimited")
-GUESTS = Parameter("guests", "guests", 0, least=0)
+SEATS = Parameter("seats", "seats", 2, minimum=1, maximum=5)
+FORKS = Parameter("forks", "forks", lambda values: values["seats"] + 1, maximum=5)
+SPOONS = Parameter("spoons", "spoons", None, minimum=1, none_means="unlimited")
+GUESTS = Parameter("guests", "guests", 0, minimum=0)
 
 
 # Parameter defaults and validation
@@ -122,12 +122,12 @@ def test_name_set_rejects_duplicates() -> None:
 
 def test_name_set_is_displayed_as_names() -> None:
     scenario = scenario_with(SEATS, DOWN)
-    assert scenario.shown({"seats": 3, "down": 6}) == {"seats": 3, "down": "b,c"}
-    assert scenario.shown({"seats": 2, "down": 0}) == {"seats": 2, "down": "none"}
+    assert scenario.display_values({"seats": 3, "down": 6}) == {"seats": 3, "down": "b,c"}
+    assert scenario.display_values({"seats": 2, "down": 0}) == {"seats": 2, "down": "none"}
 
 
 def test_unknown_parameter_suggests_the_closest_match() -> None:
-    message = "there is no parameter of dining 'seat'; did you mean seats?"
+    message = "dining has no parameter 'seat'; did you mean seats?"
     assert error_message(scenario_with(SEATS, GUESTS), seat=1) == message
 
 
@@ -147,7 +147,7 @@ def test_cross_parameter_validation_runs_after_range_checks() -> None:
         (SEATS, "an integer from 1 to 5"),
         (GUESTS, "an integer ≥ 0"),
         (SPOONS, "an integer ≥ 1, or none (unlimited)"),
-        (evolve(SEATS, none_is="a picnic"), "an integer from 1 to 5, or none (a picnic)"),
+        (evolve(SEATS, none_means="a picnic"), "an integer from 1 to 5, or none (a picnic)"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )
@@ -205,7 +205,7 @@ def test_every_entry_is_found_by_name() -> None:
         for prop in scenario.properties:
             if prop.kind.value != "sometimes":
                 assert find_property(scenario, prop.name) is prop
-        for mutation_test in scenario.hunts:
+        for mutation_test in scenario.mutation_tests:
             assert find_mutant(scenario, mutation_test.mutant.name) == (
                 mutation_test.mutant,
                 mutation_test.parameters,
@@ -226,7 +226,7 @@ def test_every_entry_is_found_by_name() -> None:
             partial(find_property, RAFT),
             "raft has no property 'zzz'; see seatrial list",
         ),
-        (partial(find_mutant, RAFT), "there is no mutant of raft 'zzz'; expected one of 23, such as "),
+        (partial(find_mutant, RAFT), "raft has no mutant 'zzz'; expected one of 23, such as "),
     ],
 )
 def test_unknown_name_gives_a_short_error(find: Callable[[str], object], message: str) -> None:
@@ -271,7 +271,7 @@ def test_user_scenario_is_loaded_by_import_path() -> None:
 def test_user_mutant_is_loaded_by_import_path() -> None:
     mutant, parameters = find_mutant(dining.scenario, "dining:LeftFirst")
     assert (mutant.name, mutant.protocol, mutant.rule) == ("dining:LeftFirst", dining.LeftFirst, "first")
-    assert mutant.sentence == "Everybody takes the left fork first."
+    assert mutant.description == "Everybody takes the left fork first."
     assert parameters == {}
 
 
@@ -293,7 +293,10 @@ def test_names_are_unique() -> None:
     for names in (
         names_of(scenarios),
         *(names_of(scenario.properties) for scenario in scenarios),
-        *(names_of(mutation_test.mutant for mutation_test in scenario.hunts) for scenario in scenarios),
+        *(
+            names_of(mutation_test.mutant for mutation_test in scenario.mutation_tests)
+            for scenario in scenarios
+        ),
         names_of(catalogue.lemmas()),
         names_of(catalogue.tables()),
     ):
@@ -302,14 +305,14 @@ def test_names_are_unique() -> None:
 
 def test_default_and_mutation_test_parameters_are_valid() -> None:
     for scenario in catalogue.scenarios():
-        for parameters in ({}, *(mutation_test.parameters for mutation_test in scenario.hunts)):
+        for parameters in ({}, *(mutation_test.parameters for mutation_test in scenario.mutation_tests)):
             assert parameters.items() <= scenario.complete(parameters).items()
 
 
 def test_every_mutant_overrides_exactly_one_rule() -> None:
     """The comparison is with the scenario's own protocol, which is the control in a mutation test."""
     for scenario in catalogue.scenarios():
-        for mutation_test in scenario.hunts:
+        for mutation_test in scenario.mutation_tests:
             assert scenario.protocol is not None
             assert (mutation_test.mutant.rule,) == overridden(
                 mutation_test.mutant.protocol, scenario.protocol
@@ -318,7 +321,7 @@ def test_every_mutant_overrides_exactly_one_rule() -> None:
 
 def test_every_mutation_test_names_an_existing_property() -> None:
     for scenario in catalogue.scenarios():
-        for mutation_test in scenario.hunts:
+        for mutation_test in scenario.mutation_tests:
             assert find_property(scenario, mutation_test.killed_by).name == mutation_test.killed_by
 
 
@@ -326,8 +329,10 @@ def test_catalogue_loads_without_entry_points(monkeypatch: pytest.MonkeyPatch) -
     """A source checkout that is not installed still has the built-in catalogues."""
     monkeypatch.setattr("importlib.metadata.entry_points", lambda group: ())
     modules = catalogue._modules.__wrapped__
-    assert [module.__name__ for module in modules(catalogue.LISTED)] == ["seatrial.properties.catalogue"]
-    assert [module.__name__ for module in modules(catalogue.GUESTS)] == ["seatrial.article.catalogue"]
+    assert [module.__name__ for module in modules(catalogue.CATALOGUE_GROUP)] == [
+        "seatrial.properties.catalogue"
+    ]
+    assert [module.__name__ for module in modules(catalogue.PLUGIN_GROUP)] == ["seatrial.article.catalogue"]
 
 
 def test_plugin_entry_points_are_loaded_once(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -361,4 +366,4 @@ def test_plugin_entry_points_are_loaded_once(monkeypatch: pytest.MonkeyPatch) ->
 )
 def test_unknown_name_error(name: str, known: list[str], message: str) -> None:
     """The error suggests close matches. If there are none, it lists all names, or a sample of a long list."""
-    assert str(unknown("thing", name, known)) == message
+    assert str(unknown_name("thing", name, known)) == message

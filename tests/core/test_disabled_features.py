@@ -27,7 +27,7 @@ from seatrial.core.errors import WrongUsage
 def test_disabled_feature_is_not_required(name, parameters, missing):
     """Behaviour that a tight bound prevents is still reported as missing."""
     report = check(name, parameters)
-    assert ("vacuous" if missing else "holds", missing) == (report.verdict, report.idle)
+    assert ("vacuous" if missing else "holds", missing) == (report.verdict, report.unexercised)
 
 
 def zeroable_parameters():
@@ -46,5 +46,7 @@ def zeroable_parameters():
 def test_no_disabled_feature_makes_a_scenario_vacuous():
     reports = ((name, parameter, check(name, {parameter: 0})) for name, parameter in zeroable_parameters())
     assert [] == [
-        (name, parameter, report.idle) for name, parameter, report in reports if report.verdict == "vacuous"
+        (name, parameter, report.unexercised)
+        for name, parameter, report in reports
+        if report.verdict == "vacuous"
     ]

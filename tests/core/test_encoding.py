@@ -9,7 +9,7 @@ from attrs import field, frozen
 from hypothesis import given
 from hypothesis import strategies as st
 
-from seatrial.core.encoding import encode, words
+from seatrial.core.encoding import encode, format_value
 from seatrial.core.process import ProcessId
 
 
@@ -164,8 +164,10 @@ def test_similar_values_have_different_encodings(a: object, b: object) -> None:
 )
 def test_values_are_formatted_on_one_line(value: object, expected: str) -> None:
     """Set elements are sorted by their formatted text."""
-    assert words(value) == expected
+    assert format_value(value) == expected
 
 
 def test_records_and_enums_are_formatted_with_str() -> None:
-    assert words((Location.HOME, Commented(1, "x"))) == "[Location.HOME, Commented(number=1, note='x')]"
+    assert (
+        format_value((Location.HOME, Commented(1, "x"))) == "[Location.HOME, Commented(number=1, note='x')]"
+    )

@@ -2,7 +2,7 @@
 
 import pytest
 from attrs import evolve
-from scenes import N1, N2, N3, named, play, role_of, server_in
+from raft_helpers import N1, N2, N3, action_by_prefix, play, role_of, server_in
 
 from seatrial.core.faults import (
     ENVIRONMENT,
@@ -16,7 +16,7 @@ from seatrial.core.faults import (
     react,
 )
 from seatrial.core.process import Event
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.state import Role, Value
 
@@ -24,7 +24,7 @@ LINK, OTHER_LINK = frozenset((N1, N2)), frozenset((N1, N3))
 FAULTS = RaftBounds(terms=1, requests=2, entries=2, crashes=2, losses=2, duplicates=2, cuts=2)
 
 
-def environment_in(state: World) -> Environment:
+def environment_in(state: GlobalState) -> Environment:
     (found,) = (local for local in state.locals if isinstance(local, Environment))
     return found
 
@@ -38,7 +38,7 @@ def apply_events(environment: Environment, *events: Event) -> Environment:
     return environment
 
 
-def enabled(system: System, state: World) -> list[str]:
+def enabled(system: System, state: GlobalState) -> list[str]:
     return [str(action) for action, _, exceeded in system.actions(state) if not exceeded]
 
 
@@ -100,7 +100,7 @@ def test_request_requires_a_leader_and_is_counted_atomically(system: System) -> 
     assert [description for description in enabled(system, state) if description.startswith("a client")] == [
         "a client asks n1 to store v1"
     ]
-    state = play(system, "a client asks n1", world=state)
+    state = play(system, "a client asks n1", state=state)
     assert environment_in(state).requests == 1
     assert [Value("v1")] == [entry.value for entry in server_in(state, N1).durable.log]
     assert [description for description in enabled(system, state) if description.startswith("a client")] == [
@@ -115,7 +115,7 @@ def test_crash_requires_a_running_server_and_is_counted_atomically(system: Syste
     state = play(system, "n2 crashes")
     assert environment_in(state).crashes == 1
     assert server_in(state, N2).volatile is None
-    assert system.step(state, named(system, state, "n2 crashes")) is None
+    assert system.step(state, action_by_prefix(system, state, "n2 crashes")) is None
     assert "n2 restarts" in enabled(system, state)
 
 
@@ -127,7 +127,7 @@ def test_restart_is_not_counted(system: System) -> None:
 
 def test_loss_removes_the_message_without_changing_any_server(system: System) -> None:
     before = play(system, "n1 times out")
-    state = play(system, "lost: RequestVote", world=before)
+    state = play(system, "lost: RequestVote", state=before)
     assert Environment(losses=1) == environment_in(state)
     assert before.messages[1:] == state.messages
     assert before.locals[:-1] == state.locals[:-1]
@@ -135,8 +135,8 @@ def test_loss_removes_the_message_without_changing_any_server(system: System) ->
 
 def test_duplicate_is_delivered_and_stays_in_flight(system: System) -> None:
     before = play(system, "n1 times out")
-    duplicated = play(system, "n2 receives a duplicate of RequestVote", world=before)
-    delivered = play(system, "n2 receives RequestVote", world=before)
+    duplicated = play(system, "n2 receives a duplicate of RequestVote", state=before)
+    delivered = play(system, "n2 receives RequestVote", state=before)
     assert Environment(duplicates=1) == environment_in(duplicated)
     assert delivered.locals[:-1] == duplicated.locals[:-1]
     assert set(before.messages) | set(delivered.messages) == set(duplicated.messages)
@@ -147,7 +147,7 @@ def test_duplicate_is_delivered_and_stays_in_flight(system: System) -> None:
 
 def test_messages_on_a_cut_link_stay_in_flight(system: System) -> None:
     before = play(system, "n1 times out")
-    state = play(system, "the link between n1 and n2 is cut", world=before)
+    state = play(system, "the link between n1 and n2 is cut", state=before)
     assert before.messages == state.messages
     assert not any(description.startswith("n2 receives") for description in enabled(system, state))
     assert any(description.startswith("n3 receives") for description in enabled(system, state))
@@ -155,9 +155,9 @@ def test_messages_on_a_cut_link_stay_in_flight(system: System) -> None:
 
 def test_message_is_delivered_after_healing(system: System) -> None:
     state = play(system, "n1 times out", "the link between n1 and n2 is cut")
-    healed = play(system, "the link between n1 and n2 is healed", world=state)
+    healed = play(system, "the link between n1 and n2 is healed", state=state)
     assert environment_in(healed).cut_links == frozenset()
-    assert server_in(play(system, "n2 receives RequestVote", world=healed), N2).durable.voted_for == N1
+    assert server_in(play(system, "n2 receives RequestVote", state=healed), N2).durable.voted_for == N1
 
 
 def test_link_is_cut_in_both_directions(system: System) -> None:
@@ -167,9 +167,11 @@ def test_link_is_cut_in_both_directions(system: System) -> None:
 
 def test_duplicate_is_disabled_on_a_cut_link(system: System) -> None:
     state = play(system, "n1 times out", "the link between n1 and n2 is cut")
-    duplicate = named(system, state, "n2 receives a duplicate")
+    duplicate = action_by_prefix(system, state, "n2 receives a duplicate")
     assert system.step(state, duplicate) is None
-    assert system.refusal(state, duplicate) == ("environment does not accept Carry in its current state")
+    assert system.disabled_reason(state, duplicate) == (
+        "environment does not accept Carry in its current state"
+    )
 
 
 def test_message_on_a_cut_link_can_be_lost(system: System) -> None:
@@ -179,7 +181,7 @@ def test_message_on_a_cut_link_can_be_lost(system: System) -> None:
 
 def test_leader_is_elected_despite_a_cut_link(system: System) -> None:
     state = play(system, "the link between n1 and n2 is cut", "n1 times out", "n3 receives RequestVote")
-    state = play(system, "n1 receives RequestVoteResponse(term 1, granted) from n3", world=state)
+    state = play(system, "n1 receives RequestVoteResponse(term 1, granted) from n3", state=state)
     assert role_of(server_in(state, N1)) is Role.LEADER
 
 
@@ -191,6 +193,6 @@ def test_recovery_does_not_refund_the_budget(fault: str, fault_action: str) -> N
     system = raft_group(RaftBounds(**{fault: 1}))
     recovery = {"crashes": "n1 restarts", "cuts": "the link between n1 and n2 is healed"}[fault]
     state = play(system, fault_action, recovery)
-    result = system.step(state, named(system, state, fault_action))
+    result = system.step(state, action_by_prefix(system, state, fault_action))
     assert result is not None
     assert (fault,) == result[1]

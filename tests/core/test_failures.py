@@ -12,7 +12,7 @@ from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import guarded
 from seatrial.core.liveness import Fairness, eventually
 from seatrial.core.process import Bound, Message, Outcome, Passed, ProcessId
@@ -29,7 +29,7 @@ def react(process, local, event):
     if event == "exit":
         sys.exit()
     if event == "misuse":
-        raise Mistake("unsupported; do something else")
+        raise ModelError("unsupported; do something else")
     outcomes = {
         "add": Outcome(local + 1),
         "rest": Outcome(local),
@@ -40,7 +40,7 @@ def react(process, local, event):
 
 def model(*parts, limit=1, fault=False):
     """Return a scenario with a single action."""
-    kind = ActionKind("go", "go", (Action("go", parts, sentence="go"),), fault=fault)
+    kind = ActionKind("go", "go", (Action("go", parts, description="go"),), fault=fault)
     system = System((A, B), (0, 0), react, (kind,), bounds=(Bound("count", limit, object, int),))
     return Scenario("example", "An example.", (), lambda *_: system, ())
 

@@ -16,11 +16,11 @@ from hypothesis import settings
 
 from seatrial import Fuzz
 from seatrial.checker.check import check
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
-from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.simulate import simulate
 from seatrial.core import (
     Action,
     ActionKind,
@@ -77,7 +77,7 @@ def react(process: ProcessId, local: Worker, event: object) -> Outcome | None:
 
 def deliver(message: Message) -> Action:
     return Action(
-        "deliver", ((message.destination, Receive(message)),), message, sentence="a notification arrives"
+        "deliver", ((message.destination, Receive(message)),), message, description="a notification arrives"
     )
 
 
@@ -85,12 +85,12 @@ def kind(name: str, event: object) -> ActionKind:
     return ActionKind(
         name,
         name,
-        tuple(Action(name, ((process, event),), sentence=f"{process}: {name}") for process in (A, B)),
+        tuple(Action(name, ((process, event),), description=f"{process}: {name}") for process in (A, B)),
     )
 
 
 DELIVER, BEGIN, FINISH = (
-    ActionKind("deliver", "a notification arrives", about=deliver),
+    ActionKind("deliver", "a notification arrives", for_message=deliver),
     kind("begin", Begin()),
     kind("finish", Finish()),
 )
@@ -129,7 +129,7 @@ def somebody_works(worker: Worker) -> str | None:
 def scenario(
     build: Any = lambda parameters, protocol: system(), properties: Any = (never_three, somebody_works)
 ) -> Scenario:
-    return Scenario(name="work", sentence="Two workers.", parameters=(), build=build, properties=properties)
+    return Scenario(name="work", summary="Two workers.", parameters=(), build=build, properties=properties)
 
 
 def with_system(**changes: Any) -> Callable[[], Scenario]:
@@ -150,7 +150,7 @@ def check_summary(make_scenario: Callable[[], Scenario], engine: str) -> str:
     except WrongUsage as error:
         return f"error: {error}"
     violation = f": {report.trace.finding}" if report.trace else ""
-    return f"{report.verdict}{violation} {', '.join(report.idle)}".rstrip()
+    return f"{report.verdict}{violation} {', '.join(report.unexercised)}".rstrip()
 
 
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
@@ -183,11 +183,11 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
         "involves z, an unknown process",
     ),
     "action factory returns a message": (
-        with_system(kinds=(ActionKind("deliver", "", about=lambda m: m), BEGIN, FINISH)),
+        with_system(kinds=(ActionKind("deliver", "", for_message=lambda m: m), BEGIN, FINISH)),
         "returned Message(",
     ),
     "typo in an action factory": (
-        with_system(kinds=(ActionKind("deliver", "", about=lambda m: m.dest), BEGIN, FINISH)),
+        with_system(kinds=(ActionKind("deliver", "", for_message=lambda m: m.dest), BEGIN, FINISH)),
         "no attribute 'dest'",
     ),
     "typo in a bound": (
@@ -318,7 +318,7 @@ def test_in_place_mutation_is_rejected() -> None:
 def simulation_summary(make_scenario: Callable[[], Scenario], **options: Any) -> str:
     """Simulate the scenario. Return the verdict and the missing coverage."""
     report = simulate(make_scenario(), {}, Plan(runs=20, steps=20), **options)
-    return f"{report.verdict.value} {', '.join(report.idle)}".rstrip()
+    return f"{report.verdict.value} {', '.join(report.unexercised)}".rstrip()
 
 
 def fuzz_summary(make_scenario: Callable[[], Scenario], **attributes: Any) -> str:

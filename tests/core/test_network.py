@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from scenes import N1, N2, N3, entry, leader
+from raft_helpers import N1, N2, N3, entry, leader
 
 from seatrial.checker.search.reference import search
 from seatrial.core.network import Network, order_of

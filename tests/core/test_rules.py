@@ -94,7 +94,7 @@ def test_every_public_method_is_a_rule(protocol: type[Raft]) -> None:
 
 @each_rule
 def test_rule_has_a_description(spec: Rule) -> None:
-    assert re.fullmatch(r"[A-Z].{10,200}\.", spec.sentence)
+    assert re.fullmatch(r"[A-Z].{10,200}\.", spec.description)
 
 
 @each_rule
@@ -104,7 +104,7 @@ def test_rule_has_a_citation(spec: Rule) -> None:
 
 
 def test_rule_descriptions_are_unique() -> None:
-    descriptions = [spec.sentence for _, spec in RULES]
+    descriptions = [spec.description for _, spec in RULES]
     assert len(descriptions) == len(set(descriptions))
 
 
@@ -153,7 +153,7 @@ def test_mutant_has_a_name_description_and_citation(protocol: type[Raft]) -> Non
     info: Mutant = protocol.__mutant__
     assert protocol is info.protocol
     assert re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)*", info.name)
-    assert re.fullmatch(r"[A-Z][^.]{10,150}\. [A-Z][^.]{10,100}\.", info.sentence)
+    assert re.fullmatch(r"[A-Z][^.]{10,150}\. [A-Z][^.]{10,100}\.", info.description)
     assert info.cites
 
 

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 from attrs import evolve, frozen
-from scenes import N1, N2, N3, named, play
+from raft_helpers import N1, N2, N3, action_by_prefix, play
 from toys import ANNA, BERT, Add, Count, Holder, Pass, Token, count, counters, passing
 
 from seatrial.core import process
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Message, Outcome, ProcessId
-from seatrial.core.system import Action, ActionKind, System, World
+from seatrial.core.system import Action, ActionKind, GlobalState, System
 from seatrial.model.raft.group import RaftBounds, raft_group
 
 C1, C2 = ProcessId("c1"), ProcessId("c2")
@@ -21,7 +21,7 @@ ALL_FAULTS = RaftBounds(
 )
 
 
-def reachable_states(system: System, limit: int = 400) -> list[World]:
+def reachable_states(system: System, limit: int = 400) -> list[GlobalState]:
     """Return reachable states in breadth-first order, stopping at the level that reaches `limit`."""
     states = {system.initial(): None}
     level = list(states)
@@ -33,14 +33,14 @@ def reachable_states(system: System, limit: int = 400) -> list[World]:
 
 
 def joint_action(*parts: tuple[ProcessId, Event]) -> Action:
-    return Action("together", parts, sentence="several events together")
+    return Action("together", parts, description="several events together")
 
 
 # Global states
 
 
 def test_initial_state_has_no_messages() -> None:
-    assert World((Holder(has_token=True), Holder(has_token=False)), ()) == passing().initial()
+    assert GlobalState((Holder(has_token=True), Holder(has_token=False)), ()) == passing().initial()
 
 
 def test_states_are_compared_by_value() -> None:
@@ -78,8 +78,8 @@ def test_action_kind_can_skip_messages() -> None:
     def to_anna(message: Message) -> Action | None:
         return Action("to Anna", (), message) if message.destination == ANNA else None
 
-    system = evolve(passing(), kinds=(ActionKind("to Anna", "", about=to_anna),))
-    state = World(system.initial_locals, (Message(ANNA, BERT, Token()), Message(BERT, ANNA, Token())))
+    system = evolve(passing(), kinds=(ActionKind("to Anna", "", for_message=to_anna),))
+    state = GlobalState(system.initial_locals, (Message(ANNA, BERT, Token()), Message(BERT, ANNA, Token())))
     assert [Message(BERT, ANNA, Token())] == [action.message for action in system.candidates(state)]
 
 
@@ -117,7 +117,7 @@ def test_candidates_and_their_descriptions_are_unique() -> None:
 
 
 def test_description_does_not_affect_action_equality() -> None:
-    tick, tock = (Action("tick", ((C1, Add()),), sentence=text) for text in ("it ticks", "it tocks"))
+    tick, tock = (Action("tick", ((C1, Add()),), description=text) for text in ("it ticks", "it tocks"))
     assert str(tick) == "it ticks"
     assert tick == tock
 
@@ -129,11 +129,11 @@ def test_step_updates_the_local_state_and_sends_messages() -> None:
     system = passing()
     state = play(system, "Anna passes")
     without_token = Holder(has_token=False)
-    assert World((without_token, without_token), (Message(ANNA, BERT, Token()),)) == state
+    assert GlobalState((without_token, without_token), (Message(ANNA, BERT, Token()),)) == state
 
 
 def test_delivery_consumes_the_message() -> None:
-    assert World((Holder(has_token=False), Holder(has_token=True))) == play(
+    assert GlobalState((Holder(has_token=False), Holder(has_token=True))) == play(
         passing(), "Anna passes", "Bert receives"
     )
 
@@ -141,7 +141,7 @@ def test_delivery_consumes_the_message() -> None:
 def test_non_consuming_action_leaves_the_message_in_flight() -> None:
     system = passing()
     state = play(system, "Anna passes")
-    delivery = named(system, state, "Bert receives")
+    delivery = action_by_prefix(system, state, "Bert receives")
     result = system.step(state, evolve(delivery, consumes=False))
     assert result is not None
     assert state.messages == result[0].messages
@@ -151,14 +151,16 @@ def test_unhandled_event_disables_the_action() -> None:
     system = passing()
     action = Action("pass", ((BERT, Pass()),))
     assert system.step(system.initial(), action) is None
-    assert system.refusal(system.initial(), action) == "Bert does not accept Pass in its current state"
+    assert (
+        system.disabled_reason(system.initial(), action) == "Bert does not accept Pass in its current state"
+    )
 
 
 def test_delivery_is_disabled_unless_the_message_is_in_flight() -> None:
     system = passing()
-    delivery = named(system, play(system, "Anna passes"), "Bert receives")
+    delivery = action_by_prefix(system, play(system, "Anna passes"), "Bert receives")
     assert system.step(system.initial(), delivery) is None
-    assert system.refusal(system.initial(), delivery) == (
+    assert system.disabled_reason(system.initial(), delivery) == (
         "the message is not in flight: the token from Anna to Bert"
     )
 
@@ -166,7 +168,7 @@ def test_delivery_is_disabled_unless_the_message_is_in_flight() -> None:
 def test_joint_action_updates_all_processes_in_one_step() -> None:
     system = counters(5, 5)
     result = system.step(system.initial(), joint_action((C1, Add(2)), (C2, Add(3))))
-    assert result == (World((Count(2), Count(3))), ())
+    assert result == (GlobalState((Count(2), Count(3))), ())
 
 
 @pytest.mark.parametrize("first", [C1, C2])
@@ -178,14 +180,16 @@ def test_joint_action_is_disabled_if_any_event_is(first: ProcessId) -> None:
         action = joint_action(*parts)
         pid = parts[[event for _, event in parts].index(disabled)][0]
         assert system.step(system.initial(), action) is None
-        assert f"{pid} does not accept Add in its current state" == system.refusal(system.initial(), action)
+        assert f"{pid} does not accept Add in its current state" == system.disabled_reason(
+            system.initial(), action
+        )
 
 
 def test_joint_action_applies_events_of_one_process_in_order() -> None:
     system = counters(5)
     add_one, add_two = Add(1, most=1), Add(2, most=3)
     assert system.step(system.initial(), joint_action((C1, add_one), (C1, add_two))) == (
-        World((Count(3),)),
+        GlobalState((Count(3),)),
         (),
     )
     assert system.step(system.initial(), joint_action((C1, add_two), (C1, add_one))) is None
@@ -195,7 +199,7 @@ def test_joint_action_is_explained_using_intermediate_states() -> None:
     system = counters(5)
     action = joint_action((C1, Add(5)), (C1, Add(1, most=5)))
     assert system.step(system.initial(), action) is None
-    assert system.refusal(system.initial(), action) is not None
+    assert system.disabled_reason(system.initial(), action) is not None
 
 
 def test_joint_action_sends_the_messages_of_all_processes() -> None:
@@ -210,14 +214,14 @@ def test_step_returns_the_successor_and_exceeded_bounds() -> None:
     tiny = Bound("tiny", 0, Count, lambda local: local.number)
     system = counters(None, bounds=[small, tiny])
     add_two = Action("add", ((C1, Add(2)),))
-    assert system.step(system.initial(), add_two) == (World((Count(2),)), ("small", "tiny"))
-    assert system.refusal(system.initial(), add_two) is None
+    assert system.step(system.initial(), add_two) == (GlobalState((Count(2),)), ("small", "tiny"))
+    assert system.disabled_reason(system.initial(), add_two) is None
 
 
 def test_step_reports_exceeded_network_capacity() -> None:
     system = passing(keeps=True, network=Network(bag=True, capacity=1))
     state = play(system, "Anna passes")
-    result = system.step(state, named(system, state, "Anna passes"))
+    result = system.step(state, action_by_prefix(system, state, "Anna passes"))
     assert result is not None
     assert result[1] == ("in-flight",)
 
@@ -243,7 +247,7 @@ def test_step_and_actions_agree_with_the_disabled_reason() -> None:
         expected = []
         for action in system.candidates(state):
             result = system.step(state, action)
-            assert (result is None) == (system.refusal(state, action) is not None)
+            assert (result is None) == (system.disabled_reason(state, action) is not None)
             if result is None:
                 disabled += 1
             else:
@@ -332,7 +336,7 @@ def counter_system(*kinds: ActionKind) -> System:
 
 
 def increment_kind(kind: str, limit: int, **priority: bool) -> ActionKind:
-    action = Action(kind, ((ProcessId("c1"), Add(1, limit)),), sentence=kind)
+    action = Action(kind, ((ProcessId("c1"), Add(1, limit)),), description=kind)
     return ActionKind(kind, kind, (action,), **priority)
 
 
@@ -346,11 +350,11 @@ def test_patient_action_is_disabled_while_an_urgent_one_is_enabled() -> None:
     assert [str(action) for action, _, _ in system.actions(initial)] == ["arrives", "ticks"]
     times_out = system.kinds[2].static[0]
     assert system.step(initial, times_out) is None
-    assert system.refusal(initial, times_out) == "it waits for an urgent action"
-    later = World((Count(1),))
+    assert system.disabled_reason(initial, times_out) == "it waits for an urgent action"
+    later = GlobalState((Count(1),))
     assert [str(action) for action, _, _ in system.actions(later)] == ["ticks", "times out"]
     assert system.step(later, times_out) is not None
-    assert system.refusal(later, times_out) is None
+    assert system.disabled_reason(later, times_out) is None
 
 
 def test_urgent_kinds_must_precede_patient_kinds() -> None:
@@ -362,7 +366,7 @@ def test_urgent_kinds_must_precede_patient_kinds() -> None:
 
 def test_evolve_returns_the_same_object_if_nothing_changes() -> None:
     sent = Message(C1, C2, "hello")
-    assert process.evolve(sent, source=C1, payload="hello") is sent
-    assert process.evolve(sent, payload="bye") == Message(C1, C2, "bye")
+    assert process.replace(sent, source=C1, payload="hello") is sent
+    assert process.replace(sent, payload="bye") == Message(C1, C2, "bye")
     with pytest.raises(TypeError, match="unknown"):
-        process.evolve(sent, unknown=1)
+        process.replace(sent, unknown=1)

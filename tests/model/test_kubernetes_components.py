@@ -28,7 +28,7 @@ from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.component import on_receive as on_component_receive
 from seatrial.model.kubernetes.control_plane.controllers import node_lifecycle, replica_set
 from seatrial.model.kubernetes.control_plane.decision import View
-from seatrial.model.kubernetes.control_plane.effects import DONE, REFUSED, Change, Effect, effect_of
+from seatrial.model.kubernetes.control_plane.effects import DONE, REFUSED, Effect, StoreWrite, effect_of
 from seatrial.model.kubernetes.control_plane.observer import unjustified
 from seatrial.model.kubernetes.control_plane.requests import (
     Answer,
@@ -92,33 +92,33 @@ LEASE = Lease(W1, ProcessId("kubelet-w1"), 3)
 @pytest.mark.parametrize(
     ("stored", "request_", "effect"),
     [
-        (None, Create(UNBOUND), Change(("pod", "a"), UNBOUND)),
+        (None, Create(UNBOUND), StoreWrite(("pod", "a"), UNBOUND)),
         (UNBOUND, Create(UNBOUND), REFUSED),
-        (UNBOUND, Bind("a", 1, W2), Change(("pod", "a"), Pod("a", 1, W2))),
+        (UNBOUND, Bind("a", 1, W2), StoreWrite(("pod", "a"), Pod("a", 1, W2))),
         (BOUND, Bind("a", 1, W2), REFUSED),
         (UNBOUND, Bind("a", 9, W2), REFUSED),
         (evolve(UNBOUND, deleting=True), Bind("a", 1, W2), REFUSED),
-        (UNBOUND, Delete(("pod", "a")), Change(("pod", "a"), None)),
-        (BOUND, Delete(("pod", "a")), Change(("pod", "a"), TERMINATING)),
-        (BOUND, Delete(("pod", "a"), force=True), Change(("pod", "a"), None)),
+        (UNBOUND, Delete(("pod", "a")), StoreWrite(("pod", "a"), None)),
+        (BOUND, Delete(("pod", "a")), StoreWrite(("pod", "a"), TERMINATING)),
+        (BOUND, Delete(("pod", "a"), force=True), StoreWrite(("pod", "a"), None)),
         (BOUND, Delete(("pod", "a"), uid=9), REFUSED),
         (TERMINATING, Delete(("pod", "a")), DONE),
         (None, Delete(("pod", "a")), REFUSED),
-        (Thing("t"), Delete(("thing", "t")), Change(("thing", "t"), None)),
-        (BOUND, Report("a", 1, W1, ADDRESS), Change(("pod", "a"), evolve(BOUND, address=ADDRESS))),
+        (Thing("t"), Delete(("thing", "t")), StoreWrite(("thing", "t"), None)),
+        (BOUND, Report("a", 1, W1, ADDRESS), StoreWrite(("pod", "a"), evolve(BOUND, address=ADDRESS))),
         (evolve(BOUND, address=ADDRESS), Report("a", 1, W1, ADDRESS), DONE),
         (BOUND, Report("a", 1, W2, ADDRESS), REFUSED),
         (BOUND, Report("a", 9, W1, ADDRESS), REFUSED),
-        (TERMINATING, Ended("a", 1, W1), Change(("pod", "a"), None)),
+        (TERMINATING, Ended("a", 1, W1), StoreWrite(("pod", "a"), None)),
         (BOUND, Ended("a", 1, W1), REFUSED),
         (TERMINATING, Ended("a", 9, W1), REFUSED),
-        (LEASE, Heartbeat(W1), Change(("lease", W1), evolve(LEASE, renewals=4))),
+        (LEASE, Heartbeat(W1), StoreWrite(("lease", W1), evolve(LEASE, renewals=4))),
         (None, Heartbeat(W1), REFUSED),
-        (Node(W1), Taint(W1, tainted=True), Change(("node", W1), Node(W1, tainted=True))),
+        (Node(W1), Taint(W1, tainted=True), StoreWrite(("node", W1), Node(W1, tainted=True))),
         (Node(W1), Taint(W1, tainted=False), DONE),
-        (LEASE, Update(LEASE, 1), Change(("lease", W1), LEASE)),
+        (LEASE, Update(LEASE, 1), StoreWrite(("lease", W1), LEASE)),
         (LEASE, Update(LEASE, 0), REFUSED),
-        (None, Update(LEASE, 0), Change(("lease", W1), LEASE)),
+        (None, Update(LEASE, 0), StoreWrite(("lease", W1), LEASE)),
     ],
     ids=str,
 )

@@ -8,13 +8,13 @@ from collections import Counter
 from collections.abc import Mapping
 from random import Random
 
-import ongaro_by_hand as transcription
+import ongaro_oracle as transcription
 import pytest
 
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.process import Message
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.model.ongaro.group import OngaroBounds, ongaro_group
 from seatrial.model.raft.messages import (
     AppendEntries,
@@ -87,7 +87,7 @@ def to_tla_message(message: Message) -> transcription.Message:
     return transcription.record(mtype=type(message.payload).__name__, mterm=term, **envelope, **fields)
 
 
-def to_tla_state(state: World) -> transcription.State:
+def to_tla_state(state: GlobalState) -> transcription.State:
     """Convert a state to its TLA+ representation, in which each variable is indexed by server."""
     servers = {server.id: server for server in state.locals}
     durable = {i: server.durable for i, server in servers.items()}
@@ -106,7 +106,7 @@ def to_tla_state(state: World) -> transcription.State:
     }
 
 
-def reachable(system: System) -> set[World]:
+def reachable(system: System) -> set[GlobalState]:
     seen = frontier = {system.initial()}
     while frontier:
         successors = {
@@ -143,7 +143,7 @@ def test_reachable_states_match_the_transcription(bounds: Bounds) -> None:
     names = ("servers", "terms", "entries", "values", "in_flight", "copies", "restarts")
     expected = transcription.reachable(**dict(zip(names, bounds, strict=True)))
     assert {
-        transcription.frozen(to_tla_state(state)) for state in reachable(build_system(bounds))
+        transcription.to_hashable(to_tla_state(state)) for state in reachable(build_system(bounds))
     } == expected
 
 
@@ -163,7 +163,7 @@ def walk(system: System, random: Random) -> set[str]:
             (action.kind, successor) for action, successor, exceeded in system.actions(state) if not exceeded
         ]
         expected = {
-            transcription.frozen(successor)
+            transcription.to_hashable(successor)
             for successor in transcription.next_states(to_tla_state(state), ["v1", "v2"], restarts=True)
             if transcription.is_within(
                 successor,
@@ -173,7 +173,7 @@ def walk(system: System, random: Random) -> set[str]:
                 LARGE_BOUNDS.copies,
             )
         }
-        assert {transcription.frozen(to_tla_state(successor)) for _, successor in steps} == expected
+        assert {transcription.to_hashable(to_tla_state(successor)) for _, successor in steps} == expected
         moves = [(kind, successor) for kind, successor in steps if successor != state]
         if not moves:
             break  # every server is a follower in the last term

@@ -4,7 +4,7 @@ import pytest
 from attrs import evolve
 
 from seatrial.core.process import Event, Message, Outcome, Receive
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
     AppendEntry,
@@ -73,7 +73,7 @@ def messages_after_each_action(
     system: System, local: Server, message: Message
 ) -> dict[str, tuple[Message, ...]]:
     """Map each action kind that handles `message` at n1 to the messages in flight afterwards."""
-    state = World((local, *system.initial_locals[1:]), (message,))
+    state = GlobalState((local, *system.initial_locals[1:]), (message,))
     return {
         action.kind: successor.messages
         for action, successor, _ in system.actions(state)

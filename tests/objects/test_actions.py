@@ -404,5 +404,5 @@ def test_symmetry_preserves_state_count_and_failures():
 
     symmetric = Engine(symmetric=True)
     result = check(model(nodes=[Worker] * 3), engine=symmetric).result
-    assert (4, 8) == (result.states, result.stands_for)
+    assert (4, 8) == (result.states, result.unreduced_states)
     assert ("no-failure",) == check(model(nodes=[Failing] * 3), engine=symmetric).result.violated

@@ -9,7 +9,7 @@ import pytest
 from seatrial import check, examples
 from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import REFERENCE, Engine
-from seatrial.core.property import Kind
+from seatrial.core.property import PropertyKind
 
 EXAMPLES = {
     "chain_replication": ({"servers": 2, "writes": 1}, (93, 234), 28611),
@@ -71,6 +71,8 @@ def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) ->
 def test_every_property_is_violated_by_a_mutant() -> None:
     for name in EXAMPLES:
         predicates = {
-            prop.function for prop in load_scenario(name).definitions if prop.when is not Kind.SOMETIMES
+            prop.function
+            for prop in load_scenario(name).definitions
+            if prop.when is not PropertyKind.SOMETIMES
         }
         assert predicates == set(import_module(f"seatrial.examples.{name}").MUTANTS.values()), name

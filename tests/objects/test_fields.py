@@ -137,8 +137,8 @@ def test_symmetry_with_processes_as_dict_keys() -> None:
     """Symmetry reduction applies even though dicts are ordered."""
     scenario = Scenario(lambda: System(voters=[Voter(), Voter(), Voter()], limits={"messages": 2}))
     result = check(scenario, symmetry=True).result
-    assert check(scenario).result.states == result.stands_for
-    assert 3 * result.states < result.stands_for
+    assert check(scenario).result.states == result.unreduced_states
+    assert 3 * result.states < result.unreduced_states
 
 
 class Box(Process):

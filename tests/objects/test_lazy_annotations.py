@@ -3,7 +3,7 @@
 import sys
 
 import pytest
-from console import typed
+from console import run_in_process
 
 SOURCE = """
 from seatrial import Durable, Process, System, may, scenario
@@ -49,5 +49,5 @@ def test_forward_references(capsys, monkeypatch, tmp_path, options, code):
     """Fields and messages may name classes that are defined later, or never."""
     (tmp_path / "lazy_model.py").write_text(SOURCE, encoding="utf-8")
     monkeypatch.syspath_prepend(tmp_path)
-    result = typed(capsys, "check", "lazy_model:greeting", "--engine", "reference", *options)
+    result = run_in_process(capsys, "check", "lazy_model:greeting", "--engine", "reference", *options)
     assert code == result.code, result.err

@@ -10,7 +10,7 @@ from seatrial import check
 def test_every_fragmentation_of_a_request() -> None:
     """However a request is split, it is received in order and eventually answered."""
     report = check(exchange)
-    assert {"heard-in-order": "holds", "answered": "holds"} == report.standing()
+    assert {"heard-in-order": "holds", "answered": "holds"} == report.property_statuses()
     assert (189, 363) == (report.result.states, report.result.transitions)
 
 

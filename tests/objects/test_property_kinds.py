@@ -224,4 +224,4 @@ def test_step_property_of_an_idle_class_is_vacuous() -> None:
         return before is after
 
     report = search(scenario)
-    assert ("vacuous", ("never",)) == (report.verdict, report.idle)
+    assert ("vacuous", ("never",)) == (report.verdict, report.unexercised)

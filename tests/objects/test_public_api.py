@@ -21,8 +21,8 @@ from seatrial import (
     scenario,
     will,
 )
-from seatrial.checker.trace.file import written
-from seatrial.checker.zoo import exhibits, hunt
+from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
+from seatrial.checker.trace.file import serialize
 
 
 def local_model(stride=3):
@@ -82,7 +82,7 @@ def test_local_models_with_one_name_replay_separately():
     ]
     assert ["counter1.n is 3", "counter1.n is 4"] == [replay(trace).finding for trace in traces]
     with pytest.raises(WrongUsage, match="cannot be imported"):
-        replay(json.loads(written(traces[0])))
+        replay(json.loads(serialize(traces[0])))
 
 
 def test_fuzzing_a_local_model(tmp_path):
@@ -118,7 +118,7 @@ def test_never_takes_a_family_or_an_instance():
     assert "holds" == check(model, never=["recovers"]).verdict
     with pytest.raises(CheckFailed) as caught:
         check(model, never=["recovers-counter1"])
-    assert ("recovers-counter2",) == caught.value.report.idle
+    assert ("recovers-counter2",) == caught.value.report.unexercised
 
 
 def test_several_lambdas():
@@ -133,4 +133,6 @@ def test_mutation_tests_match_whole_property_names(monkeypatch):
     module.counters, over, lazy = local_model()
     module.MUTANTS = {over: "bounded", lazy: "done"}
     monkeypatch.setitem(sys.modules, "cell", module)
-    assert ["violated", "violated"] == [hunt(entry).verdict for entry in exhibits("cell:counters")]
+    assert ["violated", "violated"] == [
+        run_mutation_test(entry).verdict for entry in zoo_entries("cell:counters")
+    ]

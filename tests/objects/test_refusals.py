@@ -35,7 +35,7 @@ WITNESS = "return a.token and b.token"
 
 NONDETERMINISTIC = "which is not determined by the state; make the value a parameter of an action, so that every possibility is checked"
 NO_SNAPSHOT = (
-    "of which no snapshot can be taken; use numbers, strings, lists, sets, dicts, and objects made of them"
+    "which cannot be part of the state; use numbers, strings, lists, sets, dicts, and objects made of them"
 )
 
 EXCEPTIONS: dict[str, tuple[Changes, int, str]] = {

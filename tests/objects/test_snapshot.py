@@ -18,7 +18,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.process import Process
 from seatrial.objects.snapshot import Freezer, Thawer
 from seatrial.objects.system import System
@@ -285,13 +285,13 @@ def test_cycles() -> None:
     ],
 )
 def test_unsupported_type_is_named_in_the_error(value: Any, message: str) -> None:
-    with pytest.raises(Mistake, match=f"^{message}.*no snapshot can be taken; use numbers"):
+    with pytest.raises(ModelError, match=f"^{message}.*no snapshot can be taken; use numbers"):
         freeze(value)
 
 
 def test_indistinguishable_set_members_are_rejected() -> None:
     """They have no canonical order."""
-    with pytest.raises(Mistake, match="differ only in identity"):
+    with pytest.raises(ModelError, match="differ only in identity"):
         freeze({Slotted(1), Slotted(1)})
 
 

@@ -9,20 +9,20 @@ from types import ModuleType
 from typing import Any
 
 import pytest
-from console import typed
+from console import run_in_process
 from hypothesis import settings
 
 from seatrial import Fuzz, check
 from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.trace.file import written
+from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.examples import peterson
 from seatrial.examples.lease_lock import Client, Trusting, lease_lock
 from seatrial.examples.two_phase_commit import Forgetful, all_or_nobody, two_phase_commit
 from seatrial.examples.work_queue import work_queue
-from seatrial.objects import watch
+from seatrial.objects import watchdog
 from seatrial.objects.message import only_messages
 
 LOCK = "seatrial.examples.lease_lock:lease_lock"
@@ -50,9 +50,9 @@ def test_fuzzing_kills_a_mutant(tmp_path: Path) -> None:
 
 def test_simulate(capsys: pytest.CaptureFixture[str]) -> None:
     """Random walks find no violation in the correct model, and find one in a mutant."""
-    result = typed(capsys, "simulate", LOCK, "--runs", 200)
+    result = run_in_process(capsys, "simulate", LOCK, "--runs", 200)
     assert (20, True) == (result.code, "No run violated a property" in result.out)
-    result = typed(capsys, "simulate", LOCK, "--mutant", "seatrial.examples.lease_lock:Trusting")
+    result = run_in_process(capsys, "simulate", LOCK, "--mutant", "seatrial.examples.lease_lock:Trusting")
     assert (12, True) == (result.code, "store.writes is [2, 1]" in result.out)
 
 
@@ -97,20 +97,21 @@ def test_unqualified_names(
     )
     monkeypatch.chdir(tmp_path)
     for name in ("lonely_lock", "lonely_lock.py"):
-        assert "HOLDS" in typed(capsys, "check", name).out
-    expected = (
-        "there is no mutant of lease-lock 'Trusting'; did you mean seatrial.examples.lease_lock:Trusting?"
-    )
-    assert expected in " ".join(typed(capsys, "check", LOCK, "--mutant", "Trusting").err.split())
+        assert "HOLDS" in run_in_process(capsys, "check", name).out
+    expected = "lease-lock has no mutant 'Trusting'; did you mean seatrial.examples.lease_lock:Trusting?"
+    assert expected in " ".join(run_in_process(capsys, "check", LOCK, "--mutant", "Trusting").err.split())
 
 
 def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]) -> None:
     """They show that part of a protocol never ran. Methods that a class calls itself are not messages."""
     missed = ["Client.grant", "Lock.release", "Store.write"]
-    assert f"messages never received: {', '.join(missed)}" in typed(capsys, "check", LOCK, "--leases", 0).out
-    result = typed(capsys, "check", LOCK, "--leases", 0, "--format", "json")
+    assert (
+        f"messages never received: {', '.join(missed)}"
+        in run_in_process(capsys, "check", LOCK, "--leases", 0).out
+    )
+    result = run_in_process(capsys, "check", LOCK, "--leases", 0, "--format", "json")
     assert missed == json.loads(result.out)["messages_never_received"]
-    assert "never received" not in typed(capsys, "check", LOCK).out
+    assert "never received" not in run_in_process(capsys, "check", LOCK).out
 
     class WithHelpers(Client):
         def grant(self, token: int) -> None:
@@ -133,7 +134,7 @@ class Endless(Client):
 
 def test_infinite_loop_is_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     """It is reported with its line, because the search's time limit cannot interrupt a step."""
-    monkeypatch.setattr(watch, "LONGEST", 0.1)
+    monkeypatch.setattr(watchdog, "LONGEST", 0.1)
     trace = check(lease_lock, mutant=Endless, violates="no-failure").trace
     assert trace is not None
     assert re.match(r"client1 fails in grant: .*it does not end .*\(test_tools.py, line \d+", trace.finding)
@@ -141,7 +142,7 @@ def test_infinite_loop_is_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_list(capsys: pytest.CaptureFixture[str]) -> None:
     """Listing a module shows its scenarios with their parameters and properties."""
-    out = typed(capsys, "list", "seatrial.examples.lease_lock", "--verbose").out
+    out = run_in_process(capsys, "list", "seatrial.examples.lease_lock", "--verbose").out
     for expected in (
         LOCK,
         "leases 2, writes 2",
@@ -158,12 +159,12 @@ def trace_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     path = tmp_path_factory.mktemp("traces") / "trace.json"
     trace = check(lease_lock, mutant=Trusting, violates="no-stale-write").trace
     assert trace is not None
-    path.write_text(written(trace), encoding="utf-8")
+    path.write_text(serialize(trace), encoding="utf-8")
     return path
 
 
 def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
-    result = typed(capsys, "replay", trace_path, "--import", "seatrial.examples.lease_lock")
+    result = run_in_process(capsys, "replay", trace_path, "--import", "seatrial.examples.lease_lock")
     assert (12, True) == (result.code, "still there after 11 steps" in result.out)
 
 
@@ -184,7 +185,7 @@ def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
 def test_show(
     capsys: pytest.CaptureFixture[str], trace_path: Path, output_format: str, expected: str
 ) -> None:
-    result = typed(
+    result = run_in_process(
         capsys, "show", trace_path, "--import", "seatrial.examples.lease_lock", "--format", output_format
     )
     assert (0, True) == (result.code, expected in result.out)
@@ -192,9 +193,9 @@ def test_show(
 
 def test_engines_and_symmetry(capsys: pytest.CaptureFixture[str]) -> None:
     """The engines agree, and the states left by symmetry reduction represent the full count."""
-    plain = typed(capsys, "check", LOCK, "--format", "json").json
-    reference = typed(capsys, "check", LOCK, "--format", "json", "--engine", "reference").json
-    symmetric = typed(capsys, "check", LOCK, "--format", "json", "--symmetry").json
+    plain = run_in_process(capsys, "check", LOCK, "--format", "json").json
+    reference = run_in_process(capsys, "check", LOCK, "--format", "json", "--engine", "reference").json
+    symmetric = run_in_process(capsys, "check", LOCK, "--format", "json", "--symmetry").json
     assert plain["verdict"] == reference["verdict"] == symmetric["verdict"] == "holds"
     assert 3388 == plain["states"] == reference["states"] == symmetric["stands_for"]
     assert 1704 == symmetric["states"]
@@ -212,7 +213,7 @@ def test_list_members_are_symmetric(scenario: Any, property_name: str, parameter
     """Identical members of a list are merged, and the orbit sizes add up to the unreduced count."""
     plain = search(scenario, parameters, property=property_name).result
     symmetric = search(scenario, parameters, property=property_name, engine=Engine(symmetric=True)).result
-    assert plain.states == symmetric.stands_for
+    assert plain.states == symmetric.unreduced_states
     assert 3 * symmetric.states < plain.states
     assert plain.verdict == symmetric.verdict
 

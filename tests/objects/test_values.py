@@ -21,7 +21,7 @@ from sortedcontainers import SortedDict, SortedList, SortedSet
 
 from seatrial import Process, System, check, may, remote, require, scenario, will
 from seatrial.checker.check import check as search
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.network import order_of
 from seatrial.objects.snapshot import Freezer, Thawer
 
@@ -243,7 +243,7 @@ def test_keys_and_views_stay_attached():
 
 def test_overlapping_arrays_are_rejected():
     array = np.zeros(2)
-    with pytest.raises(Mistake, match="shares memory"):
+    with pytest.raises(ModelError, match="shares memory"):
         round_trip([array, array[:1]])
 
 
@@ -325,7 +325,7 @@ def test_locks_and_queues_never_wait():
     lock, queue = round_trip([lock, queue])
     assert (False, 1) == (lock.acquire(blocking=False), queue.get())
     for wait in (lock.acquire, queue.get, event.wait):
-        with pytest.raises(Mistake, match="require"):
+        with pytest.raises(ModelError, match="require"):
             wait()
 
 

@@ -90,7 +90,7 @@ def _check(module, limits, engine):
         len(result.violation.actions) if verdict in {"violated", "deadlock"} else None,
         () if verdict == "deadlock" else _function_names(result.violated),
         _function_names(result.witnesses),
-        result.violation.finding if result.violation else " ".join(report.idle),
+        result.violation.message if result.violation else " ".join(report.unexercised),
     )
 
 

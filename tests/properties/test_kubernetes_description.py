@@ -29,8 +29,8 @@ from seatrial.model.kubernetes.control_plane.requests import (
 from seatrial.model.kubernetes.store.data import data_of
 from seatrial.model.kubernetes.store.objects import Address, Lease, NodeName, Pod, Thing
 from seatrial.model.kubernetes.store.state import ETCD, Store, Tail, store_of
+from seatrial.properties.kubernetes.disabled import disabled_reason
 from seatrial.properties.kubernetes.parameters import MUTANTS
-from seatrial.properties.kubernetes.refusals import refusal_of
 
 ZOO = Path(__file__).parents[2] / "traces" / "zoo"
 
@@ -92,14 +92,16 @@ def request_message(request: Request) -> Message:
 )
 def test_authorization_reason_names_subject_verb_and_object(request_: Request, operation: str) -> None:
     denied = f"apiserver-cp1 rejects the request because kubelet-w1 may not {operation}"
-    assert denied == refusal_of(API, Apiserver(API), Admit(request_message(request_)))
+    assert denied == disabled_reason(API, Apiserver(API), Admit(request_message(request_)))
     allowed = f"apiserver-cp1 authorizes the request because kubelet-w1 may {operation}"
-    assert allowed == refusal_of(API, Apiserver(API), TurnAway(request_message(request_)))
+    assert allowed == disabled_reason(API, Apiserver(API), TurnAway(request_message(request_)))
 
 
 def test_down_apiserver_is_not_described_as_denying() -> None:
     down = Apiserver(API, is_up=False)
-    assert refusal_of(API, down, Admit(request_message(Heartbeat(W1)))) == "apiserver-cp1 is unresponsive"
+    assert (
+        disabled_reason(API, down, Admit(request_message(Heartbeat(W1)))) == "apiserver-cp1 is unresponsive"
+    )
 
 
 @pytest.mark.parametrize(
@@ -113,7 +115,7 @@ def test_down_apiserver_is_not_described_as_denying() -> None:
 )
 def test_wrong_probe_result_is_explained_by_the_real_health(apiserver: Apiserver, expected: str) -> None:
     wrong_probe = Probe(API, passed=not apiserver.answers, answers=apiserver.answers)
-    assert expected == refusal_of(API, apiserver, wrong_probe)
+    assert expected == disabled_reason(API, apiserver, wrong_probe)
 
 
 def leaderless_store(*logs: int, dead: str = "") -> Store:
@@ -153,27 +155,30 @@ def store_with_isolated_member(name: str) -> Store:
     ids=["behind", "no quorum", "dead", "already leader", "cut off"],
 )
 def test_reason_a_member_cannot_be_elected(store: Store, expected: str) -> None:
-    assert expected == refusal_of(ETCD, store, Elect("db1"))
+    assert expected == disabled_reason(ETCD, store, Elect("db1"))
 
 
 def test_reason_a_quorum_read_is_blocked() -> None:
     """A quorum read needs a leader with no write whose commit is still pending."""
     show = Show(ProcessId("user"), None, None, API)  # type: ignore[arg-type]  # the reader is irrelevant
-    assert refusal_of(ETCD, leaderless_store(0, 0), show) == "etcd has no leader"
+    assert disabled_reason(ETCD, leaderless_store(0, 0), show) == "etcd has no leader"
     with_leader = store_of(("db1", "db2"), data_of(()))
     first = with_leader.members[0]
     busy = with_leader.with_member(type(first)("db1", tail=Tail(("thing", "a"), Thing("a"), None)))
     expected = "the leader on db1 has an uncommitted write: thing a"
-    assert expected == refusal_of(ETCD, busy, show)
+    assert expected == disabled_reason(ETCD, busy, show)
     assert (
-        refusal_of(ETCD, leaderless_store(0, 0), Transact(request_message(Heartbeat(W1))))
+        disabled_reason(ETCD, leaderless_store(0, 0), Transact(request_message(Heartbeat(W1))))
         == "etcd has no leader"
     )
 
 
 def test_no_specific_reason() -> None:
     """None tells the caller to use its generic explanation."""
-    assert refusal_of(ETCD, store_of(("db1",), data_of(())), Transact(request_message(Heartbeat(W1)))) is None
+    assert (
+        disabled_reason(ETCD, store_of(("db1",), data_of(())), Transact(request_message(Heartbeat(W1))))
+        is None
+    )
 
 
 @pytest.mark.parametrize(

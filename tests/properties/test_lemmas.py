@@ -15,7 +15,7 @@ from seatrial.model.raft import quorum
 from seatrial.properties.lemmas import availability
 from seatrial.properties.lemmas import membership as membership_lemmas
 from seatrial.properties.lemmas import quorum as quorum_lemmas
-from seatrial.properties.lemmas.symbolic import Whole, whole
+from seatrial.properties.lemmas.symbolic import SymbolicInt, symbolic_int
 from seatrial.properties.lemmas.venn import Venn
 
 LEMMAS = lemmas_in(quorum_lemmas, availability, membership_lemmas, article_lemmas)
@@ -46,7 +46,7 @@ def test_outcome(lemma: Lemma) -> None:
 
 @each_lemma
 def test_lemma_has_description_and_citation(lemma: Lemma) -> None:
-    assert lemma.sentence.endswith(".")
+    assert lemma.description.endswith(".")
     assert lemma.cites
 
 
@@ -73,7 +73,7 @@ def test_names_are_unique() -> None:
     ],
 )
 def test_refuted_lemma_gives_smallest_counterexample(name: str, counterexample: str) -> None:
-    assert counterexample == prove(BY_NAME[name]).told
+    assert counterexample == prove(BY_NAME[name]).explanation
 
 
 # Sensitivity to bugs in the model
@@ -109,7 +109,7 @@ def test_wrong_majority(
 ) -> None:
     """Lemmas call the model's `majority`, so a wrong one is refuted with the smallest counterexample."""
     monkeypatch.setattr(quorum, "majority", wrong)
-    assert counterexample == prove(BY_NAME[name]).told
+    assert counterexample == prove(BY_NAME[name]).explanation
 
 
 @pytest.mark.deep
@@ -136,7 +136,7 @@ def test_every_lemma_depends_on_the_model(monkeypatch: pytest.MonkeyPatch) -> No
 
 @pytest.mark.parametrize("members", range(1, 51))
 def test_symbolic_agrees_with_concrete(members: int) -> None:
-    n, count = whole("N"), whole("count")
+    n, count = symbolic_int("N"), symbolic_int("count")
     assert quorum.majority(members) == evaluate(quorum.majority(n), N=members)
     assert quorum.tolerated(members) == evaluate(quorum.tolerated(n), N=members)
     for voters in range(members + 1):
@@ -157,7 +157,7 @@ def test_symbolic_agrees_with_concrete(members: int) -> None:
 def test_symbolic_arithmetic_matches_python(calculate: Callable[[int], int]) -> None:
     numbers = range(-10, 11)
     assert [calculate(number) for number in numbers] == [
-        evaluate(calculate(whole("x")), x=number) for number in numbers
+        evaluate(calculate(symbolic_int("x")), x=number) for number in numbers
     ]
 
 
@@ -173,9 +173,9 @@ def test_symbolic_arithmetic_matches_python(calculate: Callable[[int], int]) -> 
         lambda number: number in (1, 2, 3),
     ],
 )
-def test_symbolic_integer_has_no_truth_value(decide: Callable[[Whole], object]) -> None:
+def test_symbolic_integer_has_no_truth_value(decide: Callable[[SymbolicInt], object]) -> None:
     with pytest.raises(TypeError, match="is symbolic and has no truth value"):
-        decide(whole("x"))
+        decide(symbolic_int("x"))
 
 
 @pytest.mark.parametrize(
@@ -192,10 +192,10 @@ def test_symbolic_integer_has_no_truth_value(decide: Callable[[Whole], object]) 
         abs,
     ],
 )
-def test_unsupported_operators_raise(calculate: Callable[[Whole], object]) -> None:
+def test_unsupported_operators_raise(calculate: Callable[[SymbolicInt], object]) -> None:
     """Operators whose meaning differs between Z3 and Python are rejected."""
     with pytest.raises(TypeError, match="a symbolic integer"):
-        calculate(whole("x"))
+        calculate(symbolic_int("x"))
 
 
 def test_venn_counts_sets() -> None:
@@ -222,7 +222,7 @@ def test_venn_counts_sets() -> None:
 def test_venn_names_members() -> None:
     """Region sizes in a counterexample are turned into concrete sets."""
     regions = {"A&B": 1, "A": 2, "B": 0, "none": 3}
-    assert Venn(("A", "B")).named(regions) == {"A": "{n1, n2, n3}", "B": "{n1}"}
+    assert Venn(("A", "B")).format_sets(regions) == {"A": "{n1, n2, n3}", "B": "{n1}"}
 
 
 @pytest.mark.parametrize("members", [1, 3, 5, 7, 9])

@@ -10,9 +10,9 @@ from pathlib import Path
 import manifest
 import pytest
 
+from seatrial.checker.mutation.zoo import Controls, ZooEntry, zoo_entries
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.file import load
-from seatrial.checker.zoo import Controls, Exhibit, exhibits
 from seatrial.core.catalogue import scenarios
 from seatrial.core.scenario import Scenario
 
@@ -61,7 +61,7 @@ SEARCHES = [
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
 ]
-EXHAUSTED = [entry for entry in exhibits() if entry.is_exhausted]
+EXHAUSTED = [entry for entry in zoo_entries() if entry.is_exhausted]
 """The mutants killed by exhaustive search; tests/cli/test_zoo.py covers the others."""
 
 CUSTOM_PARAMETERS = [entry for entry in EXHAUSTED if entry.parameters != entry.scenario.complete({})]
@@ -83,7 +83,7 @@ def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: s
     """A mutant's trace must also match the committed trace file."""
     report = manifest.search(scenario, mutant, killed_by)
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)
-    assert report.result.uncalled == (), "a liveness property holds only because it is never triggered"
+    assert report.result.untriggered == (), "a liveness property holds only because it is never triggered"
     if mutant is not None:
         committed = load(ROOT / "traces" / "zoo" / f"{mutant}.json")
         assert report.trace is not None
@@ -93,7 +93,7 @@ def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: s
 
 
 @pytest.mark.parametrize("entry", CONTROLS)
-def test_control_holds(entry: Exhibit, controls: Controls) -> None:
+def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
     """The correct protocol holds with the parameters that kill the mutant.
 
     For mutants that use the default parameters, the scenario's own search is the control.
@@ -118,9 +118,9 @@ def test_expected_verdict(scenario: Scenario) -> None:
 
 
 @pytest.mark.parametrize("entry", EXHAUSTED, ids=lambda entry: entry.name)
-def test_mutant_is_killed_by_its_declared_property(entry: Exhibit) -> None:
+def test_mutant_is_killed_by_its_declared_property(entry: ZooEntry) -> None:
     outcome = OUTCOMES[manifest.key_of(entry.found_as, entry.name)]
-    assert (outcome["verdict"], outcome["violated"]) == ("violated", [entry.hunt.killed_by])
+    assert (outcome["verdict"], outcome["violated"]) == ("violated", [entry.test.killed_by])
     if entry not in CUSTOM_PARAMETERS:
         assert OUTCOMES[entry.found_as]["verdict"] == "holds"
 
@@ -130,7 +130,7 @@ def test_every_property_can_be_violated() -> None:
     declared = {
         prop.name
         for scenario in scenarios()
-        for prop in scenario.statements
+        for prop in scenario.all_properties
         if prop not in scenario.properties or not prop.is_witness
     }
     violated = {name for outcome in OUTCOMES.values() for name in outcome["violated"]}

@@ -5,10 +5,17 @@ from pathlib import Path
 import pytest
 
 from seatrial.checker.proof.conformance import Conformance, reactions
-from seatrial.checker.proof.formula import Unknown
-from seatrial.checker.proof.induction import FIRST, Answer, ask, changed_by, prove_induction, questions
-from seatrial.checker.proof.mutant import judge_run
-from seatrial.checker.proof.smallest import SmallStates
+from seatrial.checker.proof.counterexample import SmallStates
+from seatrial.checker.proof.formula import SymbolicState
+from seatrial.checker.proof.induction import (
+    FIRST,
+    ObligationResult,
+    check_obligation,
+    proof_obligations,
+    prove_induction,
+    symbolic_transition,
+)
+from seatrial.checker.proof.mutant import analyze_run
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_scenario
 from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as PROOF
@@ -18,17 +25,19 @@ ZOO = Path(__file__).parents[2] / "traces" / "zoo"
 
 def test_initiation_and_commit_before_change() -> None:
     """The invariant holds initially, and every step preserves `changes-rest-on-a-commit`."""
-    state = Unknown(PROOF)
+    state = SymbolicState(PROOF)
     assumptions = {
         conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
     }
     obligations = [
         obligation
-        for obligation in questions(PROOF, state)
-        if obligation.after == FIRST or obligation.what == "changes-rest-on-a-commit"
+        for obligation in proof_obligations(PROOF, state)
+        if obligation.after == FIRST or obligation.name == "changes-rest-on-a-commit"
     ]
     assert [] == [
-        obligation.what for obligation in obligations if ask(obligation, assumptions, 10) is not Answer.PROVED
+        obligation.name
+        for obligation in obligations
+        if check_obligation(obligation, assumptions, 10) is not ObligationResult.PROVED
     ]
 
 
@@ -42,7 +51,7 @@ def test_proved(seed: int) -> None:
 @pytest.mark.deep
 def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
-    changes = {step.name: changed_by(step, finite_model.state) for step in PROOF.steps}
+    changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
     assert [] == [
         name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
     ]
@@ -53,14 +62,14 @@ def test_model_refines_the_proof() -> None:
     """Every transition of a small cluster maps to steps of the proof, and every step is used."""
     scenario = find_scenario("raft-single-change")
     system = scenario.build(scenario.complete({"terms": 1, "learners": 0}), None)
-    assert PROOF.reading is not None
+    assert PROOF.abstraction is not None
     conformance, taken, mismatches = Conformance(PROOF, system), set(), []
     for reaction in reactions(system):
-        if PROOF.reading.claims(Unknown(PROOF), reaction.local):
+        if PROOF.abstraction.constraints(SymbolicState(PROOF), reaction.local):
             taken |= {
-                name for name, _ in PROOF.reading.steps(reaction.local, reaction.event, reaction.outcome)
+                name for name, _ in PROOF.abstraction.steps(reaction.local, reaction.event, reaction.outcome)
             }
-            if (mismatch := conformance.departure(reaction)) is not None:
+            if (mismatch := conformance.check_reaction(reaction)) is not None:
                 mismatches.append(f"{mismatch}: {reaction}")
     assert ([], {step.name for step in PROOF.steps}) == (mismatches, taken)
 
@@ -68,7 +77,7 @@ def test_model_refines_the_proof() -> None:
 @pytest.mark.deep
 def test_known_bug_does_not_refine_the_proof() -> None:
     """The first published algorithm let a leader change members before it had committed in its term."""
-    result = judge_run(PROOF, replay(ZOO / "reconfig-before-own-term-commit.json"))
-    assert (8, "the entry at 1 is of term 2") == (result.at, str(result.departure))
-    assert result.broken is not None
-    assert result.broken.part.name == "changes-rest-on-a-commit"
+    result = analyze_run(PROOF, replay(ZOO / "reconfig-before-own-term-commit.json"))
+    assert (8, "the entry at 1 is of term 2") == (result.step_number, str(result.deviation))
+    assert result.counterexample is not None
+    assert result.counterexample.conjunct.name == "changes-rest-on-a-commit"

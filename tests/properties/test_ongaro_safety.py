@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
-from seatrial.core.property import Kind, Property, properties_in
+from seatrial.core.property import Property, PropertyKind, properties_in
 from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
 )
@@ -180,7 +180,7 @@ def test_bug_in_a_handler_violates_the_expected_property(
 def test_every_property_is_in_the_scenario() -> None:
     """The scenario checks all the module's properties, including the five of the paper's Figure 3."""
     assert ONGARO.properties == properties_in(ongaro_safety)
-    required = {prop.name for prop in ONGARO.properties if prop.kind is not Kind.SOMETIMES}
+    required = {prop.name for prop in ONGARO.properties if prop.kind is not PropertyKind.SOMETIMES}
     assert required == {
         "election-safety",
         "log-matching",

@@ -4,25 +4,14 @@ import inspect
 import re
 from functools import cache
 
-import broken
 import pytest
+import raft_mutants
 from attrs import evolve, frozen
-from scenes import (
-    N1,
-    N2,
-    N3,
-    THREE,
-    candidate,
-    committed,
-    crashed,
-    entry,
-    follower,
-    leader,
-)
+from raft_helpers import N1, N2, N3, THREE, candidate, committed, crashed, entry, follower, leader
 
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core.property import Kind, Property, Shape, always, properties_in
+from seatrial.core.property import Property, PropertyKind, Shape, always, properties_in
 from seatrial.core.rule import mutant_of
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.rules import Raft
@@ -53,7 +42,7 @@ from seatrial.properties.raft.steps import (
 )
 
 PROPERTIES = properties_in(raft_safety, raft_steps, reachability)
-SAFETY_PROPERTIES = [prop for prop in PROPERTIES if prop.kind is not Kind.SOMETIMES]
+SAFETY_PROPERTIES = [prop for prop in PROPERTIES if prop.kind is not PropertyKind.SOMETIMES]
 ENTRY, OTHER = entry(1, 1), Entry(1, Value("other"))
 
 
@@ -83,28 +72,28 @@ ONE_WITH_CRASH = RaftBounds(servers=1, terms=2, requests=2, crashes=1)
 THREE_REPLICATION = RaftBounds(servers=3, terms=2, entries=1, requests=2, in_flight=2)
 
 CASES = [
-    Case(broken.HalfIsEnough, election_safety, TWO_ELECTION, 2),
-    Case(broken.VotesTwice, election_safety, TWO_ELECTION, 6),
-    Case(broken.LeadsOn, election_safety, evolve(TWO_ELECTION, terms=2), 6),
-    Case(broken.SkipsOne, log_matching, TWO_LONGER_LOG, 7),
-    Case(broken.VotesForAnyLog, leader_completeness, THREE_REPLICATION, 12),
-    Case(broken.CommitsOnHalf, leader_completeness, THREE_REPLICATION, 9),
-    Case(broken.LosesLog, leader_completeness, ONE_WITH_CRASH, 5),
-    Case(broken.LosesLog, state_machine_safety, ONE_WITH_CRASH, 6),
-    Case(broken.HearsOldLeaders, state_machine_safety, THREE_REPLICATION, 15),
-    Case(broken.CommitsOnHalf, committed_on_majority, TWO_REPLICATION, 4),
-    Case(broken.AlwaysTruncates, committed_on_majority, TWO_REPLICATION, 9),
-    Case(broken.ReportsLogLength, committed_on_majority, THREE_REPLICATION, 13),
-    Case(broken.KeepsTheLatestOnly, leader_append_only, ONE_LONGER_LOG, 3),
-    Case(broken.VotesTwice, one_vote_per_term, TWO_ELECTION, 3),
-    Case(broken.FreesVoteUnderLeader, one_vote_per_term, TWO_ELECTION, 5),
-    Case(broken.StandsInItsTerm, one_vote_per_term, TWO_ELECTION, 3),
-    Case(broken.LosesVote, one_vote_per_term, TWO_WITH_CRASH, 2),
-    Case(broken.LosesTerm, term_never_goes_back, TWO_WITH_CRASH, 2),
-    Case(broken.FollowsAnyTerm, term_never_goes_back, evolve(TWO_ELECTION, terms=2), 4),
-    Case(broken.FollowsCommitIndexBack, commit_index_never_goes_back, TWO_REPLICATION, 11),
-    Case(broken.BelievesTheLatest, match_index_never_goes_back, TWO_REPLICATION, 10),
-    Case(broken.RecountsFromZero, commit_index_never_goes_back, TWO_REPLICATION, 15),
+    Case(raft_mutants.HalfVoteQuorum, election_safety, TWO_ELECTION, 2),
+    Case(raft_mutants.VotesTwice, election_safety, TWO_ELECTION, 6),
+    Case(raft_mutants.NeverStepsDown, election_safety, evolve(TWO_ELECTION, terms=2), 6),
+    Case(raft_mutants.SkipsOneEntry, log_matching, TWO_LONGER_LOG, 7),
+    Case(raft_mutants.VotesForAnyLog, leader_completeness, THREE_REPLICATION, 12),
+    Case(raft_mutants.CommitsOnHalf, leader_completeness, THREE_REPLICATION, 9),
+    Case(raft_mutants.LosesLog, leader_completeness, ONE_WITH_CRASH, 5),
+    Case(raft_mutants.LosesLog, state_machine_safety, ONE_WITH_CRASH, 6),
+    Case(raft_mutants.AcceptsStaleLeader, state_machine_safety, THREE_REPLICATION, 15),
+    Case(raft_mutants.CommitsOnHalf, committed_on_majority, TWO_REPLICATION, 4),
+    Case(raft_mutants.AlwaysTruncates, committed_on_majority, TWO_REPLICATION, 9),
+    Case(raft_mutants.ReportsLogLength, committed_on_majority, THREE_REPLICATION, 13),
+    Case(raft_mutants.KeepsOnlyLatestEntry, leader_append_only, ONE_LONGER_LOG, 3),
+    Case(raft_mutants.VotesTwice, one_vote_per_term, TWO_ELECTION, 3),
+    Case(raft_mutants.FreesVoteUnderLeader, one_vote_per_term, TWO_ELECTION, 5),
+    Case(raft_mutants.CampaignsWithoutNewTerm, one_vote_per_term, TWO_ELECTION, 3),
+    Case(raft_mutants.LosesVote, one_vote_per_term, TWO_WITH_CRASH, 2),
+    Case(raft_mutants.LosesTerm, term_never_goes_back, TWO_WITH_CRASH, 2),
+    Case(raft_mutants.AdoptsAnyTerm, term_never_goes_back, evolve(TWO_ELECTION, terms=2), 4),
+    Case(raft_mutants.FollowerCommitIndexRegresses, commit_index_never_goes_back, TWO_REPLICATION, 11),
+    Case(raft_mutants.MatchIndexRegresses, match_index_never_goes_back, TWO_REPLICATION, 10),
+    Case(raft_mutants.LeaderCommitIndexRegresses, commit_index_never_goes_back, TWO_REPLICATION, 15),
 ]
 
 each_case = pytest.mark.parametrize(
@@ -144,7 +133,7 @@ def test_mutant_overrides_one_rule(case: Case) -> None:
 
 
 def test_every_mutant_has_a_case() -> None:
-    classes = {value for value in vars(broken).values() if inspect.isclass(value)}
+    classes = {value for value in vars(raft_mutants).values() if inspect.isclass(value)}
     mutants = {value for value in classes if issubclass(value, Raft) and value is not Raft}
     assert mutants == {case.protocol for case in CASES}
 
@@ -155,8 +144,8 @@ def test_every_mutant_has_a_case() -> None:
 @each_property
 def test_property_has_name_description_and_citation(prop: Property) -> None:
     assert re.fullmatch(r"[a-z]+(-[a-z]+)*", prop.name)
-    assert re.fullmatch(r"[A-Z].{10,250}\.", prop.sentence)
-    assert "\n" not in prop.sentence
+    assert re.fullmatch(r"[A-Z].{10,250}\.", prop.description)
+    assert "\n" not in prop.description
     assert re.search(r"§\d|Figure \d", prop.cites)
 
 
@@ -177,8 +166,8 @@ def test_property_from_function() -> None:
         """
         return None if server.leads() else f"{server.id} does not lead"
 
-    assert (all_is_well.name, all_is_well.sentence) == ("all-is-well", "All is well.")
-    assert (all_is_well.kind, all_is_well.shape, all_is_well.of) == (Kind.ALWAYS, Shape.ONE, Server)
+    assert (all_is_well.name, all_is_well.description) == ("all-is-well", "All is well.")
+    assert (all_is_well.kind, all_is_well.shape, all_is_well.of) == (PropertyKind.ALWAYS, Shape.ONE, Server)
     assert all_is_well(leader()) is None
     assert all_is_well(follower()) == "n1 does not lead"
 
@@ -191,16 +180,18 @@ def test_figure_3_is_complete() -> None:
     } == {prop.name for prop in PROPERTIES if "Figure 3" in prop.cites}
 
 
-@pytest.mark.parametrize("prop", [prop for prop in PROPERTIES if prop.sees is not None], ids=property_id)
+@pytest.mark.parametrize(
+    "prop", [prop for prop in PROPERTIES if prop.projection is not None], ids=property_id
+)
 def test_projection_is_idempotent_and_keeps_the_server_id(prop: Property) -> None:
-    assert prop.sees is not None
+    assert prop.projection is not None
     servers = [follower(term=2, voted_for=N3, log=[1, 2], commit=2, history=committed(2, (1, ENTRY)))]
     servers += [crashed(log=[1]), candidate(), leader(N2, term=2, log=[1], progress={N1: (2, 1)})]
     for server in servers:
-        projected = prop.sees(server)
+        projected = prop.projection(server)
         assert isinstance(projected, Server)
         assert server.id == projected.id
-        assert projected == prop.sees(projected)
+        assert projected == prop.projection(projected)
 
 
 # Election Safety

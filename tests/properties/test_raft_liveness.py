@@ -120,4 +120,4 @@ def test_too_few_terms_to_depose() -> None:
 def test_incomplete_search_leaves_liveness_unchecked() -> None:
     report = check("raft-progress", limits=Limits(states=1000))
     assert report.result.exit_code == 20
-    assert set(report.standing().values()) == {"unchecked"}
+    assert set(report.property_statuses().values()) == {"unchecked"}

@@ -7,14 +7,20 @@ import pytest
 from attrs import evolve
 
 from seatrial.checker.proof.conformance import Conformance, reactions
-from seatrial.checker.proof.formula import Unknown
-from seatrial.checker.proof.induction import FIRST, Answer, ask, changed_by, questions
-from seatrial.checker.proof.mutant import judge_mutant, judge_run
-from seatrial.checker.proof.smallest import SmallStates, broken_without
-from seatrial.checker.render.text.induction import render_judged
+from seatrial.checker.proof.counterexample import SmallStates, counterexample_without
+from seatrial.checker.proof.formula import SymbolicState
+from seatrial.checker.proof.induction import (
+    FIRST,
+    ObligationResult,
+    check_obligation,
+    proof_obligations,
+    symbolic_transition,
+)
+from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
+from seatrial.checker.render.text.induction import render_analysis
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_scenario
-from seatrial.core.lemma import Part
+from seatrial.core.lemma import Conjunct
 from seatrial.core.rule import mutant
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, last_index, term_at
@@ -33,16 +39,16 @@ def test_proved(seed: int) -> None:
 
     tests/cli/test_cli.py covers seed 0.
     """
-    state = Unknown(PROOF)
+    state = SymbolicState(PROOF)
     assumptions = {
         conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
     }
-    for obligation in questions(PROOF, state):
+    for obligation in proof_obligations(PROOF, state):
         start = thread_time()
-        assert ask(obligation, assumptions, 20, seed) is Answer.PROVED, (
-            f"{obligation.what} after {obligation.after}"
+        assert check_obligation(obligation, assumptions, 20, seed) is ObligationResult.PROVED, (
+            f"{obligation.name} after {obligation.after}"
         )
-        assert thread_time() - start < 2, f"{obligation.what} after {obligation.after}"
+        assert thread_time() - start < 2, f"{obligation.name} after {obligation.after}"
 
 
 # Non-vacuity and minimality
@@ -50,7 +56,7 @@ def test_proved(seed: int) -> None:
 
 def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
-    changes = {step.name: changed_by(step, finite_model.state) for step in PROOF.steps}
+    changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
     assert [] == [
         name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
     ]
@@ -71,25 +77,27 @@ NOT_NEEDED = {
 @pytest.mark.parametrize("name", STEPS)
 def test_each_condition_is_needed(name: str) -> None:
     """Dropping any guard of a step, except those in NOT_NEEDED, breaks the invariant."""
-    state = Unknown(PROOF)
-    conditions = changed_by(STEPS[name], state).conditions
+    state = SymbolicState(PROOF)
+    conditions = symbolic_transition(STEPS[name], state).conditions
     redundant = {
-        (name, condition) for condition in conditions if broken_without(PROOF, STEPS[name], condition) is None
+        (name, condition)
+        for condition in conditions
+        if counterexample_without(PROOF, STEPS[name], condition) is None
     }
     assert {pair for pair in NOT_NEEDED if pair[0] == name} == redundant
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize("conjunct", PROOF.invariant, ids=lambda conjunct: conjunct.name)
-def test_each_conjunct_is_needed(conjunct: Part) -> None:
+def test_each_conjunct_is_needed(conjunct: Conjunct) -> None:
     """Without any one conjunct, another conjunct or a conclusion is no longer provable."""
     weaker = evolve(PROOF, invariant=tuple(other for other in PROOF.invariant if other is not conjunct))
     finite_model = SmallStates(weaker)
     dependents = {goal for goal, conjuncts in PROOF.hints.items() if conjunct.name in conjuncts}
     assert any(
-        finite_model.allow([*obligation.known, ~obligation.goal])
-        for obligation in questions(weaker, finite_model.state)
-        if obligation.what in dependents and obligation.after != FIRST
+        finite_model.allow([*obligation.assumptions, ~obligation.goal])
+        for obligation in proof_obligations(weaker, finite_model.state)
+        if obligation.name in dependents and obligation.after != FIRST
     ), "everything is proved without it"
 
 
@@ -104,14 +112,14 @@ def check_refinement(
     system = definition.build(
         definition.complete({name.replace("_", "-"): value for name, value in parameters.items()}), protocol
     )
-    assert PROOF.reading is not None
+    assert PROOF.abstraction is not None
     conformance, taken, mismatches = Conformance(PROOF, system), set(), []
     for reaction in reactions(system):
-        if PROOF.reading.claims(Unknown(PROOF), reaction.local):
+        if PROOF.abstraction.constraints(SymbolicState(PROOF), reaction.local):
             taken |= {
-                name for name, _ in PROOF.reading.steps(reaction.local, reaction.event, reaction.outcome)
+                name for name, _ in PROOF.abstraction.steps(reaction.local, reaction.event, reaction.outcome)
             }
-            if (mismatch := conformance.departure(reaction)) is not None:
+            if (mismatch := conformance.check_reaction(reaction)) is not None:
                 mismatches.append(f"{mismatch} ({mismatch.step and mismatch.step.name}): {reaction}")
     return mismatches, taken
 
@@ -127,7 +135,7 @@ def test_initial_states_match_and_local_facts_are_stable() -> None:
     definition = find_scenario("raft")
     system = definition.build(definition.complete({"servers": 2, "terms": 1, "requests": 1}), None)
     conformance = Conformance(PROOF, system)
-    assert [None] * len(system.processes) == [*map(conformance.wrong_at_first, system.initial_locals)]
+    assert [None] * len(system.processes) == [*map(conformance.check_initial_state, system.initial_locals)]
     outcomes = [(item.process, item.outcome) for item in reactions(system) if item.outcome]
     facts = {(outcome.local, process) for process, outcome in outcomes}
     facts |= {(message, None) for _, outcome in outcomes for message in outcome.sends}
@@ -176,15 +184,15 @@ def test_mutant_trace_diverges_from_the_proof(
     name: str, step: int, condition: str, broken_conjunct: str | None
 ) -> None:
     """The trace diverges at the buggy step, often before any property is violated."""
-    result = judge_run(PROOF, replay(ZOO / f"{name}.json"))
-    assert (step, condition) == (result.at, str(result.departure))
-    assert broken_conjunct == (result.broken and result.broken.part.name)
+    result = analyze_run(PROOF, replay(ZOO / f"{name}.json"))
+    assert (step, condition) == (result.step_number, str(result.deviation))
+    assert broken_conjunct == (result.counterexample and result.counterexample.conjunct.name)
 
 
 def test_safe_mutant_refines_the_proof() -> None:
     """A mutant that does not affect safety takes only steps of the proof, within the bounds."""
-    result = judge_mutant(PROOF, "match-index-regress")
-    assert result.departure is None
+    result = analyze_mutant(PROOF, "match-index-regress")
+    assert result.deviation is None
     assert result.reactions > 0
 
 
@@ -197,9 +205,9 @@ class Raises(Raft):
 
 
 def test_exception_in_a_rule_is_reported_with_its_location() -> None:
-    result = judge_mutant(PROOF, f"{__name__}:Raises")
-    assert result.at == 2
-    assert "failed at Receive: KeyError: 0 (test_raft_proof.py, line" in render_judged(result)
+    result = analyze_mutant(PROOF, f"{__name__}:Raises")
+    assert result.step_number == 2
+    assert "failed at Receive: KeyError: 0 (test_raft_proof.py, line" in render_analysis(result)
 
 
 NO_DIFFERENCE = {"match-index-regress", "commit-index-regress"}
@@ -208,8 +216,8 @@ NO_DIFFERENCE = {"match-index-regress", "commit-index-regress"}
 @pytest.mark.deep
 def test_every_mutant() -> None:
     """Every Raft mutant diverges from the proof, except those that violate no property of Figure 3."""
-    names = [test.mutant.name for test in find_scenario("raft").hunts]
-    assert NO_DIFFERENCE == {name for name in names if judge_mutant(PROOF, name).departure is None}
+    names = [test.mutant.name for test in find_scenario("raft").mutation_tests]
+    assert NO_DIFFERENCE == {name for name in names if analyze_mutant(PROOF, name).deviation is None}
 
 
 @mutant("picky", cites="a custom rule")
@@ -236,9 +244,9 @@ class Late(Raft):
 )
 def test_custom_rule_is_not_reported_as_proved(name: str, expected: str) -> None:
     """This applies both to a stricter rule and to one that is wrong only beyond the bounds."""
-    result = judge_mutant(PROOF, f"{__name__}:{name}")
-    assert result.departure is None
-    text = " ".join(render_judged(result).split())
+    result = analyze_mutant(PROOF, f"{__name__}:{name}")
+    assert result.deviation is None
+    text = " ".join(render_analysis(result).split())
     assert "INCOMPLETE" in text
     assert "PROVED" not in text
     assert expected in text

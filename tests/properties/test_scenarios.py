@@ -17,15 +17,15 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.group import RaftBounds
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.properties.kubernetes.parameters import MUTANTS as KUBERNETES_MUTANTS
-from seatrial.properties.raft.operations import PARTED, REPLACED
-from seatrial.properties.raft.parameters import build_raft, object_to_prevote, with_defaults
+from seatrial.properties.raft.operations import PARTITIONED, REPLACED
+from seatrial.properties.raft.parameters import build_raft, validate_prevote, with_defaults
 from seatrial.properties.raft.scenarios import RAFT, RAFT_SCENARIOS
 
 MUTANTS = mutants_in(votes, logs, commitment, disks, leases, membership)
 MUTATION_TESTS = {
     mutation_test.mutant.name: mutation_test
     for scenario in reversed(RAFT_SCENARIOS)
-    for mutation_test in scenario.hunts
+    for mutation_test in scenario.mutation_tests
 }
 """Each Raft mutation test, taken from the first scenario that defines it."""
 
@@ -38,7 +38,7 @@ BY_NAME = {scenario.name: scenario for scenario in RAFT_SCENARIOS}
 def test_every_mutant_has_a_mutation_test() -> None:
     names = {mutant.name for mutant in MUTANTS} | set(KUBERNETES_MUTANTS)
     assert names == {
-        mutation_test.mutant.name for scenario in scenarios() for mutation_test in scenario.hunts
+        mutation_test.mutant.name for scenario in scenarios() for mutation_test in scenario.mutation_tests
     }
 
 
@@ -107,7 +107,7 @@ def test_mutant_violates_additional_property(
 @pytest.mark.parametrize("rule", rules_of(Kubernetes).values(), ids=lambda rule: rule.name)
 def test_every_rule_has_a_mutant(rule: Rule) -> None:
     """Each rule has a description, a citation, and a mutant that shows that some property depends on it."""
-    assert rule.sentence.endswith(".")
+    assert rule.description.endswith(".")
     assert rule.cites
     assert rule.name in {mutant.rule for mutant in KUBERNETES_MUTANTS.values()}
 
@@ -155,17 +155,17 @@ def test_default_capacity_fits_one_election(servers: int) -> None:
 )
 def test_incompatible_parameters(parameters: dict[str, int | None], reason: str | None) -> None:
     """Values that are valid separately but not together are rejected, and the error gives the numbers."""
-    error = RAFT.objection(parameters)
+    error = RAFT.check_parameters(parameters)
     assert (reason is None) == (error is None)
     assert (error or "").startswith(reason or "")
 
 
 def test_split_parameter() -> None:
     """Partition sizes are stored as a bit mask, and the links between partitions are cut."""
-    values = PARTED.complete({"split": "2+2+1", "dead": "n5"})
-    assert (values["split"], PARTED.shown(values)["split"]) == (0b1010, "2+2+1")
-    assert values == PARTED.complete(values)
-    *servers, environment = PARTED.build(values, None).initial_locals
+    values = PARTITIONED.complete({"split": "2+2+1", "dead": "n5"})
+    assert (values["split"], PARTITIONED.display_values(values)["split"]) == (0b1010, "2+2+1")
+    assert values == PARTITIONED.complete(values)
+    *servers, environment = PARTITIONED.build(values, None).initial_locals
     assert ["n1"] == [server.id for server in servers if server.leads()]
     assert ["n5"] == [server.id for server in servers if server.volatile is None]
     assert len(environment.cut_links) == 8, "all 10 links except the one within each pair"
@@ -175,14 +175,14 @@ def test_split_parameter() -> None:
     ("scenario", "parameters", "reason"),
     [
         (
-            PARTED,
+            PARTITIONED,
             {"split": "3+3"},
             "invalid --split: 3+3; use sizes joined by + that add up to 5, such as",
         ),
-        (PARTED, {"split": "3+x"}, "invalid --split: 3+x; use sizes joined by +"),
-        (PARTED, {"split": 16}, "invalid --split: 16; use sizes joined by +"),
-        (PARTED, {"split": "5"}, "invalid --split: 5. Use two parts or more"),
-        (PARTED, {"clients": 3}, "invalid --clients: 3. Use at most 2, the number of parts"),
+        (PARTITIONED, {"split": "3+x"}, "invalid --split: 3+x; use sizes joined by +"),
+        (PARTITIONED, {"split": 16}, "invalid --split: 16; use sizes joined by +"),
+        (PARTITIONED, {"split": "5"}, "invalid --split: 5. Use two parts or more"),
+        (PARTITIONED, {"clients": 3}, "invalid --clients: 3. Use at most 2, the number of parts"),
         (REPLACED, {"members": 6}, "invalid --members: 6. Use at most 5, the number of servers"),
         (REPLACED, {"target": "none"}, "invalid --target: none. Use at least one server"),
     ],
@@ -207,8 +207,8 @@ def test_prevote_capacity_fits_two_rounds(servers: int, needed: int) -> None:
     scenario = BY_NAME["raft-prevote"]
     assert needed == scenario.complete({"servers": servers})["in-flight"]
     parameters = {"servers": servers, "down": 0, "copies": 1, "in-flight": needed}
-    assert object_to_prevote(parameters) is None
+    assert validate_prevote(parameters) is None
     if needed > max(1, servers - 1):
         assert "while pre-votes are in flight" in (
-            object_to_prevote(parameters | {"in-flight": needed - 1}) or ""
+            validate_prevote(parameters | {"in-flight": needed - 1}) or ""
         )

@@ -8,10 +8,10 @@ from shlex import quote
 
 import pytest
 from attrs import evolve
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
 
 from seatrial.checker.check import check
-from seatrial.checker.proof.lemmas import Outcome, prove
+from seatrial.checker.proof.lemmas import ProofOutcome, prove
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.table import confirm
@@ -25,9 +25,9 @@ from seatrial.properties.kubernetes.scenarios import TOPOLOGY
 from seatrial.properties.kubernetes.topology import (
     TOPOLOGIES,
     availability,
+    failure_classes,
+    failure_sets,
     parameters_of,
-    sets_of_dead,
-    sorts_of_dead,
     survived,
 )
 from seatrial.properties.lemmas import topology as topology_lemmas
@@ -42,7 +42,7 @@ SEARCHED = [
 
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_can_run_iff_topology_is_manageable(topology: Topology) -> None:
-    for dead in sets_of_dead(topology):
+    for dead in failure_sets(topology):
         system = TOPOLOGY.build(TOPOLOGY.complete(parameters_of(topology, dead)), None)
         result = search(system, [pod_runs], until=pod_runs.name)
         assert topology.is_manageable(dead) == (pod_runs.name in result.witnesses), sorted(dead)
@@ -53,7 +53,7 @@ def test_pod_can_run_iff_topology_is_manageable(topology: Topology) -> None:
 def test_tolerated_is_the_worst_case(topology: Topology) -> None:
     """Any `tolerated` hosts may fail, but some set with one more host is fatal."""
     by_size: dict[int, list[bool]] = {}
-    for dead in sets_of_dead(topology):
+    for dead in failure_sets(topology):
         by_size.setdefault(len(dead), []).append(topology.is_manageable(dead))
     assert all(by_size[topology.tolerated])
     assert not all(by_size[topology.tolerated + 1])
@@ -61,7 +61,7 @@ def test_tolerated_is_the_worst_case(topology: Topology) -> None:
 
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_runs_in_every_fair_run_iff_topology_is_manageable(topology: Topology) -> None:
-    for dead in sorts_of_dead(topology):
+    for dead in failure_classes(topology):
         result = check(TOPOLOGY, parameters_of(topology, dead)).result
         expected = Verdict.HOLDS if topology.is_manageable(dead) else Verdict.VIOLATED
         assert expected is result.verdict, sorted(dead)
@@ -74,14 +74,14 @@ def test_failure_classes_cover_all_failure_sets(topology: Topology) -> None:
     def counts(dead: frozenset[str]) -> tuple[int, int]:
         return len(dead & set(topology.control_hosts)), len(dead & set(topology.member_hosts))
 
-    classes = list(map(counts, sorts_of_dead(topology)))
+    classes = list(map(counts, failure_classes(topology)))
     assert len(classes) == len(set(classes))
-    assert set(classes) == set(map(counts, sets_of_dead(topology)))
+    assert set(classes) == set(map(counts, failure_sets(topology)))
 
 
 @pytest.mark.parametrize("lemma", lemmas_in(topology_lemmas), ids=lambda lemma: lemma.name)
 def test_lemma_is_proved(lemma: object) -> None:
-    assert prove(lemma).outcome is Outcome.PROVED  # type: ignore[arg-type]
+    assert prove(lemma).outcome is ProofOutcome.PROVED  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize("count", [4, pytest.param(20, marks=pytest.mark.deep)])
@@ -146,10 +146,12 @@ def test_dead_hosts_are_named(capsys: pytest.CaptureFixture[str]) -> None:
         "--engine",
         "reference",
     )
-    result = typed(capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs")
+    result = run_in_process(capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs")
     assert result.code == 13
     assert "parameters: control-planes 1, members 3, dead cp1,db2" in result.out
-    page = typed(capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs", "--format", "markdown").out
+    page = run_in_process(
+        capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs", "--format", "markdown"
+    ).out
     assert "dead cp1,db2" in page
     assert "--control-planes 1 --members 3 --dead cp1,db2" in page
 
@@ -157,8 +159,8 @@ def test_dead_hosts_are_named(capsys: pytest.CaptureFixture[str]) -> None:
 @pytest.mark.parametrize("value", ["99", "1", "w1", "db1", "cp1,cp9", "cp2,cp1,cp2", "cp1;cp2", ""])
 def test_unknown_or_repeated_dead_host_is_rejected(value: str, capsys: pytest.CaptureFixture[str]) -> None:
     """The error lists the valid hosts."""
-    result = typed(capsys, "check", "kubernetes-topology", f"--dead={value}")
-    assert_refused(
+    result = run_in_process(capsys, "check", "kubernetes-topology", f"--dead={value}")
+    assert_usage_error(
         result, f"invalid --dead: {quote(value)}; use a comma-separated subset of cp1, cp2, cp3, or none"
     )
 
@@ -166,40 +168,41 @@ def test_unknown_or_repeated_dead_host_is_rejected(value: str, capsys: pytest.Ca
 def test_dead_hosts_in_json(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """A report has the host names and its trace has a bit mask. Replay accepts both."""
     args = ("check", "kubernetes-topology", "--format", "json", "--dead")
-    assert typed(capsys, *args, "none").json["parameters"]["dead"] == "none"
-    report = typed(capsys, *args, "cp1,cp2").json
+    assert run_in_process(capsys, *args, "none").json["parameters"]["dead"] == "none"
+    report = run_in_process(capsys, *args, "cp1,cp2").json
     assert report["parameters"] == {"control-planes": 3, "members": 0, "dead": "cp1,cp2"}
     assert report["trace"]["parameters"]["dead"] == 3
     file = tmp_path / "trace.json"
     for trace in (report, report["trace"], {**report["trace"], "parameters": report["parameters"]}):
         file.write_text(json.dumps(trace), encoding="utf-8")
-        assert typed(capsys, "replay", file).code == 13
+        assert run_in_process(capsys, "replay", file).code == 13
     wrong = {**report["trace"], "parameters": {**report["parameters"], "dead": "cp1,cp1"}}
     file.write_text(json.dumps(wrong), encoding="utf-8")
-    assert_refused(typed(capsys, "replay", file), "is damaged: invalid --dead: ")
+    assert_usage_error(run_in_process(capsys, "replay", file), "is damaged: invalid --dead: ")
 
 
 def test_trace_of_dead_hosts_replays(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """Trace files store the set as a bit mask, so older files replay and keep their ids."""
     args = ("check", "kubernetes-topology", "--dead", "cp1,cp2", "--engine", "reference")
     file = tmp_path / "trace.json"
-    typed(capsys, *args, "-o", file)
+    run_in_process(capsys, *args, "-o", file)
     trace = json.loads(file.read_text(encoding="utf-8"))["trace"]
     assert trace["parameters"] == {"control-planes": 3, "members": 0, "dead": 3}
-    assert typed(capsys, "replay", file).code == 13
+    assert run_in_process(capsys, "replay", file).code == 13
     out_of_range = {**trace, "parameters": {**trace["parameters"], "dead": 99}}
     out_of_range["id"] = trace_id(
         out_of_range["scenario"], out_of_range["parameters"], None, out_of_range["actions"]
     )
     file.write_text(json.dumps(out_of_range), encoding="utf-8")
-    assert_refused(
-        typed(capsys, "replay", file), "invalid --dead: 99; use a comma-separated subset of cp1, cp2, cp3"
+    assert_usage_error(
+        run_in_process(capsys, "replay", file),
+        "invalid --dead: 99; use a comma-separated subset of cp1, cp2, cp3",
     )
 
 
 def test_command_in_json(capsys: pytest.CaptureFixture[str]) -> None:
     """Each row has the availability both as a float and as an exact fraction."""
-    result = typed(capsys, "topology", "--host-availability", "9/10", "--format", "json").json
+    result = run_in_process(capsys, "topology", "--host-availability", "9/10", "--format", "json").json
     rows = {(row["kind"], row["control_planes"], row["etcd"]): row for row in result["topologies"]}
     assert len(rows) == 21
     assert rows["stacked", 3, 3] == {
@@ -217,15 +220,15 @@ def test_command_in_json(capsys: pytest.CaptureFixture[str]) -> None:
 
 @pytest.mark.parametrize("value", ["2", "x", "1/0", "-0.1"])
 def test_command_rejects_invalid_probability(value: str, capsys: pytest.CaptureFixture[str]) -> None:
-    assert_refused(
-        typed(capsys, "topology", f"--host-availability={value}"),
+    assert_usage_error(
+        run_in_process(capsys, "topology", f"--host-availability={value}"),
         f"invalid --host-availability: {value}; use a number from 0 to 1",
     )
 
 
 def test_command_prints_a_table(capsys: pytest.CaptureFixture[str]) -> None:
     """The default output is a table for a host availability of 99%."""
-    out = typed(capsys, "topology").out
+    out = run_in_process(capsys, "topology").out
     assert "each host is up independently with probability 99/100" in out
     rows = [line.split() for line in out.splitlines()]
     assert ["external", "2", "3", "5", "1", "12", "32", "0.999602029"] in rows
@@ -233,7 +236,7 @@ def test_command_prints_a_table(capsys: pytest.CaptureFixture[str]) -> None:
 
 def test_table_fits_a_terminal(capsys: pytest.CaptureFixture[str]) -> None:
     """The table is at most 80 columns wide, and its header wraps between words."""
-    out = typed(capsys, "topology").out
+    out = run_in_process(capsys, "topology").out
     table = out[out.index("\n\n") :].splitlines()
     assert max(map(len, table)) <= 80
     header = " ".join(table[: next(n for n, line in enumerate(table) if "──" in line)])
@@ -244,11 +247,11 @@ def test_table_fits_a_terminal(capsys: pytest.CaptureFixture[str]) -> None:
 def test_command_writes_a_file(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """With -o the table is still printed, and the file has the JSON output."""
     file = tmp_path / "topologies.json"
-    result = typed(capsys, "topology", "-o", file)
+    result = run_in_process(capsys, "topology", "-o", file)
     assert result.code == 0
     assert f"The report is in {file}" in result.out
     assert "external" in result.out
-    as_json = typed(capsys, "topology", "--format", "json").json
+    as_json = run_in_process(capsys, "topology", "--format", "json").json
     assert as_json == json.loads(file.read_text(encoding="utf-8"))
 
 
@@ -256,21 +259,24 @@ def test_command_writes_a_file(capsys: pytest.CaptureFixture[str], tmp_path: Pat
 def test_unwritable_output_path_is_rejected(
     path: str, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    assert_refused(typed(capsys, "topology", "-o", tmp_path / path), f"invalid --output: {tmp_path / path} (")
+    assert_usage_error(
+        run_in_process(capsys, "topology", "-o", tmp_path / path), f"invalid --output: {tmp_path / path} ("
+    )
 
 
 def test_usage_error_leaves_output_file_untouched(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     file = tmp_path / "topologies.json"
     file.write_text("mine", encoding="utf-8")
-    assert_refused(
-        typed(capsys, "topology", "--host-availability", "2", "-o", file), "invalid --host-availability: 2"
+    assert_usage_error(
+        run_in_process(capsys, "topology", "--host-availability", "2", "-o", file),
+        "invalid --host-availability: 2",
     )
     assert file.read_text(encoding="utf-8") == "mine"
 
 
 def test_availability_is_rounded_down(capsys: pytest.CaptureFixture[str]) -> None:
     """Only a probability of exactly 1 is printed as 1."""
-    out = typed(capsys, "topology", "--host-availability", "0.9999").out
+    out = run_in_process(capsys, "topology", "--host-availability", "0.9999").out
     assert "1.000000000" not in out
     assert "0.999999999" in out
-    assert "1.000000000" in typed(capsys, "topology", "--host-availability", "1").out
+    assert "1.000000000" in run_in_process(capsys, "topology", "--host-availability", "1").out

@@ -11,7 +11,7 @@ from click.testing import CliRunner
 from seatrial.checker.check import check
 from seatrial.core.errors import WrongUsage
 from seatrial.real.command import driver
-from seatrial.real.conformance import Nonconformity, conformity
+from seatrial.real.conformance import ConformanceError, check_conformance
 
 TOY = Path(__file__).parents[2] / "examples" / "python" / "toy_raft.py"
 
@@ -85,8 +85,8 @@ def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
 def test_nonconforming_driver(
     toy: Callable[..., list[str]], changes: list[tuple[str, str]], message: str
 ) -> None:
-    with pytest.raises(Nonconformity) as error:
-        list(conformity(toy(*changes)))
+    with pytest.raises(ConformanceError) as error:
+        list(check_conformance(toy(*changes)))
     assert str(error.value).startswith(message)
 
 
@@ -121,7 +121,7 @@ def test_driver_without_initial_state(toy: Callable[..., list[str]]) -> None:
 def test_malformed_response(toy: Callable[..., list[str]], before: str, after: str, message: str) -> None:
     """Both the conformance check and a search reject it."""
     command = toy((before, after))
-    for operation in (lambda: list(conformity(command)), lambda: check(f"raft@{shlex.join(command)}")):
+    for operation in (lambda: list(check_conformance(command)), lambda: check(f"raft@{shlex.join(command)}")):
         with pytest.raises(WrongUsage) as error:
             operation()
         assert f"returned {message}" in str(error.value)

@@ -6,15 +6,15 @@ from unittest.mock import patch
 import pytest
 
 from seatrial.core.errors import WrongUsage
-from seatrial.real.driver import Program, join_command, words_of
+from seatrial.real.driver import DriverClient, join_command, split_command
 
 LOOK = {"state": "", "peers": 3, "do": "look"}
 
 REQUEST_LOOP = "import json, sys\nfor line in sys.stdin:\n    q = json.loads(line)\n    "
 
 
-def driver(program: str, timeout: float = 3600) -> Program:
-    return Program([sys.executable, "-u", "-c", program], timeout)
+def driver(program: str, timeout: float = 3600) -> DriverClient:
+    return DriverClient([sys.executable, "-u", "-c", program], timeout)
 
 
 @pytest.mark.parametrize(
@@ -34,7 +34,7 @@ def driver(program: str, timeout: float = 3600) -> Program:
 )
 def test_driver_failure(program: str, message: str) -> None:
     with pytest.raises(WrongUsage) as error:
-        driver(program).ask(LOOK)
+        driver(program).request(LOOK)
     assert message in str(error.value)
     assert str(error.value).endswith('; the request was {"state":"","peers":3,"do":"look"}')
 
@@ -42,25 +42,25 @@ def test_driver_failure(program: str, message: str) -> None:
 def test_unsolicited_output_is_rejected() -> None:
     """An extra line would be mistaken for the next response."""
     program = driver(REQUEST_LOOP + "print('{\"not\": true}')")
-    program.ask(LOOK)
+    program.request(LOOK)
     program._stdin.write(b"{}\n")  # provokes an extra line
     program._output.put(program._output.get())  # waits until it has arrived
     with pytest.raises(WrongUsage, match="wrote extra output"):
-        program.ask(LOOK)
+        program.request(LOOK)
 
 
 def test_exited_driver_fails_every_request():
     program = driver("pass")
     for _ in range(3):
         with pytest.raises(WrongUsage, match="exited without a response"):
-            program.ask(LOOK)
+            program.request(LOOK)
 
 
 def test_response_to_interrupted_request_is_discarded():
     program = driver(REQUEST_LOOP + "print(json.dumps({'panic': q['do']}))")
     with patch.object(program, "_read", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
-        program.ask(LOOK)
-    assert program.ask({**LOOK, "do": "campaign"}) == {"panic": "campaign"}
+        program.request(LOOK)
+    assert program.request({**LOOK, "do": "campaign"}) == {"panic": "campaign"}
 
 
 def test_long_response_with_windows_line_ending():
@@ -79,17 +79,17 @@ def test_long_response_with_windows_line_ending():
 )
 def test_windows_commands_keep_their_backslashes(command, argv, monkeypatch):
     monkeypatch.setattr("seatrial.core.platform.WINDOWS", True)
-    assert argv == words_of(command) == words_of(join_command(argv))
+    assert argv == split_command(command) == split_command(join_command(argv))
 
 
 def test_driver_timeout() -> None:
     with pytest.raises(WrongUsage, match=r"did not respond within 0\.2 s; the request was"):
-        driver("import time; time.sleep(3600)", timeout=0.2).ask(LOOK)
+        driver("import time; time.sleep(3600)", timeout=0.2).request(LOOK)
 
 
 def test_missing_driver() -> None:
     with pytest.raises(WrongUsage, match="'no-such-driver' cannot be started: No such file"):
-        Program(["no-such-driver"]).ask(LOOK)
+        DriverClient(["no-such-driver"]).request(LOOK)
 
 
 @pytest.mark.parametrize(
@@ -98,17 +98,17 @@ def test_missing_driver() -> None:
 )
 def test_invalid_driver_command(command: str, message: str) -> None:
     with pytest.raises(WrongUsage) as error:
-        words_of(command)
+        split_command(command)
     assert f"invalid driver command: {message}" == str(error.value)
 
 
 def test_nondeterministic_driver() -> None:
     program = driver(REQUEST_LOOP + "print(json.dumps({'panic': __import__('uuid').uuid4().hex}))")
-    program.ask(LOOK)
+    program.request(LOOK)
     with pytest.raises(
         WrongUsage, match=r"is not deterministic: 'panic' was .*, and then .*; the request was"
     ):
-        program.ask(LOOK)
+        program.request(LOOK)
 
 
 VIEW = {"up": True, "role": "", "log": [], "peers": [], "votes": {}}
@@ -118,5 +118,5 @@ VIEW |= dict.fromkeys(("term", "vote", "lead", "commit"), 0)
 def test_counts_requests_and_distinct_states() -> None:
     program = driver(REQUEST_LOOP + f"print(json.dumps({{'state': q['do'], 'view': {VIEW}}}))")
     for event in ("look", "campaign", "look"):
-        assert program.ask({**LOOK, "do": event})["state"] == event
-    assert (program.questions, program.states) == (3, 2)
+        assert program.request({**LOOK, "do": event})["state"] == event
+    assert (program.requests, program.states) == (3, 2)

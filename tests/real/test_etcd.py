@@ -7,11 +7,11 @@ from functools import cache
 from typing import Any
 
 import pytest
-from drivers import built
+from drivers import etcd_driver_command
 
 from seatrial.core.errors import WrongUsage
-from seatrial.real.conformance import ask_again, conformity, other_order
-from seatrial.real.driver import Program
+from seatrial.real.conformance import check_conformance, resend, shuffled_requests
+from seatrial.real.driver import DriverClient
 
 JsonObject = dict[str, Any]
 
@@ -22,19 +22,19 @@ JANUARY_2015 = "v0.5.0-alpha.5"
 
 
 @cache
-def program(version: str) -> Program:
+def program(version: str) -> DriverClient:
     """Return the driver for a version, which all tests share."""
-    return Program(built(version))
+    return DriverClient(etcd_driver_command(version))
 
 
 @pytest.fixture(params=["v3.7.0", "v3.6.0", "v3.5.0"])
-def driver(request: pytest.FixtureRequest) -> Program:
+def driver(request: pytest.FixtureRequest) -> DriverClient:
     """Return the driver for each version that supports all events."""
     return program(request.param)
 
 
 @pytest.fixture(params=["v3.7.0", "v3.6.0", "v3.5.0", JANUARY_2015])
-def any_driver(request: pytest.FixtureRequest) -> Program:
+def any_driver(request: pytest.FixtureRequest) -> DriverClient:
     """Return the driver for each version."""
     return program(request.param)
 
@@ -42,16 +42,18 @@ def any_driver(request: pytest.FixtureRequest) -> Program:
 class Group:
     """A cluster of nodes and its in-flight messages."""
 
-    def __init__(self, driver: Program, peers: int, **settings: Any) -> None:
+    def __init__(self, driver: DriverClient, peers: int, **settings: Any) -> None:
         self.driver, self.peers = driver, peers
         self.in_flight: list[JsonObject] = []
         self.nodes: dict[int, JsonObject] = {}
         for node in range(1, peers + 1):
-            self.nodes[node] = driver.ask({"state": "", "id": node, "peers": peers, "do": "look", **settings})
+            self.nodes[node] = driver.request(
+                {"state": "", "id": node, "peers": peers, "do": "look", **settings}
+            )
 
     def step(self, node: int, event: str, **fields: Any) -> JsonObject:
         """Apply an event to a node, and return the driver's response."""
-        response = self.driver.ask(
+        response = self.driver.request(
             {"state": self.nodes[node]["state"], "id": node, "peers": self.peers, "do": event, **fields}
         )
         if "state" in response:
@@ -69,7 +71,7 @@ class Group:
         return [response["view"][field] for response in self.nodes.values()]
 
 
-def test_about(any_driver: Program) -> None:
+def test_about(any_driver: DriverClient) -> None:
     module, version = any_driver.about().split()
     assert "etcd" in module
     assert version in any_driver.command[0]
@@ -85,15 +87,15 @@ def test_about(any_driver: Program) -> None:
         ({"state": 7}, "cannot unmarshal number into Go struct field Request.state"),
     ],
 )
-def test_invalid_request(any_driver: Program, fields: JsonObject, message: str) -> None:
+def test_invalid_request(any_driver: DriverClient, fields: JsonObject, message: str) -> None:
     """An invalid request is an error rather than a library panic, and the driver keeps running."""
     with pytest.raises(WrongUsage) as error:
-        any_driver.ask({"id": 1, "peers": 3, **fields})
+        any_driver.request({"id": 1, "peers": 3, **fields})
     assert message in str(error.value)
-    assert "state" in any_driver.ask({"state": "", "id": 1, "peers": 3, "do": "look"})
+    assert "state" in any_driver.request({"state": "", "id": 1, "peers": 3, "do": "look"})
 
 
-def test_election_and_replication(any_driver: Program) -> None:
+def test_election_and_replication(any_driver: DriverClient) -> None:
     group = Group(any_driver, 3)
     group.step(1, "campaign")
     group.deliver_all()
@@ -105,7 +107,7 @@ def test_election_and_replication(any_driver: Program) -> None:
     assert group.step(2, "propose", value="w") == {"not": True}
 
 
-def test_crash_loses_only_volatile_state(driver: Program) -> None:
+def test_crash_loses_only_volatile_state(driver: DriverClient) -> None:
     group = Group(driver, 3)
     group.step(1, "campaign")
     assert group.step(1, "crash")["view"]["role"] == ""
@@ -115,7 +117,7 @@ def test_crash_loses_only_volatile_state(driver: Program) -> None:
 
 
 @pytest.mark.parametrize(("crash", "saved"), [("before", (0, 0)), ("while", (0, 0)), ("after", (1, 1))])
-def test_crash_during_save(any_driver: Program, crash: str, saved: tuple[int, int]) -> None:
+def test_crash_during_save(any_driver: DriverClient, crash: str, saved: tuple[int, int]) -> None:
     """A vote is durable only once saved, and no vote request is sent before that."""
     group = Group(any_driver, 3)
     response = group.step(1, "campaign", crash=crash)
@@ -124,7 +126,7 @@ def test_crash_during_save(any_driver: Program, crash: str, saved: tuple[int, in
     assert not group.in_flight
 
 
-def test_pre_vote_does_not_disrupt_the_leader(driver: Program) -> None:
+def test_pre_vote_does_not_disrupt_the_leader(driver: DriverClient) -> None:
     group = Group(driver, 3, **PREVOTE)
     group.step(1, "campaign")
     group.deliver_all()
@@ -138,7 +140,7 @@ def test_pre_vote_does_not_disrupt_the_leader(driver: Program) -> None:
     assert group.views("term") == [2, 2, 2]
 
 
-def test_leader_without_quorum_steps_down(driver: Program) -> None:
+def test_leader_without_quorum_steps_down(driver: DriverClient) -> None:
     group = Group(driver, 3, **PREVOTE)
     group.step(1, "campaign")
     group.deliver_all()
@@ -146,7 +148,7 @@ def test_leader_without_quorum_steps_down(driver: Program) -> None:
     assert group.step(1, "quorum", heard=[])["view"]["role"] == "follower"
 
 
-def test_membership_changes_on_commit(driver: Program) -> None:
+def test_membership_changes_on_commit(driver: DriverClient) -> None:
     group = Group(driver, 4, voters=3)
     group.step(1, "campaign")
     group.deliver_all()
@@ -158,7 +160,7 @@ def test_membership_changes_on_commit(driver: Program) -> None:
     assert [entry.get("change") for entry in group.views("log")[3]] == [None, "v4 r3", "leave"]
 
 
-def test_leadership_is_transferred(driver: Program) -> None:
+def test_leadership_is_transferred(driver: DriverClient) -> None:
     group = Group(driver, 3)
     group.step(1, "campaign")
     group.deliver_all()
@@ -167,7 +169,7 @@ def test_leadership_is_transferred(driver: Program) -> None:
     assert group.views("role") == ["follower", "leader", "follower"]
 
 
-def test_a_read_waits_for_a_quorum(driver: Program) -> None:
+def test_a_read_waits_for_a_quorum(driver: DriverClient) -> None:
     group = Group(driver, 3)
     group.step(1, "campaign")
     group.deliver_all()
@@ -184,7 +186,7 @@ def drain(messages: list[JsonObject]) -> Iterator[JsonObject]:
         yield messages.pop(0)
 
 
-def test_snapshot_replaces_compacted_entries(driver: Program) -> None:
+def test_snapshot_replaces_compacted_entries(driver: DriverClient) -> None:
     group = Group(driver, 3, snapshots=True)
     group.step(1, "campaign")
     group.deliver_all()
@@ -204,7 +206,7 @@ def test_snapshot_replaces_compacted_entries(driver: Program) -> None:
     assert group.views("compact") == [2, 0, 2]
 
 
-def test_lost_snapshot_is_resent(driver: Program) -> None:
+def test_lost_snapshot_is_resent(driver: DriverClient) -> None:
     """The leader resends a snapshot only after the failure is reported to it."""
     group = Group(driver, 3, snapshots=True)
     group.step(1, "campaign")
@@ -242,7 +244,7 @@ EVENTS: list[JsonObject] = [
 ]
 
 
-def test_equal_state_keys_imply_equal_behaviour(driver: Program) -> None:
+def test_equal_state_keys_imply_equal_behaviour(driver: DriverClient) -> None:
     """Nothing that a state's key omits affects a response."""
     rng = random.Random(1)  # noqa: S311  # not cryptographic
     responses: dict[str, JsonObject] = {}
@@ -255,18 +257,20 @@ def test_equal_state_keys_imply_equal_behaviour(driver: Program) -> None:
                 node, event = message["to"], {"do": "receive", "message": message}
             group = {"id": node, "peers": 4, "voters": 3, "snapshots": True, **PREVOTE}
             request = {"state": states[node], **group, **event}
-            response = responses[json.dumps(request)] = driver.ask(request)
+            response = responses[json.dumps(request)] = driver.request(request)
             assert "panic" not in response
             states[node] = response.get("state", states[node])
             in_flight += response.get("sends", [])
     assert len(responses) > 1000
     for seed in range(2):
-        ask_again(Program(driver.command), responses, "in another order", other_order(responses, seed))
+        resend(
+            DriverClient(driver.command), responses, "in another order", shuffled_requests(responses, seed)
+        )
 
 
 @pytest.mark.deep
 def test_january_2015_conforms() -> None:
-    assert len(list(conformity(program(JANUARY_2015).command))) == 5
+    assert len(list(check_conformance(program(JANUARY_2015).command))) == 5
 
 
 @pytest.mark.parametrize(("version", "leaders"), [(JANUARY_2015, 2), ("v3.5.0", 1), ("v3.7.0", 1)])

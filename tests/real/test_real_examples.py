@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from seatrial.real.conformance import conformity
+from seatrial.real.conformance import check_conformance
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 
@@ -25,6 +25,6 @@ def test_tikv_in_rust(tmp_path: Path) -> None:
     if "--offline" in build.stderr:
         pytest.skip("the crates are not cached: run cargo fetch")
     assert build.returncode == 0, build.stderr
-    about, *checks = conformity([str(tmp_path / "target" / "release" / "raft-rs-driver")])
+    about, *checks = check_conformance([str(tmp_path / "target" / "release" / "raft-rs-driver")])
     assert about.startswith("raft-rs 0.7.0: ")
     assert len(checks) == 4

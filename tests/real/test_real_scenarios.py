@@ -6,19 +6,19 @@ from pathlib import Path
 
 import hypothesis
 import pytest
-from console import typed
-from drivers import built
+from console import run_in_process
+from drivers import etcd_driver_command
 
 from seatrial import Fuzz
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.shrink import replayed
+from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.report import Report
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.shrink import replayed
-from seatrial.checker.search.simulation import Plan
-from seatrial.checker.simulate import simulate
-from seatrial.checker.trace.file import load, make_trace, written
+from seatrial.checker.trace.file import load, make_trace, serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.process import Event, Message, Receive
@@ -41,7 +41,7 @@ def check_real(
     never: Collection[str] = (),
     **parameters: int,
 ) -> Report:
-    built(name.partition("@etcd-")[2] or None)
+    etcd_driver_command(name.partition("@etcd-")[2] or None)
     return check(name, parameters, mutant=mutant, property=property_name, never=never)
 
 
@@ -72,7 +72,7 @@ def test_model_trace_replayed_on_real_code(
     version: str, code: int, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """The old release reproduces a mutant's counterexample, and the current one does not."""
-    built(version)
+    etcd_driver_command(version)
     case = make_case("raft", {}, "vote-not-persisted", "election-safety")
     state, actions = case.system.initial(), list[Action]()
     for description in VOTES_TWICE:
@@ -83,8 +83,8 @@ def test_model_trace_replayed_on_real_code(
     violation = replayed(case.system, Inspector(case.checked), actions)
     assert violation is not None
     trace = make_trace("raft", case.parameters, "vote-not-persisted", case.system, violation)
-    (tmp_path / "trace.json").write_text(written(trace), encoding="utf-8")
-    result = typed(capsys, "replay", tmp_path / "trace.json", "--real", f"etcd-{version}")
+    (tmp_path / "trace.json").write_text(serialize(trace), encoding="utf-8")
+    result = run_in_process(capsys, "replay", tmp_path / "trace.json", "--real", f"etcd-{version}")
     assert (code, "") == (result.code, result.err)
     assert message in result.out
 
@@ -99,7 +99,7 @@ def test_etcd_is_safe_and_conforms() -> None:
     report = check_real("raft@etcd", never=ONE_VALUE, requests=0)
     assert ("holds", 31_318, 84_351) == (report.verdict, report.result.states, report.result.transitions)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
-    assert {"holds"} == set(report.standing().values())
+    assert {"holds"} == set(report.property_statuses().values())
     untried, _, remark = report.case.scenario.remarks(report.case.parameters)
     assert untried.startswith("not tried: more than 3 messages at once, crashes, losses, ")
     assert remark.startswith("real code: go.etcd.io/raft/v3 v3.7.0; 300 node states, ")
@@ -108,7 +108,7 @@ def test_etcd_is_safe_and_conforms() -> None:
 def test_vacuous_search_is_not_reported_as_safe() -> None:
     """With one term no leader is replaced, so even an exhaustive search decides neither question."""
     report = check_real("raft@etcd", servers=2, terms=1)
-    assert ("vacuous", ONE_TERM) == (report.verdict, report.idle)
+    assert ("vacuous", ONE_TERM) == (report.verdict, report.unexercised)
     assert {"is it safe?": "open", "is it the model?": "open"} == report.answers()
 
 
@@ -160,7 +160,9 @@ def test_nonconforming_code_can_be_safe() -> None:
     assert ("violated", ("as-the-model",)) == (report.verdict, report.result.violated)
     assert report.trace is not None
     assert "as-the-model" == report.trace.property
-    assert {"as-the-model"} == {name for name, status in report.standing().items() if status != "holds"}
+    assert {"as-the-model"} == {
+        name for name, status in report.property_statuses().items() if status != "holds"
+    }
 
 
 ALONE = {"servers": 1, "crashes": 1, "torn": 1}
@@ -202,7 +204,7 @@ def test_servers_of_january_2015_forget_their_vote() -> None:
 def test_committed_traces_replay(trace: Path) -> None:
     """The traces in examples/etcd reproduce their violations at the same step."""
     saved = load(trace)
-    built(saved.scenario.partition("@etcd-")[2] or None)
+    etcd_driver_command(saved.scenario.partition("@etcd-")[2] or None)
     replay_result = replay(trace)
     assert (saved.finding, len(saved.actions)) == (replay_result.finding, replay_result.seen_after)
 
@@ -215,7 +217,7 @@ def test_leadership_transfer() -> None:
 
 def test_a_server_still_knows_its_leader_after_the_lease() -> None:
     """Like the model, it refuses a delayed vote request even though it has not voted in this term."""
-    built()
+    etcd_driver_command()
     system = make_case("raft-prevote@etcd", {}).system
     nodes = dict(zip(system.processes, system.initial_locals, strict=True))
 
@@ -276,7 +278,7 @@ def test_lease_reads_can_be_stale() -> None:
 
 def test_fuzzing() -> None:
     """`Fuzz` accepts a scenario that runs a real implementation."""
-    built()
+    etcd_driver_command()
 
     class Test(Fuzz):
         scenario = "raft@etcd"
@@ -288,7 +290,7 @@ def test_fuzzing() -> None:
 
 def test_simulation() -> None:
     """If no run is unsafe, a run that differs from the model is shrunk and reported."""
-    built()
+    etcd_driver_command()
     mutant = f"{AnswersOldTerms.__module__}:AnswersOldTerms"
     report = simulate("raft@etcd", {"in-flight": 4}, Plan(runs=20, steps=50), mutant=mutant)
     assert report.trace is not None
@@ -342,7 +344,7 @@ def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> No
     ids=" ".join,
 )
 def test_usage_errors(capsys: pytest.CaptureFixture[str], args: tuple[str, ...], message: str) -> None:
-    result = typed(capsys, "check", *args)
+    result = run_in_process(capsys, "check", *args)
     assert 2 == result.code
     assert result.err.startswith(f"seatrial: {message}")
 
@@ -350,5 +352,5 @@ def test_usage_errors(capsys: pytest.CaptureFixture[str], args: tuple[str, ...],
 def test_real_options_are_shorthand_for_the_scenario_name(capsys: pytest.CaptureFixture[str]) -> None:
     """``--real etcd --real-version v3.5.0`` is the scenario ``raft@etcd-v3.5.0``."""
     assert "raft@etcd-v3.5.0" == find_scenario("raft@etcd-v3.5.0").name
-    result = typed(capsys, "check", "raft", "--real", "etcd", "--help")
+    result = run_in_process(capsys, "check", "raft", "--real", "etcd", "--help")
     assert "--torn" in result.out

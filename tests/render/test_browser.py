@@ -14,15 +14,15 @@ from threading import Thread
 from typing import Any
 
 import pytest
-from narratives import committed
-from pages import long_narrative, narrative_at, page_of, site
+from narratives import zoo_trace
+from pages import long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
 from prerequisites import missing
 
 from seatrial.checker.case import make_case
-from seatrial.checker.cli.server import PageServer
 from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.html.play import LivePage, play_html, run_in_address
+from seatrial.checker.teaching.play import LivePage, parse_run_url, play_html
+from seatrial.checker.teaching.server import PageServer
 from seatrial.checker.trace.replay import replay
 
 try:
@@ -135,13 +135,13 @@ def tab(browser: Any, directory: Path) -> Iterator[Tab]:
 def test_buttons_navigate_all_steps(tab: Tab, name: str) -> None:
     """Each step shows its description, and the buttons are disabled at either end."""
     page = tab.open(name)
-    narrative = letters_narrative() if name == USER_MODEL else narrative_at(name)
+    narrative = letters_narrative() if name == USER_MODEL else zoo_narrative(name)
     seen = []
     assert page.get_by_role("button", name="Previous step").is_disabled()
     for _ in narrative.moments[1:]:
         page.get_by_role("button", name="Next step").click()
         seen.append(tab.description)
-    assert [moment.plain for moment in narrative.moments[1:]] == seen
+    assert [moment.summary for moment in narrative.moments[1:]] == seen
     assert page.get_by_role("button", name="Next step").is_disabled()
     assert page.get_by_role("button", name="Last step").is_disabled()
     page.get_by_role("button", name="Previous step").click()
@@ -206,7 +206,7 @@ def test_diagram_rows_and_loop_link_navigate(tab: Tab) -> None:
     page = tab.open(PLAIN)
     page.locator(".stage .row a").nth(5).click()
     assert 5 == tab.step
-    narrative = narrative_at(LASSO)
+    narrative = zoo_narrative(LASSO)
     page = tab.open(LASSO, "#step-34")
     page.locator(".step.now .loop a").click()
     assert narrative.loop == tab.step
@@ -227,7 +227,7 @@ def test_current_row_scrolls_into_view(tab: Tab, name: str) -> None:
 
 
 def test_state_table_shows_values_and_highlights_changes(tab: Tab) -> None:
-    narrative, page = narrative_at("vote-twice"), tab.open(PLAIN)
+    narrative, page = zoo_narrative("vote-twice"), tab.open(PLAIN)
     page.get_by_role("checkbox", name="show fields that never change").check()
     for moment in narrative.moments:
         for state in moment.states:
@@ -593,7 +593,7 @@ def test_print_layout(tab: Tab) -> None:
     page = tab.open(CLUSTER)
     page.get_by_role("button", name="Dark").click()
     page.emulate_media(media="print")
-    assert len(narrative_at(CLUSTER).moments) == page.locator(".step:visible").count()
+    assert len(zoo_narrative(CLUSTER).moments) == page.locator(".step:visible").count()
     assert not page.locator(".controls").is_visible()
     assert "rgb(255, 255, 255)" == page.evaluate("getComputedStyle(document.body).backgroundColor")
     assert page.pdf().startswith(b"%PDF")
@@ -617,7 +617,7 @@ def test_printed_panel_shows_final_status(tab: Tab, trigger: str) -> None:
     else:
         page.evaluate("dispatchEvent(new Event('beforeprint'))")
     page.get_by_text("after step 6", exact=True).wait_for()
-    assert ["✗", "violated", narrative_at(PLAIN).finding] == property_row(page, "election-safety")
+    assert ["✗", "violated", zoo_narrative(PLAIN).message] == property_row(page, "election-safety")
     if trigger == "media":
         page.emulate_media(media="screen")
     else:
@@ -629,7 +629,7 @@ def test_printed_panel_shows_final_status(tab: Tab, trigger: str) -> None:
 
 
 def test_liveness_violation_appears_when_loop_closes(tab: Tab) -> None:
-    narrative = narrative_at(LASSO)
+    narrative = zoo_narrative(LASSO)
     page = tab.open(LASSO, f"#step-{narrative.moments[-1].number}")
     assert ["✗", "violated", "The loop never satisfies it."] == property_row(page, narrative.property)
     page.keyboard.press("ArrowLeft")
@@ -729,8 +729,8 @@ def test_lesson_question_gives_feedback(tab: Tab) -> None:
 
 
 def test_try_it_from_here_resumes_in_playground(tab: Tab, directory: Path) -> None:
-    replayed = replay(committed(PLAIN))
-    html = trace_html(narrative_at(PLAIN), play=("play.html", run_in_address(replayed)))
+    replayed = replay(zoo_trace(PLAIN))
+    html = trace_html(zoo_narrative(PLAIN), play=("play.html", parse_run_url(replayed)))
     (directory / "resumable.html").write_text(html, encoding="utf-8")
     page = tab.open("resumable", "#step-5")
     page.get_by_role("link", name="Try it from here").click()

@@ -9,12 +9,12 @@ from string import Formatter
 
 import pytest
 from babel.messages.catalog import Catalog
+from page_languages import FUNCTION_WORDS
 from pages import TRACES
-from tongues import FUNCTION_WORDS
 
-from seatrial.checker.proof.formula import Unknown
-from seatrial.checker.proof.induction import changed_by
-from seatrial.checker.proof.mutant import with_departure
+from seatrial.checker.proof.formula import SymbolicState
+from seatrial.checker.proof.induction import symbolic_transition
+from seatrial.checker.proof.mutant import with_nonconformance
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import Narrative
@@ -195,12 +195,12 @@ def untranslated(texts: Iterable[str | None]) -> dict[str, str]:
 def page_messages(narrative: Narrative) -> Iterator[str | None]:
     """Yield the messages on a trace's page, including those of the correct protocol's run."""
     divergence = narrative.divergence
-    yield from (narrative.finding, narrative.account, narrative.mistake, narrative.rule_sentence)
-    yield from (narrative.property_sentence, narrative.sentence, narrative.returns)
+    yield from (narrative.message, narrative.explanation, narrative.bug, narrative.rule_description)
+    yield from (narrative.property_description, narrative.scenario_summary, narrative.returns)
     yield divergence.why if divergence else None
     for moment in (*narrative.moments[1:], *(divergence.moments if divergence else ())):
-        yield from (moment.sentence, moment.kind.replace("-", " "))
-        yield from (status.finding for status in moment.standings)
+        yield from (moment.description, moment.kind.replace("-", " "))
+        yield from (status.message for status in moment.statuses)
     for flight in (*narrative.flights, *(divergence.flights if divergence else ())):
         yield from (flight.text, flight.label)
 
@@ -211,7 +211,7 @@ def page_values(narrative: Narrative) -> Iterator[str]:
         for state in moment.states:
             yield state.summary
             yield from (text for field in state.fields for text in (field.name, field.value))
-        for call in moment.wrong_answers:
+        for call in moment.deviations:
             yield from (call.mutated, call.correct, *(value for _, value in call.arguments))
 
 
@@ -254,10 +254,10 @@ def test_random_walks_are_translated(name: str) -> None:
 
 def test_scenarios_are_translated() -> None:
     for scenario in scenarios():
-        descriptions = [prop.sentence for prop in scenario.statements]
-        descriptions += [test.mutant.sentence for test in scenario.hunts]
+        descriptions = [prop.description for prop in scenario.all_properties]
+        descriptions += [test.mutant.description for test in scenario.mutation_tests]
         names = [item.name for item in (*scenario.parameters, *scenario.properties, *scenario.liveness)]
-        assert {} == untranslated((scenario.sentence, *descriptions, *names))
+        assert {} == untranslated((scenario.summary, *descriptions, *names))
 
 
 def test_proof_steps_are_translated() -> None:
@@ -265,9 +265,11 @@ def test_proof_steps_are_translated() -> None:
     arguments = {name: index for index, name in enumerate("nmotuvwijkc")}
     for proof in inductions():
         for step in proof.steps:
-            conditions = changed_by(step, Unknown(proof)).conditions
-            assert {} == untranslated(say(template, **arguments) for template in (step.told, *conditions))
+            conditions = symbolic_transition(step, SymbolicState(proof)).conditions
+            assert {} == untranslated(say(template, **arguments) for template in (step.template, *conditions))
     replayed = replay(TRACES / "zoo" / "vote-not-persisted.json")
-    departures = [moment.departure for moment in with_departure(narrate(replayed), replayed).moments]
+    departures = [
+        moment.nonconformance for moment in with_nonconformance(narrate(replayed), replayed).moments
+    ]
     assert [5] == [number for number, departure in enumerate(departures) if departure]
     assert {} == untranslated(departures)

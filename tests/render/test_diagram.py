@@ -17,20 +17,20 @@ from attrs import frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from narratives import replay_of_run, runs
-from pages import narrative_at
+from pages import zoo_narrative
 from postmen import letters_narrative
 from random_systems import scenarios
 from toys import one_token
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render.html.diagram import Diagram, Run
+from seatrial.checker.render.html.diagram import Diagram, DiagramRun
 from seatrial.checker.render.html.layout import lay_out
 from seatrial.checker.render.html.page import environment, trace_html
 from seatrial.checker.render.html.page import read as read_file
 from seatrial.checker.render.html.view import Page
 from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.narrative import Flight, Moment, Process, State
-from seatrial.checker.trace.narrator import Teller, narrate
+from seatrial.checker.trace.narrative import Flight, Moment, ProcessView, StateView
+from seatrial.checker.trace.narrator import Narrator, narrate
 from seatrial.core.scenario import Scenario
 
 COMPLEX_TRACES = (
@@ -174,7 +174,7 @@ class ExpectedMessage:
     at: int | None
 
 
-def expected_messages(run: Run) -> list[ExpectedMessage]:
+def expected_messages(run: DiagramRun) -> list[ExpectedMessage]:
     """Return the messages to draw: each message once, plus a copy for each time it was read.
 
     For a suffix of a run, messages that stay in flight throughout the suffix are omitted.
@@ -198,7 +198,7 @@ def expected_messages(run: Run) -> list[ExpectedMessage]:
     return messages
 
 
-def assert_messages_drawn(run: Run, drawing: Drawing) -> None:
+def assert_messages_drawn(run: DiagramRun, drawing: Drawing) -> None:
     """Assert that each message is drawn exactly once, from its send to its delivery or loss."""
     names = {process.id: process.name for process in run.processes}
     lanes = dict(drawing.lanes)
@@ -246,7 +246,7 @@ def _matches(
     return drawn.tip == drawn.end and 0 < dist(drawn.end, target) < TIP_TOLERANCE
 
 
-def assert_actors_marked(run: Run, drawing: Drawing) -> None:
+def assert_actors_marked(run: DiagramRun, drawing: Drawing) -> None:
     """Assert that each process that acts in a step has a dot or a cross in that step's row."""
     names, lanes = {process.id: process.name for process in run.processes}, dict(drawing.lanes)
     for before, moment in pairwise(run.moments):
@@ -268,9 +268,9 @@ def assert_actors_marked(run: Run, drawing: Drawing) -> None:
     "name", ["vote-twice", "ack-before-fsync", "remove-without-kubelet", "duplicate-votes-counted"]
 )
 def test_page_draws_every_message(name: str) -> None:
-    narrative, page = narrative_at(name), trace_html(narrative_at(name))
+    narrative, page = zoo_narrative(name), trace_html(zoo_narrative(name))
     stage = page[page.index('<section class="stage"') : page.index('<ul class="legend">')]
-    run = Run(narrative.processes, narrative.moments, narrative.flights)
+    run = DiagramRun(narrative.processes, narrative.moments, narrative.flights)
     assert [message for message in expected_messages(run) if message.at is not None]
     assert_messages_drawn(run, parse_drawing(stage))
     assert_actors_marked(run, parse_drawing(stage))
@@ -278,8 +278,8 @@ def test_page_draws_every_message(name: str) -> None:
 
 def test_idle_process_has_no_lane() -> None:
     """The failed worker's kubelet takes no part in this trace."""
-    narrative = narrative_at("remove-without-kubelet")
-    lanes = lay_out(Run(narrative.processes, narrative.moments, narrative.flights)).lanes
+    narrative = zoo_narrative("remove-without-kubelet")
+    lanes = lay_out(DiagramRun(narrative.processes, narrative.moments, narrative.flights)).lanes
     assert "kubelet-w1" in [process.id for process in narrative.processes]
     assert ["etcd", "apiserver-cp1", "scheduler-cp1", "statefulset-cp1", "kubelet-w2", "user"] == [
         lane.process for lane in lanes
@@ -289,7 +289,7 @@ def test_idle_process_has_no_lane() -> None:
 def test_coordinates_of_delivered_and_lost_messages() -> None:
     """Anna sends three letters, of which the second is lost."""
     narrative = letters_narrative()
-    drawing = drawing_of(lay_out(Run(narrative.processes, narrative.moments, narrative.flights)))
+    drawing = drawing_of(lay_out(DiagramRun(narrative.processes, narrative.moments, narrative.flights)))
     (anna, x1), (bert, x2) = drawing.lanes
     assert ("anna", "bert") == (anna, bert)
     assert x1 < x2
@@ -314,7 +314,7 @@ def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, 
     def draw(data: st.DataObject) -> None:
         narrative = narrate(replay_of_run(scenario, data.draw(runs(system, 25)), **parameters))
         offset = data.draw(st.integers(0, len(narrative.moments) - 1))
-        run = Run(narrative.processes, narrative.moments[offset:], narrative.flights)
+        run = DiagramRun(narrative.processes, narrative.moments[offset:], narrative.flights)
         drawing = drawing_of(lay_out(run))
         assert_messages_drawn(run, drawing)
         assert_actors_marked(run, drawing)
@@ -328,18 +328,18 @@ def test_messages_of_random_systems_are_drawn(data: st.DataObject) -> None:
     """Random systems include messages to self, forged senders and messages that disappear."""
     system = data.draw(scenarios()).build({}, None)
     run = data.draw(runs(system, 12))
-    moments, flights = make_narrator().tell(system, run)
-    processes = tuple(Process(str(process), str(process)) for process in system.processes)
+    moments, flights = make_narrator().describe_run(system, run)
+    processes = tuple(ProcessView(str(process), str(process)) for process in system.processes)
     assert_messages_tracked(system, run, moments, flights)
     for offset in {0, len(moments) // 2}:
-        suffix = Run(processes, moments[offset:], flights)
+        suffix = DiagramRun(processes, moments[offset:], flights)
         drawing = drawing_of(lay_out(suffix))
         assert_messages_drawn(suffix, drawing)
         assert_actors_marked(suffix, drawing)
 
 
-def make_narrator() -> Teller:
-    return Teller(Describer(Scenario("", "", (), lambda *_: None, (one_token,))), ())  # type: ignore[arg-type,return-value]
+def make_narrator() -> Narrator:
+    return Narrator(Describer(Scenario("", "", (), lambda *_: None, (one_token,))), ())  # type: ignore[arg-type,return-value]
 
 
 def assert_messages_tracked(
@@ -386,16 +386,20 @@ def test_layout_of_loop_and_downtime() -> None:
     """The run loops back to step 2. Process a is down from step 1 to step 3, and again from step 4."""
     down = (False, True, True, False, True)
     moments = tuple(
-        Moment(number, "a step", "step", ("a",), (State("a", "a", (), is_down), State("b", "b", ())), ())
+        Moment(
+            number, "a step", "step", ("a",), (StateView("a", "a", (), is_down), StateView("b", "b", ())), ()
+        )
         for number, is_down in enumerate(down)
     )
-    diagram = lay_out(Run((Process("a", "a"), Process("b", "b")), moments, (), loop=2, keeps_all=True))
+    diagram = lay_out(
+        DiagramRun((ProcessView("a", "a"), ProcessView("b", "b")), moments, (), loop=2, keeps_all=True)
+    )
     y = [row.y for row in diagram.rows]
     assert y == sorted(set(y))
     assert [False, False, False, True, True] == [row.repeated for row in diagram.rows]
     assert (y[4], y[2]) == diagram.loop, "from the last step back to the loop's start"
     assert [((y[1], y[3]), (y[4], diagram.height)), ()] == [lane.downs for lane in diagram.lanes]
-    restarted = lay_out(Run((Process("a", "a"),), moments[:4], (), keeps_all=True))
+    restarted = lay_out(DiagramRun((ProcessView("a", "a"),), moments[:4], (), keeps_all=True))
     assert ((y[1], y[3]),) == restarted.lanes[0].downs
     assert None is restarted.loop
 
@@ -406,7 +410,7 @@ def test_layout_of_loop_and_downtime() -> None:
 @pytest.mark.parametrize("name", [name for name in COMPLEX_TRACES if not name.startswith("reconfig")])
 def test_side_by_side_diagrams_are_aligned(name: str) -> None:
     """Both diagrams start at the same row and have the same lanes, for the involved processes only."""
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     diagrams = Page(narrative).two_diagrams()
     divergence = narrative.divergence
     assert diagrams is not None
@@ -440,6 +444,6 @@ def test_side_by_side_diagrams_are_aligned(name: str) -> None:
 
 
 def test_side_by_side_diagrams_omit_uninvolved_processes() -> None:
-    diagrams = Page(narrative_at("trust-cache-after-restart")).two_diagrams()
+    diagrams = Page(zoo_narrative("trust-cache-after-restart")).two_diagrams()
     assert diagrams is not None
     assert ["apiserver-cp2", "kubelet-w1"] == [lane.process for lane in diagrams[0].lanes]

@@ -16,17 +16,26 @@ import pydot
 import pytest
 from approved import assert_approved
 from attrs import evolve
-from console import HERE, ROOT, Ran, assert_refused, typed
+from console import ROOT, SUPPORT_DIR, CliResult, assert_usage_error, run_in_process
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
-from narratives import NAMES, TRACES, narrative_at, replay_of, replay_of_run, runs, told, trace_of
+from narratives import (
+    TRACES,
+    ZOO_MUTANTS,
+    narrate_trace,
+    replay_of_run,
+    runs,
+    trace_of,
+    zoo_narrative,
+    zoo_replay,
+)
 from prerequisites import missing
 
 from seatrial.checker.case import make_case
-from seatrial.checker.render import FORMS, dot, markdown, mermaid, phrases
+from seatrial.checker.render import TRACE_FORMATS, dot, markdown, mermaid, phrases
 from seatrial.checker.render.dot import trace_dot
-from seatrial.checker.render.formats import shown
+from seatrial.checker.render.formats import render_in_format
 from seatrial.checker.render.itf import trace_itf
 from seatrial.checker.render.markdown import trace_markdown
 from seatrial.checker.render.mermaid import trace_mermaid
@@ -38,7 +47,7 @@ from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Description
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 MARKDOWN = MarkdownIt("commonmark")
@@ -47,7 +56,7 @@ MARKDOWN = MarkdownIt("commonmark")
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a CLI command in-process."""
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
@@ -63,7 +72,8 @@ def write_trace(directory: Path, trace: Trace) -> Path:
 
 
 @pytest.mark.parametrize(
-    "format_name", ["text", *(format_name for format_name in FORMS if format_name not in {"itf", "html"})]
+    "format_name",
+    ["text", *(format_name for format_name in TRACE_FORMATS if format_name not in {"itf", "html"})],
 )
 def test_output_matches_approved_files(run: Run, format_name: str) -> None:
     """Covers a safety violation and a lasso in each human-readable format."""
@@ -123,10 +133,10 @@ def step_numbers(statements: list[tuple[str, dict[str, str | None]]]) -> list[in
     return [int(match[1]) for text in labels if (match := re.match(r"(\d+)\. ", text or ""))]
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_mermaid_for_every_mutant(name: str) -> None:
     """Each step appears once, in order, and each delivered, lost or read message is an arrow."""
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     statements = parse_mermaid(trace_mermaid(narrative))
     assert step_numbers(statements) == list(range(1, len(narrative.steps()) + 1))
     arrows = [groups for kind, groups in statements if kind == "arrow"]
@@ -178,7 +188,7 @@ def test_mermaid_escapes_special_characters() -> None:
 
 def test_mermaid_aliases_invalid_participant_names() -> None:
     """A name that is a keyword or not an identifier gets an alias, and is still displayed."""
-    narrative = narrative_at("write-on-one-disk")
+    narrative = zoo_narrative("write-on-one-disk")
     diagram = trace_mermaid(narrative)
     assert "participant p2 as apiserver-cp1\n" in diagram
     assert "participant etcd as etcd\n" in diagram
@@ -191,7 +201,7 @@ def test_mermaid_cli_accepts_output(tmp_path: Path) -> None:
     if tool is None:
         pytest.skip("mmdc is not installed: npm install -g @mermaid-js/mermaid-cli")
     source = tmp_path / "trace.mmd"
-    source.write_text(trace_mermaid(narrative_at("vote-twice")))
+    source.write_text(trace_mermaid(zoo_narrative("vote-twice")))
     subprocess.run([tool, "-i", source, "-o", tmp_path / "trace.svg"], check=True, timeout=120)
 
 
@@ -221,10 +231,10 @@ def parse_dot(text: str) -> tuple[list[str], list[tuple[str, str]]]:
     return nodes, edges
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_dot_for_every_mutant(name: str) -> None:
     """Nodes are unique, edges join declared nodes, and each step is an edge."""
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     nodes, edges = parse_dot(trace_dot(narrative))
     assert len(nodes) == len(set(nodes))
     assert {node for edge in edges for node in edge} <= set(nodes)
@@ -235,7 +245,7 @@ def test_dot_for_every_mutant(name: str) -> None:
 
 
 def test_dot_draws_lasso_as_cycle() -> None:
-    narrative = told(trace_of("feast:race_for_ever"))
+    narrative = narrate_trace(trace_of("feast:race_for_ever"))
     nodes, edges = parse_dot(trace_dot(narrative))
     assert narrative.loop == 0
     assert (edges[0][0], edges[-1][1]) == ("s0", "s0")
@@ -243,9 +253,9 @@ def test_dot_draws_lasso_as_cycle() -> None:
 
 
 def test_dot_rejects_too_many_states() -> None:
-    narrative = narrative_at("vote-twice")
-    long = evolve(narrative, moments=narrative.moments[:1] * (dot.MOST + 1), divergence=None)
-    with pytest.raises(WrongUsage, match=f"has {dot.MOST + 1} states, but .* at most {dot.MOST}"):
+    narrative = zoo_narrative("vote-twice")
+    long = evolve(narrative, moments=narrative.moments[:1] * (dot.MAX_STATES + 1), divergence=None)
+    with pytest.raises(WrongUsage, match=f"has {dot.MAX_STATES + 1} states, but .* at most {dot.MAX_STATES}"):
         trace_dot(long)
 
 
@@ -257,7 +267,7 @@ def test_dot_escapes_special_characters() -> None:
 @pytest.mark.filterwarnings("ignore:.* deprecated - use:DeprecationWarning")  # pydot's use of pyparsing
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
 def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     source = trace_dot(narrative)
     (graph,) = pydot.graph_from_dot_data(source) or ()
     nodes, edges = parse_dot(source)
@@ -267,7 +277,7 @@ def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
     labels = {edge.get("label") for edge in graph.get_edges()}
     for moment in narrative.steps():
         label = "\n".join(
-            [f"{moment.number}. {moment.sentence}", *map(phrases.mistake, moment.wrong_answers)]
+            [f"{moment.number}. {moment.description}", *map(phrases.describe_deviation, moment.deviations)]
         )
         assert dot.quoted(label) in labels
     correct = narrative.divergence.moments if narrative.divergence else ()
@@ -280,7 +290,7 @@ def test_graphviz_reads_all_nodes_and_edges(name: str) -> None:
     tool = shutil.which("dot")
     if tool is None:
         missing("Graphviz is not installed: apt-get install graphviz")
-    source = trace_dot(narrative_at(name))
+    source = trace_dot(zoo_narrative(name))
     result = subprocess.run([tool, "-Tplain"], input=source, capture_output=True, text=True, check=True)
     assert result.stderr == ""
     nodes, edges = parse_dot(source)
@@ -300,15 +310,15 @@ def inline_texts(tokens: list[Any]) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_markdown_for_every_mutant(name: str) -> None:
     """Each step appears once, in order and verbatim, and the diagram is in a fenced block."""
-    narrative, replayed = narrative_at(name), replay_of(name)
+    narrative, replayed = zoo_narrative(name), zoo_replay(name)
     document = trace_markdown(narrative, replayed)
     tokens = MARKDOWN.parse(document)
     heading, *rest = inline_texts(tokens)
-    assert heading == " ".join(f"{narrative.id}: {narrative.finding}".split())
-    steps = [" ".join(moment.sentence.split()) for moment in narrative.steps()]
+    assert heading == " ".join(f"{narrative.id}: {narrative.message}".split())
+    steps = [" ".join(moment.description.split()) for moment in narrative.steps()]
     assert [text for text in rest if text in set(steps)] == steps
     (ordered,) = [token for token in tokens if token.type == "ordered_list_open"]
     assert ordered.attrs == {}
@@ -387,9 +397,9 @@ def assert_itf_trace(document: Any) -> None:
         assert 0 <= document["loop"] < len(document["states"])
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_itf_for_every_mutant(name: str) -> None:
-    replayed = replay_of(name)
+    replayed = zoo_replay(name)
     document = json.loads(json.dumps(trace_itf(replayed)))
     assert_itf_trace(document)
     assert len(document["states"]) == len(replayed.run) + 1
@@ -412,7 +422,7 @@ def normalize_itf(value: Any) -> Any:
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
 def test_itf_round_trips_through_itf_py(name: str) -> None:
     itf_py = pytest.importorskip("itf_py", reason="itf-py is not installed")
-    document = json.loads(json.dumps(trace_itf(replay_of(name))))
+    document = json.loads(json.dumps(trace_itf(zoo_replay(name))))
     round_tripped = itf_py.trace_to_json(itf_py.trace_from_json(document))
     assert normalize_itf(round_tripped) == normalize_itf({"params": [], "loop": None, **document})
 
@@ -422,10 +432,10 @@ def test_itf_round_trips_through_itf_py(name: str) -> None:
 
 def test_generated_regression_tests(tmp_path: Path) -> None:
     """Generated tests pass for any model, and fail if the expectation or the trace is edited."""
-    votes = trace_pytest(replay_of("vote-twice"))
+    votes = trace_pytest(zoo_replay("vote-twice"))
     tests = {
         "votes": votes,
-        "writes": trace_pytest(replay_of("write-on-one-disk")),
+        "writes": trace_pytest(zoo_replay("write-on-one-disk")),
         "lasso": trace_pytest(replay(trace_of("feast:race_for_ever"))),
         "forks": trace_pytest(replay(trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched"))),
         "fixed": votes.replace("STILL_THERE = True", "STILL_THERE = False"),
@@ -436,8 +446,8 @@ def test_generated_regression_tests(tmp_path: Path) -> None:
         (tmp_path / f"test_{name}.py").write_text(content, encoding="utf-8")
     result = subprocess.run(
         [sys.executable, "-m", "pytest", "-q", *MINIMAL_PLUGINS, str(tmp_path)],
-        cwd=HERE,
-        env={**os.environ, "PYTHONPATH": os.pathsep.join([str(ROOT), str(HERE)])},
+        cwd=SUPPORT_DIR,
+        env={**os.environ, "PYTHONPATH": os.pathsep.join([str(ROOT), str(SUPPORT_DIR)])},
         capture_output=True,
         text=True,
         check=False,
@@ -605,10 +615,10 @@ def test_random_runs_are_well_formed_in_each_format(scenario: str, parameters: d
 # CLI
 
 
-@pytest.mark.parametrize("format_name", FORMS)
+@pytest.mark.parametrize("format_name", TRACE_FORMATS)
 def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> None:
-    assert run("show", file, "--format", format_name) == Ran(
-        0, f"{shown(replay_of('vote-twice'), format_name)}\n", ""
+    assert run("show", file, "--format", format_name) == CliResult(
+        0, f"{render_in_format(zoo_replay('vote-twice'), format_name)}\n", ""
     )
 
 
@@ -622,7 +632,7 @@ def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> 
 )
 def test_format_option_prints_only_the_trace(run: Run, args: str, code: int) -> None:
     result = run(*args.split(), "--format", "mermaid")
-    assert (code, f"{shown(replay_of('vote-twice'), 'mermaid')}\n") == (result.code, result.out)
+    assert (code, f"{render_in_format(zoo_replay('vote-twice'), 'mermaid')}\n") == (result.code, result.out)
 
 
 def test_format_option_with_output_file(run: Run, tmp_path: Path) -> None:
@@ -680,7 +690,7 @@ def test_format_option_without_a_trace(run: Run, args: str, code: int, verdict: 
     ],
 )
 def test_unsupported_format_is_rejected(run: Run, file: Path, args: str, message: str) -> None:
-    assert_refused(run(*args.format(file=file).split()), message)
+    assert_usage_error(run(*args.format(file=file).split()), message)
 
 
 class FailingDescription(Description):
@@ -701,19 +711,19 @@ def test_counterexample_survives_failing_description(run: Run) -> None:
     assert result.err.startswith(
         "seatrial: the trace is shown without explanations: FailingDescription.summary ("
     )
-    assert_refused(run("check", *args, "--format", "mermaid"), "raised ValueError: cannot describe p1")
+    assert_usage_error(run("check", *args, "--format", "mermaid"), "raised ValueError: cannot describe p1")
 
 
 STALE_TRACES = {
-    "violation": (replay_of("vote-twice").trace, 3, "election-safety holds"),
+    "violation": (zoo_replay("vote-twice").trace, 3, "election-safety holds"),
     "deadlock": (trace_of("dining:scenario", "dining:LeftFirst", deadlock=True), 1, "there is no deadlock"),
-    "witness": (trace_of("raft", stated="leader-elected"), 2, "leader-elected is not reached"),
+    "witness": (trace_of("raft", property_name="leader-elected"), 2, "leader-elected is not reached"),
     "lasso": (trace_of("feast:race_for_ever"), 1, "its loop does not close"),
 }
 """For each case: a trace, the length to truncate it to, and the outcome of the truncated run."""
 
 
-@pytest.mark.parametrize("format_name", ["text", *FORMS])
+@pytest.mark.parametrize("format_name", ["text", *TRACE_FORMATS])
 @pytest.mark.parametrize("name", STALE_TRACES)
 def test_stale_trace_is_not_presented_as_a_violation(
     run: Run, tmp_path: Path, name: str, format_name: str
@@ -750,8 +760,8 @@ def strip_participants(diagram: str) -> str:
 
 
 def test_witness_is_not_presented_as_a_violation(run: Run, tmp_path: Path) -> None:
-    file = write_trace(tmp_path, trace_of("raft", stated="leader-elected"))
-    for format_name in ("text", *FORMS):
+    file = write_trace(tmp_path, trace_of("raft", property_name="leader-elected"))
+    for format_name in ("text", *TRACE_FORMATS):
         result = run("show", file, "--format", format_name)
         assert (0, "") == (result.code, result.err)
         output = re.sub(r"<(style|script).*?</\1>", "", result.out, flags=re.DOTALL)
@@ -764,7 +774,7 @@ def test_witness_is_not_presented_as_a_violation(run: Run, tmp_path: Path) -> No
 
 
 def test_only_changed_etcd_members_are_listed() -> None:
-    replayed = replay_of("write-on-one-disk")
+    replayed = zoo_replay("write-on-one-disk")
     text = render_trace(replayed.trace, replayed.scenario, narrate(replayed))
     assert "       etcd: db1 revision 0 → 1; db1 items {} → {thing a @1}\n" in text
     assert "       etcd: db1 is_up yes → no; leader db1 → none\n" in text
@@ -773,7 +783,7 @@ def test_only_changed_etcd_members_are_listed() -> None:
 
 def test_initial_partition_is_reported() -> None:
     name = "partial-connectivity-livelock"
-    diagram_lines = trace_mermaid(narrative_at(name)).splitlines()
+    diagram_lines = trace_mermaid(zoo_narrative(name)).splitlines()
     assert "    Note over n1,n2: n1 and n2 cannot reach each other" in diagram_lines
-    lines = trace_markdown(narrative_at(name), replay_of(name)).splitlines()
+    lines = trace_markdown(zoo_narrative(name), zoo_replay(name)).splitlines()
     assert "n1 and n2 cannot reach each other." in lines

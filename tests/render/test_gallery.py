@@ -13,28 +13,28 @@ import manifest
 import pages
 import pytest
 from attrs import evolve
-from console import Ran, assert_refused, typed
-from narratives import TRACES, committed
-from pages import Read
+from console import CliResult, assert_usage_error, run_in_process
+from narratives import TRACES, zoo_trace
+from pages import ParsedPage
 
-from seatrial.checker.render.html.course import course_in, moments_of
-from seatrial.checker.render.html.site import CAPTIONS, site_of, to_play
-from seatrial.checker.render.html.words import Said
+from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.render.html.bilingual import Bilingual
 from seatrial.checker.render.text.lines import counted
+from seatrial.checker.teaching.course import load_course, match_pictures
+from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 from seatrial.checker.trace.file import load, trace_id
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
-from seatrial.checker.zoo import exhibits
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import translated
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
-EXHIBITS = {exhibit.name: exhibit for exhibit in exhibits()}
+EXHIBITS = {exhibit.name: exhibit for exhibit in zoo_entries()}
 
 CLAIM_TRACES = sorted(path.stem for path in (TRACES / "claims").iterdir())
 
-COURSE = course_in(TRACES)
+COURSE = load_course(TRACES)
 
 PAPER_LOGS: dict[str, dict[str, tuple[str, ...]]] = {
     "figure-7": {
@@ -55,7 +55,7 @@ PAPER_LOGS: dict[str, dict[str, tuple[str, ...]]] = {
 def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Run:
     """Run a CLI command in-process, in an empty directory."""
     monkeypatch.chdir(tmp_path)
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 # The traces
@@ -67,8 +67,8 @@ def test_every_mutant_has_exactly_one_trace() -> None:
 
 @pytest.mark.parametrize("name", EXHIBITS)
 def test_mutant_trace_matches_manifest_and_replays(name: str) -> None:
-    trace, exhibit = committed(name), EXHIBITS[name]
-    assert (exhibit.found_as, name, exhibit.hunt.killed_by) == (trace.scenario, trace.mutant, trace.property)
+    trace, exhibit = zoo_trace(name), EXHIBITS[name]
+    assert (exhibit.found_as, name, exhibit.test.killed_by) == (trace.scenario, trace.mutant, trace.property)
     if exhibit.is_exhausted:
         assert manifest.read()[manifest.key_of(exhibit.found_as, name)]["trace"] == trace.id
     replayed = replay(trace)
@@ -95,9 +95,9 @@ def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) 
     written = {path.name: path.read_text(encoding="utf-8") for path in (tmp_path / "site").iterdir()}
     assert written["vote-twice.html"] == f"{pages.site()['vote-twice.html']}\n", "output is deterministic"
     assert {*written} == {"index.html", "vote-twice.html"}
-    links = {link["href"] for link in Read(pages.site()["index.html"]).all("a")}
+    links = {link["href"] for link in ParsedPage(pages.site()["index.html"]).all("a")}
     assert links == {*pages.site(), "#rooms"} - {"index.html"}
-    assert "index.html" in [link["href"] for link in Read(written["vote-twice.html"]).all("a")]
+    assert "index.html" in [link["href"] for link in ParsedPage(written["vote-twice.html"]).all("a")]
 
 
 def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> None:
@@ -116,14 +116,14 @@ def test_index_lists_mutants() -> None:
     """Each entry has a thumbnail, the mutant's description, the violation, the property and a step count."""
     site = pages.site()
     page = site["index.html"]
-    index = Read(page)
+    index = ParsedPage(page)
     thumbnails = [svg for svg in index.all("svg") if "thumbnail" in (svg.get("class") or "")]
     assert len(site) - len(COURSE) - 1 == len(thumbnails)
     shown = [name for name in EXHIBITS if f"{name}.html" in site]
     assert len(shown) > 10
     for name in shown:
-        trace, exhibit = committed(name), EXHIBITS[name]
-        assert exhibit.hunt.mutant.sentence in index.text
+        trace, exhibit = zoo_trace(name), EXHIBITS[name]
+        assert exhibit.test.mutant.description in index.text
         label = f"{trace.property} {translated(trace.property, 'zh-TW')}"
         assert f"{label} · {counted(len(trace.actions), 'step')}" in index.text
         assert trace.finding[1:] in index.text, "the first letter may be capitalized"
@@ -137,11 +137,11 @@ def test_index_lists_mutants() -> None:
 def test_claim_captions_appear_in_both_languages() -> None:
     site, captions = pages.site(), json.loads((TRACES / CAPTIONS).read_text(encoding="utf-8"))
     assert sorted(captions) == [f"claims/{name}.json" for name in CLAIM_TRACES]
-    index = Read(site["index.html"]).text
+    index = ParsedPage(site["index.html"]).text
     shown = {path: caption for path, caption in captions.items() if f"{Path(path).stem}.html" in site}
     assert len(shown) > 3
     for path, caption in shown.items():
-        text = Read(site[f"{Path(path).stem}.html"]).text
+        text = ParsedPage(site[f"{Path(path).stem}.html"]).text
         verdict, statement = (" ".join(caption[name].values()) for name in ("verdict", "statement"))
         assert f"{verdict} {statement}" in index, path
         assert f"{verdict} " in text.partition("Step by step")[0], path
@@ -154,7 +154,7 @@ def test_claim_captions_appear_in_both_languages() -> None:
 @pytest.mark.xdist_group("gallery")
 def test_claim_page_shows_only_the_checked_property() -> None:
     page = pages.site()["must-be-odd.html"]
-    text = Read(page).text
+    text = ParsedPage(page).text
     assert "This violates" not in text
     assert "Witnesses" not in text
     assert "The property that was checked" in text
@@ -168,20 +168,20 @@ def test_missing_and_malformed_captions(tmp_path: Path) -> None:
     """A trace without a caption shows no verdict, and a malformed captions file is rejected."""
     (tmp_path / "claims").mkdir()
     shutil.copy(TRACES / "claims" / "must-be-odd.json", tmp_path / "claims")
-    page = site_of(tmp_path)["must-be-odd.html"]
+    page = build_gallery(tmp_path)["must-be-odd.html"]
     assert 'class="verdict' not in page
     assert '<body class="claim">' not in page
     for malformed in ("[]", "{", '{"claims/must-be-odd.json": {"verdict": "perhaps"}}'):
         (tmp_path / CAPTIONS).write_text(malformed, encoding="utf-8")
         with pytest.raises(WrongUsage, match=f"{CAPTIONS} is damaged"):
-            site_of(tmp_path)
+            build_gallery(tmp_path)
 
 
 def test_other_traces_are_grouped_by_directory_after_mutants(tmp_path: Path) -> None:
     (tmp_path / "what-is-claimed").mkdir()
     shutil.copy(TRACES / "zoo" / "vote-twice.json", tmp_path)
     shutil.copy(TRACES / "claims" / "heartbeats.json", tmp_path / "what-is-claimed")
-    _, last = re.findall(r'<h2 id="room-\d+">.*?</section>', site_of(tmp_path)["index.html"], re.DOTALL)
+    _, last = re.findall(r'<h2 id="room-\d+">.*?</section>', build_gallery(tmp_path)["index.html"], re.DOTALL)
     assert "What is claimed" in last
     assert 'href="heartbeats.html"' in last
 
@@ -209,9 +209,9 @@ def test_heading_reflects_gallery_contents(
         (source,) = TRACES.glob(f"*/{name}.json")
         shutil.copy(source, tmp_path / directory)
     shutil.copy(TRACES / CAPTIONS, tmp_path)
-    index = site_of(tmp_path)["index.html"]
+    index = build_gallery(tmp_path)["index.html"]
     assert f"<title>{title}</title>" in index
-    text = Read(index).text
+    text = ParsedPage(index).text
     assert introduction in text
     assert ("A mutant is" in text) == ("zoo/vote-twice" in traces)
 
@@ -223,11 +223,11 @@ def test_heading_reflects_gallery_contents(
 def test_course_has_ten_complete_lessons() -> None:
     """Each lesson is on the index, is translated, has working links and has exactly one right answer."""
     site = pages.site()
-    links = [link["href"] for link in Read(site["index.html"]).all("a")]
+    links = [link["href"] for link in ParsedPage(site["index.html"]).all("a")]
     assert len(COURSE) == 10
     assert links[1:11] == [lesson.page for lesson in COURSE], "lessons come first"
     for lesson in COURSE:
-        page = Read(site[lesson.page])
+        page = ParsedPage(site[lesson.page])
         answers = [answer["class"] for answer in page.all("details")]
         assert answers.count("right") == 1 < len(answers), lesson.name
         missing = {link["href"] for link in page.all("a") if link["href"][0] != "#"} - {lesson.to_play, *site}
@@ -240,7 +240,7 @@ def test_course_has_ten_complete_lessons() -> None:
 @pytest.mark.parametrize(("name", "step"), [("figure-8", 27), ("even-numbers", 3), ("restart", 11)])
 def test_the_answer_is_where_the_correct_protocol_diverges(name: str, step: int) -> None:
     """That step can be later than the first one in which the mutated rule returns a different result."""
-    answers = [answer["class"] for answer in Read(pages.site()[f"lesson-{name}.html"]).all("details")]
+    answers = [answer["class"] for answer in ParsedPage(pages.site()[f"lesson-{name}.html"]).all("details")]
     assert answers.index("right") + 1 == step
 
 
@@ -249,7 +249,7 @@ def test_labelled_steps_match_raft_paper_figures(name: str) -> None:
     (lesson,) = (lesson for lesson in COURSE if lesson.name == name)
     drawn: dict[str, tuple[str, ...]] = {}
     for watch in lesson.watch:
-        for picture, moment in moments_of(watch, narrate(replay(TRACES / f"{watch.trace}.json"))):
+        for picture, moment in match_pictures(watch, narrate(replay(TRACES / f"{watch.trace}.json"))):
             figures = [state.figure for state in moment.states if state.figure is not None]
             logs = ("".join(str(box.epoch) for box in figure.boxes) for figure in figures)
             drawn.setdefault(picture.label, tuple(logs))
@@ -257,21 +257,21 @@ def test_labelled_steps_match_raft_paper_figures(name: str) -> None:
 
 
 def test_untranslated_lesson_keeps_all_paragraphs() -> None:
-    lesson = evolve(COURSE[0], text=Said("One.\n\nTwo."))
-    assert [Said("One."), Said("Two.")] == [*lesson.paragraphs]
+    lesson = evolve(COURSE[0], text=Bilingual("One.\n\nTwo."))
+    assert [Bilingual("One."), Bilingual("Two.")] == [*lesson.paragraphs]
 
 
 def test_lesson_exercise() -> None:
     """The playground shows the task and links back to the lesson. An unavailable goal is rejected."""
     lesson = COURSE[0]
-    packed = re.findall(r'id="packed">([^<]+)', to_play(lesson))[0]
+    packed = re.findall(r'id="packed">([^<]+)', exercise_html(lesson))[0]
     page = json.loads(decompress(b64decode(packed)))
     assert (page["goal"]["property"], page["goal"]["back"]) == (lesson.task.goal, lesson.page)
     assert page["texts"][page["goal"]["description"]] == [lesson.task.text.english, lesson.task.text.chinese]
     with pytest.raises(
         WrongUsage, match="no property to reach on the page of raft-election 'entry-committed'"
     ):
-        to_play(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
+        exercise_html(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
 
 
 @pytest.mark.parametrize(
@@ -297,41 +297,43 @@ def test_invalid_lesson_is_rejected(tmp_path: Path, old: str, new: str, message:
     text = (TRACES / "course.toml").read_text(encoding="utf-8")
     first = "[[lesson]]".join(text.split("[[lesson]]")[:2])
     (tmp_path / "course.toml").write_text(first, encoding="utf-8")
-    assert "lesson-election.html" in site_of(tmp_path)
+    assert "lesson-election.html" in build_gallery(tmp_path)
     (tmp_path / "course.toml").write_text(first.replace(old, new), encoding="utf-8")
     with pytest.raises(WrongUsage, match=re.escape(message)):
-        site_of(tmp_path)
+        build_gallery(tmp_path)
 
 
 def test_stale_trace_is_rejected(run: Run, tmp_path: Path) -> None:
     """The error names the file, and nothing is written."""
-    trace = committed("vote-twice")
+    trace = zoo_trace("vote-twice")
     actions = trace.actions[:-1]
     new_id = trace_id(trace.scenario, trace.parameters, trace.mutant, actions)
     (tmp_path / "traces").mkdir()
     stale = evolve(trace, id=new_id, actions=actions, steps=())
     (tmp_path / "traces" / "stale.json").write_text(json.dumps(stale.as_json()), encoding="utf-8")
     result = run("gallery", "site")
-    assert_refused(result, "traces/stale.json", "no longer reproduces: election-safety holds", "Remove it")
+    assert_usage_error(
+        result, "traces/stale.json", "no longer reproduces: election-safety holds", "Remove it"
+    )
     assert not (tmp_path / "site").exists()
 
 
 def test_invalid_input_and_output_directories_are_rejected(run: Run, tmp_path: Path) -> None:
-    assert_refused(
+    assert_usage_error(
         run("gallery", "site", "--traces", "traces"), "traces is not a directory", "pass a directory"
     )
     (tmp_path / "traces").mkdir()
-    assert_refused(run("gallery", "site"), "there are no traces in traces", "must end in .json")
+    assert_usage_error(run("gallery", "site"), "there are no traces in traces", "must end in .json")
     (tmp_path / "file").write_text("", encoding="utf-8")
-    assert_refused(run("gallery", "file", "--traces", TRACES), "file (it is not a directory)")
+    assert_usage_error(run("gallery", "file", "--traces", TRACES), "file (it is not a directory)")
     missing = tmp_path / "nowhere" / "site"
     for args in (
         ("gallery", missing, "--traces", TRACES),
         ("gallery", "site", "--traces", missing, "--hunt"),
     ):
-        assert_refused(run(*args), f"{missing} (the directory {missing.parent} does not exist)")
+        assert_usage_error(run(*args), f"{missing} (the directory {missing.parent} does not exist)")
     assert not missing.parent.exists()
     for name in ("a", "b"):
         (tmp_path / "traces" / name).mkdir()
         shutil.copy(TRACES / "zoo" / "vote-twice.json", tmp_path / "traces" / name)
-    assert_refused(run("gallery", "site"), "vote-twice.html", "rename one of them")
+    assert_usage_error(run("gallery", "site"), "vote-twice.html", "rename one of them")

@@ -13,16 +13,16 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from console import HERE, ROOT
-from narratives import told, trace_of
-from pages import TRACES, Read, long_narrative, narrative_at, page_of, site
+from console import ROOT, SUPPORT_DIR
+from narratives import narrate_trace, trace_of
+from page_languages import FUNCTION_WORDS, HAN, texts_by_language
+from pages import TRACES, ParsedPage, long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
-from tongues import FUNCTION_WORDS, HAN, spoken
 
+from seatrial.checker.render.html.bilingual import Bilingual, to_bilingual
 from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.html.steps import LONG, only_the_difference
+from seatrial.checker.render.html.steps import LONG, elide_common_text
 from seatrial.checker.render.html.view import Page
-from seatrial.checker.render.html.words import Said, both
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import load, make_trace
 from seatrial.checker.trace.narrative import Narrative
@@ -71,7 +71,7 @@ def test_seven_server_page_is_under_300_kb() -> None:
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_well_formed(name: str) -> None:
     """Elements are closed, ids are unique, and links and ARIA references resolve."""
-    parsed = Read(page_of(name))
+    parsed = ParsedPage(page_of(name))
     for _, attributes in parsed.elements:
         for label in (attributes.get("aria-labelledby") or "").split():
             assert label in parsed.ids
@@ -85,7 +85,7 @@ def test_page_is_well_formed(name: str) -> None:
 def test_page_is_self_contained(name: str) -> None:
     """The page references no other file, and its CSP allows only its own inline script and style."""
     page = page_of(name)
-    parsed = Read(page)
+    parsed = ParsedPage(page)
     loading = {"src", "srcset", "data", "action", "background", "poster", "xlink:href", "style"}
     assert set() == {name for _, attributes in parsed.elements for name in attributes} & loading
     assert {"link", "img", "iframe", "object", "base", "form"} & {tag for tag, _ in parsed.elements} == set()
@@ -101,12 +101,12 @@ def test_page_is_self_contained(name: str) -> None:
 @pytest.mark.parametrize("name", NAMES)
 def test_steps_are_readable_without_javascript(name: str) -> None:
     """The static HTML has each step's description, changed values and sent messages."""
-    narrative, parsed = narrative_at(name), Read(page_of(name))
+    narrative, parsed = zoo_narrative(name), ParsedPage(page_of(name))
     assert [f"step-{moment.number}" for moment in narrative.moments] == [
         attributes["id"] for attributes in parsed.all("li") if attributes.get("id")
     ]
     for previous, moment in pairwise(narrative.moments):
-        assert moment.sentence in parsed.text
+        assert moment.description in parsed.text
         for state in moment.states:
             changed = [field.value for field in state.fields if field.changed and not field.is_gone]
             if state.is_raw and state.summary != previous.state(state.process).summary:
@@ -114,19 +114,19 @@ def test_steps_are_readable_without_javascript(name: str) -> None:
             assert [value for value in changed if value not in parsed.text and len(value) < LONG] == []
         for flight in map(narrative.flight, moment.sent):
             assert flight.text in parsed.text
-        for call in moment.wrong_answers:
+        for call in moment.deviations:
             assert call.rule in parsed.text
             assert call.correct in parsed.text
-    assert narrative.finding[1:] in parsed.text
-    assert narrative.property_sentence in parsed.text
+    assert narrative.message[1:] in parsed.text
+    assert narrative.property_description in parsed.text
     assert narrative.command in parsed.text
-    assert narrative.mistake is not None
-    assert narrative.mistake in parsed.text
+    assert narrative.bug is not None
+    assert narrative.bug in parsed.text
 
 
 def test_diagram() -> None:
     """One lane per active process, one arrow per message, one row per step, and a mark at the mutation."""
-    page, narrative = page_of("vote-twice"), narrative_at("vote-twice")
+    page, narrative = page_of("vote-twice"), zoo_narrative("vote-twice")
     drawing = page[page.index('<section class="stage"') : page.index('<ul class="legend">')]
     assert ["n1", "n2", "n3"] == re.findall(r'<text class="name"[^>]*>(\w+)', drawing)
     assert len(narrative.flights) == drawing.count('<g class="flight ')
@@ -154,7 +154,7 @@ def test_lost_message_is_drawn_and_described() -> None:
     page = trace_html(letters_narrative())
     assert 'class="flight lost"' in page
     assert 'class="mark cross" data-at="4"' in page
-    assert "lost: hello 2 from anna to bert" in Read(page).text
+    assert "lost: hello 2 from anna to bert" in ParsedPage(page).text
 
 
 @pytest.mark.parametrize(
@@ -171,7 +171,7 @@ def test_lost_message_is_drawn_and_described() -> None:
 def test_long_values_are_abbreviated_to_their_difference(
     before: str | None, after: str | None, expected: tuple[str | None, str | None]
 ) -> None:
-    assert expected == only_the_difference(before, after)
+    assert expected == elide_common_text(before, after)
 
 
 def partition_narrative() -> Narrative:
@@ -202,66 +202,67 @@ def test_partition_and_recovery_are_drawn() -> None:
     assert 'class="mark cut" data-at="2"' in page
     assert 'class="mark healed" data-at="5"' in page
     assert ["2", "3", "4"] == sorted(re.findall(r'class="mark cross" data-at="(\d)"', page))
-    assert "n1 \u2013 n3 cut off from each other" in Read(page).text
-    assert "n1 \u2013 n3 reconnected" in Read(page).text
-    assert "n2 is up again" in Read(page).text
+    assert "n1 \u2013 n3 cut off from each other" in ParsedPage(page).text
+    assert "n1 \u2013 n3 reconnected" in ParsedPage(page).text
+    assert "n2 is up again" in ParsedPage(page).text
 
 
 def test_initial_partition_is_drawn() -> None:
     page = page_of(LONGEST)
     assert 'class="mark cut" data-at="0"' in page
-    assert "link cut" in Read(page).text
-    assert "n1 and n2 cannot reach each other. n1 與 n2 無法互相連線。" in Read(page).text
-    assert "cannot reach" not in Read(page_of("vote-twice")).text
+    assert "link cut" in ParsedPage(page).text
+    assert "n1 and n2 cannot reach each other. n1 與 n2 無法互相連線。" in ParsedPage(page).text
+    assert "cannot reach" not in ParsedPage(page_of("vote-twice")).text
 
 
 def test_lasso_marks_start_and_end_of_loop() -> None:
-    text = Read(page_of(LONGEST)).text
+    text = ParsedPage(page_of(LONGEST)).text
     assert "↻ The following steps repeat forever." in text
     assert re.search(r"↻ \d+ The state is the same as after step \d+ but for every current term \+ 2", text)
 
 
 def test_static_panel_shows_final_status() -> None:
     """Without JavaScript the panel describes the last step, where a lasso violates its liveness property."""
-    assert "after step 6" in Read(page_of("vote-twice")).text
-    text = Read(page_of(LONGEST)).text
+    assert "after step 6" in ParsedPage(page_of("vote-twice")).text
+    text = ParsedPage(page_of(LONGEST)).text
     assert "The loop never satisfies it." in text
     assert (
-        "The loop never satisfies it." not in Read(trace_html(evolve(narrative_at(LONGEST), loop=None))).text
+        "The loop never satisfies it."
+        not in ParsedPage(trace_html(evolve(zoo_narrative(LONGEST), loop=None))).text
     )
 
 
 def test_lasso_is_translated() -> None:
     assert re.search("此時的狀態與第 [0-9]+ 步之後相同，只差任期加 2，如此永遠循環。", page_of(LONGEST))
-    assert "最後會選出 Leader。" == both(a_leader_is_elected.sentence).chinese
+    assert "最後會選出 Leader。" == to_bilingual(a_leader_is_elected.description).chinese
 
 
 def test_single_step_count_is_singular() -> None:
     narrative = narrate(replay(load(TRACES / "claims" / "heartbeats.json")))
-    assert "· 1 step 1 步" in Read(trace_html(narrative)).text
+    assert "· 1 step 1 步" in ParsedPage(trace_html(narrative)).text
 
 
 def test_stuttering_lasso_draws_no_loop() -> None:
-    narrative = narrative_at(LONGEST)
+    narrative = zoo_narrative(LONGEST)
     page = trace_html(evolve(narrative, loop=narrative.moments[-1].number))
-    assert "The system stops here: no fairness assumption requires another step." in Read(page).text
-    assert "The state is the same as" not in Read(page).text
+    assert "The system stops here: no fairness assumption requires another step." in ParsedPage(page).text
+    assert "The state is the same as" not in ParsedPage(page).text
     assert 'class="returns" d="M14' not in page
 
 
 def test_deadlock_is_reported_at_last_step() -> None:
     """This model sends no messages, so the legend shows none either."""
-    page = trace_html(told(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True, seats=2)))
+    page = trace_html(narrate_trace(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True, seats=2)))
     last = page[page.index('id="step-2"') :]
     assert "deadlock" in last
-    assert "No action is enabled." in Read(page).text
+    assert "No action is enabled." in ParsedPage(page).text
     assert "↻" not in page
     assert '<g class="flight' not in page
 
 
 def test_stale_trace_is_not_presented_as_a_violation() -> None:
-    narrative = evolve(narrative_at("vote-twice"), is_there=False)
-    text = Read(trace_html(narrative)).text
+    narrative = evolve(zoo_narrative("vote-twice"), reproduces=False)
+    text = ParsedPage(trace_html(narrative)).text
     assert "Originally recorded: n1 and n3 were both elected in term 1." in text
     assert "With the current model, election-safety holds." in text
     assert "This violates" not in text
@@ -269,16 +270,16 @@ def test_stale_trace_is_not_presented_as_a_violation() -> None:
 
 
 def test_correct_run_is_shown_from_divergence() -> None:
-    text = Read(page_of("vote-twice")).text
+    text = ParsedPage(page_of("vote-twice")).text
     _, _, comparison = text.partition("Where the correct protocol diverges")
     assert "RequestVoteResponse(term 1, granted)" in comparison
     assert "RequestVoteResponse(term 1, refused)" in comparison
     assert "This step is not possible" in comparison
-    assert "Where the correct protocol diverges" not in Read(trace_html(letters_narrative())).text
+    assert "Where the correct protocol diverges" not in ParsedPage(trace_html(letters_narrative())).text
 
 
 def test_embedded_data_has_every_state() -> None:
-    narrative, content = narrative_at("ack-before-fsync"), embedded_data(page_of("ack-before-fsync"))
+    narrative, content = zoo_narrative("ack-before-fsync"), embedded_data(page_of("ack-before-fsync"))
     drawn, states = content["drawn"], content["states"]
     for moment, numbers in zip(narrative.moments, states, strict=True):  # type: ignore[arg-type]
         for state, number in zip(moment.states, numbers, strict=True):
@@ -290,7 +291,7 @@ def test_model_text_is_escaped() -> None:
     """Names from a model cannot inject elements, scripts or template syntax."""
     narrative = letters_narrative(f"a{HOSTILE}", f"b{HOSTILE}", f"t{HOSTILE}")
     page = trace_html(narrative)
-    parsed = Read(page)
+    parsed = ParsedPage(page)
     assert 2 == len(parsed.all("script"))
     assert [] == parsed.all("b onclick") + [
         attributes for _, attributes in parsed.elements if "onclick" in attributes
@@ -303,7 +304,7 @@ def test_model_text_is_escaped() -> None:
 
 
 def test_lone_surrogate_is_replaced() -> None:
-    page = trace_html(evolve(letters_narrative(), finding="half \ud800 of it"))
+    page = trace_html(evolve(letters_narrative(), message="half \ud800 of it"))
     assert "Half \ufffd of it" in page
     page.encode()
 
@@ -318,7 +319,11 @@ def test_page_is_independent_of_hash_seed() -> None:
     output = subprocess.run(
         [sys.executable, "-c", "from test_html import digest; print(digest())"],
         cwd=Path(__file__).parent,
-        env={**os.environ, "PYTHONHASHSEED": "1", "PYTHONPATH": os.pathsep.join([str(ROOT), str(HERE)])},
+        env={
+            **os.environ,
+            "PYTHONHASHSEED": "1",
+            "PYTHONPATH": os.pathsep.join([str(ROOT), str(SUPPORT_DIR)]),
+        },
         capture_output=True,
         text=True,
         check=True,
@@ -331,7 +336,7 @@ def test_page_is_independent_of_hash_seed() -> None:
 def test_no_text_mixes_languages() -> None:
     """Chinese text has no English words except names and code, and English text has no Chinese."""
     for name, page in site().items():
-        chinese, english = spoken(page)
+        chinese, english = texts_by_language(page)
         assert [] == sorted({text for text in chinese if FUNCTION_WORDS.search(text)}), name
         assert [] == sorted({text for text in english if HAN.search(text)}), name
         assert len(chinese) > 50, name
@@ -351,24 +356,25 @@ def test_no_text_mixes_languages() -> None:
 def test_mixed_language_detection(text: str, is_mixed: bool) -> None:  # noqa: FBT001  # a test parameter
     """English function words are detected in Chinese text, but names such as "a" are not."""
     assert is_mixed is bool(FUNCTION_WORDS.search(text))
-    (chinese, english) = spoken(f'<html lang="en"><p><span class="en" lang="en">so</span>{text}</p></html>')
+    (chinese, english) = texts_by_language(
+        f'<html lang="en"><p><span class="en" lang="en">so</span>{text}</p></html>'
+    )
     assert (chinese, english) == ([text], [])
 
 
 def test_text_is_classified_by_language() -> None:
     """Text is English if it has `lang="en"` or is untranslated script data. Code is ignored."""
     data = {
-        "words": {},
-        "meanings": {"up": "好", "so so": None},
-        "lines": ["up", "so so", "n1"],
-        "standings": [["always", "0", {"0": ["it is", "是"]}]],
+        "messages": {},
+        "translations": {"up": "好", "so so": None},
+        "statuses": [["always", "0", {"0": ["it is", "是"]}]],
     }
     page = (
         '<html lang="en"><cite lang="en">it <b>is</b></cite><code>of the</code><span lang="zh-Hant">好</span>'
         '<script type="application/json" id="narrative">'
         f"{json.dumps(data, separators=(',', ':'))}</script></html>"
     )
-    assert (["好", "好", "n1", "是"], ["it", "is", "so so"]) == spoken(page)
+    assert (["好", "好", "是"], ["it", "is", "so so"]) == texts_by_language(page)
 
 
 def test_template_strings_are_translated() -> None:
@@ -376,7 +382,7 @@ def test_template_strings_are_translated() -> None:
     directory = ROOT / "seatrial/checker/render/html/templates"
     strings = {text for file in directory.iterdir() for text in pattern.findall(file.read_text("utf-8"))}
     assert len(strings) > 130
-    assert [text for text in sorted(strings) if both(text).chinese is None] == []
+    assert [text for text in sorted(strings) if to_bilingual(text).chinese is None] == []
 
 
 # State changes
@@ -400,7 +406,7 @@ def changes_at(page: Page, number: int) -> list[tuple[str, str, str | None, str 
 
 def test_removed_field_is_reported_at_its_step() -> None:
     """A candidate's `votes` field disappears in the step that elects it, not in the next."""
-    page = Page(narrative_at("vote-twice"))
+    page = Page(zoo_narrative("vote-twice"))
     votes = [
         (number, change)
         for number in range(7)
@@ -427,12 +433,12 @@ def test_unchanged_process_shows_no_changes(name: str) -> None:
 
 
 def test_pending_request_is_shown_as_a_summary() -> None:
-    page = Page(narrative_at("create-over"))
+    page = Page(zoo_narrative("create-over"))
     assert changes_at(page, 1) == [("user", "", "no requests yet", "waits for: delete pod db-0")]
     (change,) = page.steps[1].changes
     assert (change.before, change.after) == (
-        Said("no requests yet", "尚未提出任何請求"),
-        Said("waits for: delete pod db-0", "等待中：刪除 Pod db-0"),
+        Bilingual("no requests yet", "尚未提出任何請求"),
+        Bilingual("waits for: delete pod db-0", "等待中：刪除 Pod db-0"),
     )
     (user,) = [table for table in page.states.tables() if "user" in [name for _, name in table.processes]]
     fields = {row[0] for row in user.rows}
@@ -441,5 +447,5 @@ def test_pending_request_is_shown_as_a_summary() -> None:
 
 
 def test_fields_are_shown_when_summary_is_unchanged() -> None:
-    page = Page(narrative_at("read-without-quorum"))
+    page = Page(zoo_narrative("read-without-quorum"))
     assert ("user", "reads", "none", "no") in changes_at(page, 7)

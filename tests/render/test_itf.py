@@ -116,7 +116,7 @@ def export(model):
     """Return the ITF of a model's violation, after checking that itf-py reads every variable."""
     report = check(model, engine=Engine(REFERENCE))
     case, violation = report.case, report.result.violation
-    replayed = Replay(report.trace, case.scenario, case.system, violation.actions, violation.finding, 1)
+    replayed = Replay(report.trace, case.scenario, case.system, violation.actions, violation.message, 1)
     exported = json.loads(json.dumps(trace_itf(replayed), allow_nan=False))
     assert all([*state.values] == exported["vars"] for state in itf_py.trace_from_json(exported).states)
     return exported
@@ -174,7 +174,7 @@ def test_dataclasses_in_a_core_model():
 
     system = core.System((name,), (Idle(),), lambda *_: outcome, (kind,))
     model = core.Scenario(
-        name="vote", sentence="A vote.", parameters=(), build=lambda *_: system, properties=(is_idle,)
+        name="vote", summary="A vote.", parameters=(), build=lambda *_: system, properties=(is_idle,)
     )
     exported = export(model)
     assert [variant("Idle"), [{"term": TWO}]] == [state["process_#meta"] for state in exported["states"]]

@@ -20,15 +20,15 @@ from console import ROOT
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.cli.main import main
 from seatrial.checker.cli.play import trace_at
-from seatrial.checker.cli.server import PageServer
 from seatrial.checker.render.html.page import read
-from seatrial.checker.render.html.play import LivePage, cases_of, play_html, playable
-from seatrial.checker.search.compiled.transitions import transition_table
 from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.teaching.play import LivePage, build_page_data, cases_of, play_html
+from seatrial.checker.teaching.server import PageServer
+from seatrial.checker.teaching.transition_table import transition_table
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
-from seatrial.core.system import World
+from seatrial.core.system import GlobalState
 
 WALK = """
 const [address, steps, depth] = process.argv.slice(1);
@@ -54,7 +54,7 @@ const walk = async (model) => {
 (async () => {
   const page = readAll();
   let deltaCount = 0;
-  const receive = ({ deltas, texts }) => {
+  const receive = ({ growths: deltas, texts }) => {
     deltaCount += deltas.length;
     deltas.forEach(([model, delta]) => models[model].applyDelta(delta));
     return texts;
@@ -104,7 +104,7 @@ def test_javascript_engine_matches_model(
 ) -> None:
     """On random walks, the engine and the model agree on enabled actions and property results."""
     case = make_case(scenario, parameters, mutant)
-    page = playable(case)
+    page = build_page_data(case)
     walks, actions, texts = random_walks(page)
     violations = 0
     for variant, walk, model_actions, model in zip(
@@ -156,8 +156,8 @@ def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: An
     inspector = Inspector((*case.scenario.properties, no_failure))
     (actions, model, texts, bounds), (local_states, messages), system = page, values, case.system
 
-    def decode_state(state: Any) -> World:
-        return World(
+    def decode_state(state: Any) -> GlobalState:
+        return GlobalState(
             tuple(local_states[number] for number in state["locals"]),
             tuple(messages[number] for number in state["messages"]),
         )
@@ -165,11 +165,11 @@ def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: An
     current, before, violations = system.initial(), None, 0
     for visit in walk:
         assert decode_state(visit["state"]) == current
-        results = [*inspector.of_world(current), *(inspector.of_step(before, current) if before else ())]
+        results = [*inspector.of_state(current), *(inspector.of_step(before, current) if before else ())]
         page_results = [
             (model["properties"][index]["name"], texts[text][0]) for index, text in visit["results"]
         ]
-        assert {(result.stated.name, result.finding) for result in results} == set(page_results)
+        assert {(result.prop.name, result.message) for result in results} == set(page_results)
         violations += any(result.is_violation for result in results)
         steps = [*system.actions(current)]
         expected = [
@@ -186,7 +186,7 @@ def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: An
 
 
 def test_all_model_text_is_translated() -> None:
-    page = playable(make_case("raft", {}, "vote-twice"))
+    page = build_page_data(make_case("raft", {}, "vote-twice"))
     assert [text for text in page["texts"] if None in text] == []
 
 
@@ -214,9 +214,9 @@ def test_play_command_writes_small_self_contained_page(
 def test_oversized_or_infinite_model_is_rejected(
     scenario: str, parameters: dict[str, int | None], message: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("seatrial.checker.search.compiled.transitions.MOST_ASKED", 1_000)
+    monkeypatch.setattr("seatrial.checker.teaching.transition_table.MAX_REACTIONS", 1_000)
     with pytest.raises(WrongUsage, match=rf"{scenario} does not fit in a file: .*{message}.* [Oo]mit -o"):
-        play_html(make_case(scenario, parameters), most=1_000)
+        play_html(make_case(scenario, parameters), max_states=1_000)
 
 
 def test_server_validates_path_host_and_body() -> None:

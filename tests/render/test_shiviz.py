@@ -9,7 +9,7 @@ import pytest
 from attrs import evolve, frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from narratives import NAMES, narrative_at, replay_of_run, runs
+from narratives import ZOO_MUTANTS, replay_of_run, runs, zoo_narrative
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render import shiviz
@@ -120,10 +120,10 @@ def assert_clocks_match_causality(narrative: Narrative, events: list[Event]) -> 
     assert expected_clocks(narrative) == [(event.host, event.clock) for event in events]
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_clocks_for_every_mutant(name: str) -> None:
     """Checks both the mutant's trace and the correct run that is logged with it."""
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     executions = parse_log(trace_shiviz(narrative))
     assert len(executions) == (2 if narrative.divergence is not None and narrative.divergence.moments else 1)
     for events in executions:
@@ -158,7 +158,7 @@ def test_clocks_for_random_runs(scenario: str, parameters: dict[str, int]) -> No
 
 def test_receiver_merges_sender_clock() -> None:
     """n1 becomes a candidate, n2 votes for it, and n1 receives the vote."""
-    first, second, third, *_ = parse_log(trace_shiviz(narrative_at("vote-twice")))[0]
+    first, second, third, *_ = parse_log(trace_shiviz(zoo_narrative("vote-twice")))[0]
     assert [event.clock for event in (first, second, third)] == [
         *({"n1": 1}, {"n1": 1, "n2": 1}, {"n1": 2, "n2": 1})
     ]
@@ -167,7 +167,7 @@ def test_receiver_merges_sender_clock() -> None:
 
 def test_multi_process_step_is_ordered() -> None:
     """In a single step a kubelet makes a request and etcd is read. The read follows the request."""
-    narrative = narrative_at("remove-without-kubelet")
+    narrative = zoo_narrative("remove-without-kubelet")
     events = parse_log(trace_shiviz(narrative))[0]
     assert ("kubelet-w2", "etcd") == narrative.moments[9].actors
     request, read = (event for event in events if event.text.startswith("9. "))

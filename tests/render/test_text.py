@@ -11,10 +11,10 @@ import feast
 import pytest
 from approved import assert_approved
 from attrs import evolve
-from narratives import replay_of, trace_of
+from narratives import trace_of, zoo_replay
 
 from seatrial.checker.case import Case
-from seatrial.checker.proof.lemmas import Outcome, Proof
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.render.phrases import sentence
 from seatrial.checker.render.text import lines as text_lines
 from seatrial.checker.render.text.catalogue import listing_json, render_listing
@@ -25,7 +25,7 @@ from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
-from seatrial.checker.trace.step import Change, Step
+from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core import catalogue
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
@@ -46,9 +46,16 @@ TRACE = Trace(
     finding="p2 snatched f1 from p1",
     actions=(),
     steps=(
-        Step("p1 takes f1", (Change("p1", "hands.holds", "{}", "{f1}"), Change("p1", "mood", "sad", "glad"))),
+        Step(
+            "p1 takes f1",
+            (FieldChange("p1", "hands.holds", "{}", "{f1}"), FieldChange("p1", "mood", "sad", "glad")),
+        ),
         Step("p1 says that the soup is hot", (), ("“hot” from p1 to p2", "“soup” from p1 to p2")),
-        Step("p2 hears it", (Change("p2", "", "idle", "warned"), Change("f1", "at", "none", "p1")), ()),
+        Step(
+            "p2 hears it",
+            (FieldChange("p2", "", "idle", "warned"), FieldChange("f1", "at", "none", "p1")),
+            (),
+        ),
         Step("p2 sleeps", ()),
     ),
 )
@@ -144,13 +151,13 @@ def test_proofs() -> None:
     proofs = [
         Proof(
             lemma,
-            Outcome.REFUTED,
+            ProofOutcome.REFUTED,
             0.0,
             {"N": 2, "p": Fraction(1, 3), "b": True},
-            told="with N = 2 they need not",
+            explanation="with N = 2 they need not",
         ),
-        Proof(evolve(lemma, expected="refuted"), Outcome.REFUTED, 0.0),
-        Proof(lemma, Outcome.UNKNOWN, 0.0, reason="there was no time"),
+        Proof(evolve(lemma, expected="refuted"), ProofOutcome.REFUTED, 0.0),
+        Proof(lemma, ProofOutcome.UNKNOWN, 0.0, reason="there was no time"),
     ]
     assert_approved("proofs.txt", "\n\n".join([*map(render_proof, proofs), render_summary(proofs)]))
     lemma_json = proofs_json(proofs)["lemmas"][0]
@@ -158,7 +165,7 @@ def test_proofs() -> None:
 
 
 def test_listing_groups_scenarios_by_shared_properties(monkeypatch: pytest.MonkeyPatch) -> None:
-    other_property = evolve(dining.no_fork_in_two_hands, sentence="Forks are not shared.")
+    other_property = evolve(dining.no_fork_in_two_hands, description="Forks are not shared.")
     base = dining.scenario
     scenarios = (
         base,
@@ -183,25 +190,25 @@ def test_listing_groups_scenarios_by_shared_properties(monkeypatch: pytest.Monke
 def test_property_status_in_json() -> None:
     """Each property is holds, violated or unchecked. Witnesses and deadlock are not listed."""
     shared, snatched = "no-fork-in-two-hands", "no-fork-is-snatched"
-    assert make_report(Verdict.HOLDS).standing() == {shared: "holds", snatched: "holds"}
-    assert make_report(Verdict.HOLDS, selected=snatched).standing() == {
+    assert make_report(Verdict.HOLDS).property_statuses() == {shared: "holds", snatched: "holds"}
+    assert make_report(Verdict.HOLDS, selected=snatched).property_statuses() == {
         shared: "unchecked",
         snatched: "holds",
     }
-    assert make_report(Verdict.INCOMPLETE).standing() == {shared: "unchecked", snatched: "unchecked"}
-    assert make_report(Verdict.VIOLATED, violated=(snatched,)).standing() == {
+    assert make_report(Verdict.INCOMPLETE).property_statuses() == {shared: "unchecked", snatched: "unchecked"}
+    assert make_report(Verdict.VIOLATED, violated=(snatched,)).property_statuses() == {
         shared: "unchecked",
         snatched: "violated",
     }
     deadlock = make_report(Verdict.DEADLOCK, violated=("deadlock",))
-    assert deadlock.standing() == {shared: "unchecked", snatched: "unchecked"}
+    assert deadlock.property_statuses() == {shared: "unchecked", snatched: "unchecked"}
 
 
 # Line wrapping
 
 
 def test_lines_fit_width_without_trailing_whitespace() -> None:
-    replayed = replay_of("vote-twice")
+    replayed = zoo_replay("vote-twice")
     lines = [
         *render_trace(replayed.trace, replayed.scenario).splitlines(),
         *render_listing(verbose=True).splitlines(),

@@ -6,10 +6,10 @@ from functools import cache
 
 import numpy as np
 import pytest
-from console import ROOT, assert_refused, ended, started, typed
+from console import ROOT, assert_usage_error, run_in_process, start_subprocess, wait_for_exit
 
+from seatrial.checker.jit import dispatch, loader
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.kernels import dispatch, kept
 from seatrial.core import platform
 
 pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
@@ -64,7 +64,9 @@ def run(capsys, monkeypatch, tmp_path_factory):
     def result_of(name):
         directory = tmp_path_factory.mktemp(name)
         monkeypatch.chdir(directory)
-        result = typed(capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"]))
+        result = run_in_process(
+            capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"])
+        )
         assert result.code not in {1, 2}, result.err
         output = (
             (directory / "page.html").read_bytes() if name == "play" else without_measurements(result.json)
@@ -79,7 +81,7 @@ def run(capsys, monkeypatch, tmp_path_factory):
 def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
     expected, _ = run(name)
     restart()
-    monkeypatch.setattr(kept, "_machine", fail)
+    monkeypatch.setattr(loader, "_machine", fail)
     if backend == "python":
         break_numba(monkeypatch)
     actual, (warning,) = run(name)
@@ -94,8 +96,8 @@ def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch
 def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart, monkeypatch):
     expected, _ = run(name)
     restart()
-    code = kept._code
-    monkeypatch.setattr(kept, "_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args))
+    code = loader._object_code
+    monkeypatch.setattr(loader, "_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args))
     break_numba(monkeypatch)
     actual, warnings = run(name)
     assert (expected, 1) == (actual, len(warnings))
@@ -104,7 +106,7 @@ def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart,
 def test_llvm_cannot_be_imported(tmp_path, run):
     (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
     args = [*COMMANDS["violated"].split(), "--format", "json"]
-    result = ended(started(*args, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
+    result = wait_for_exit(start_subprocess(*args, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
     assert run("violated")[0] == (result.code, without_measurements(result.json))
     assert result.err.count("seatrial: ") == result.err.count("cannot load the shared library") == 1
 
@@ -112,7 +114,7 @@ def test_llvm_cannot_be_imported(tmp_path, run):
 def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
     restart()
     monkeypatch.setattr(platform, "WINDOWS", True)
-    monkeypatch.setattr(kept, "load", fail)
+    monkeypatch.setattr(loader, "load", fail)
     table = np.zeros(8, np.uint64)
     kernels.put_keys(table, np.array([2**64 - 1], np.uint64))
     assert table.sum() == 2**64 - 1
@@ -126,5 +128,5 @@ def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
 def test_an_unusable_selection_is_refused(selected, message, restart, monkeypatch, capsys):
     restart()
     monkeypatch.setenv(dispatch.VARIABLE, selected)
-    monkeypatch.setattr(kept, "load", fail)
-    assert_refused(typed(capsys, *COMMANDS["holds"].split()), message)
+    monkeypatch.setattr(loader, "load", fail)
+    assert_usage_error(run_in_process(capsys, *COMMANDS["holds"].split()), message)

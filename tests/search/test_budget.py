@@ -7,21 +7,21 @@ from contextlib import suppress
 from typing import Literal
 
 import pytest
-from console import typed
+from console import run_in_process
 
 import seatrial
 from seatrial import Process, System, may, scenario
 from seatrial.checker.case import make_case
-from seatrial.checker.check import check, look_for
+from seatrial.checker.check import check, confirm_vacuity
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.proof import mutant
-from seatrial.checker.render.text.induction import render_judged
+from seatrial.checker.render.text.induction import render_analysis
 from seatrial.checker.search import budget
-from seatrial.checker.search.compiled import calm
+from seatrial.checker.search.compiled import macro_search
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.simulate import simulate
-from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.core.catalogue import find_induction
 from seatrial.core.errors import WrongUsage
 
@@ -104,7 +104,9 @@ def test_runaway_code_is_incomplete(capsys, monkeypatch, command, phase, misbeha
     """The report names the limit and has no counterexample, and interpreter settings are restored."""
     monkeypatch.setitem(globals(), "runaway", model(phase, misbehave))
     before = sys.getprofile(), gc.isenabled()
-    result = typed(capsys, *f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split())
+    result = run_in_process(
+        capsys, *f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split()
+    )
     assert (20, "incomplete", None) == (result.code, result.json["verdict"], result.json["trace"])
     assert REASONS[misbehave] in result.json["stopped_by"]
     assert before == (sys.getprofile(), gc.isenabled())
@@ -146,7 +148,7 @@ def test_stopped_search_is_not_evidence_of_vacuity():
     """A property that was skipped because of a limit is not reported as never evaluated."""
     case = make_case("raft", {})
     MACHINE["resident"] = 7 * GIB
-    assert look_for(case, [prop.name for prop in case.checked], ()) == ((), None)
+    assert confirm_vacuity(case, [prop.name for prop in case.checked], ()) == ((), None)
 
 
 @pytest.mark.parametrize(
@@ -172,8 +174,8 @@ def test_macro_step_slice_size_does_not_change_the_result(monkeypatch):
     """Slicing a level preserves the order of discovery."""
     case, results = make_case("raft", {}, "no-log-check-in-vote"), []
     for rows in (1, 10**9):
-        monkeypatch.setattr(calm, "ROWS_PER_CALL", rows)
-        result = calm.search_calmly(case.system, case.checked, 1)
+        monkeypatch.setattr(macro_search, "ROWS_PER_CALL", rows)
+        result = macro_search.search_macro_steps(case.system, case.checked, 1)
         assert result.violation is not None
         results.append((result.states, result.violation))
     assert results[0] == results[1]
@@ -183,36 +185,36 @@ def test_macro_step_slice_size_does_not_change_the_result(monkeypatch):
 def test_prove_reports_the_limit(name):
     """A stopped search is not presented as agreement with the proof."""
     MACHINE["resident"] = 7 * GIB
-    text = render_judged(mutant.judge_mutant(find_induction("raft"), name))
+    text = render_analysis(mutant.analyze_mutant(find_induction("raft"), name))
     assert "The search stopped at the limit of 6,144 MiB" in text
     assert "No difference" not in text
 
 
 def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     """The determinism check after a search is limited too, and HOLDS requires it."""
-    confirm = RuleWatch.confirm
+    confirm = RuleMonitor.check_determinism
 
     def confirm_slowly(watch):
         monkeypatch.setattr(watch, "_call_mutated", lambda _: hang())
         confirm(watch)
 
-    monkeypatch.setattr(RuleWatch, "confirm", confirm_slowly)
+    monkeypatch.setattr(RuleMonitor, "confirm", confirm_slowly)
     report = check("raft", mutant="match-index-regress", property="election-safety", limits=Limits(seconds=3))
     assert report.verdict == "incomplete"
-    assert "holds" not in report.standing().values()
+    assert "holds" not in report.property_statuses().values()
 
 
 def test_table_is_incomplete_at_the_memory_limit(capsys):
     """A row whose search ran out of memory is not refuted."""
     MACHINE["resident"] = 7 * GIB
-    assert typed(capsys, "table", "tolerance").code == 20
+    assert run_in_process(capsys, "table", "tolerance").code == 20
 
 
 @pytest.mark.parametrize("enabled", [True, False])
 def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     """Whatever a method does after catching the watchdog's exception, it has failed."""
-    monkeypatch.setattr("seatrial.objects.watch.process_time", itertools.count().__next__)
-    monkeypatch.setattr("seatrial.objects.watch.LONGEST", 0.1)
+    monkeypatch.setattr("seatrial.objects.watchdog.process_time", itertools.count().__next__)
+    monkeypatch.setattr("seatrial.objects.watchdog.MAX_CALL_SECONDS", 0.1)
 
     class Stubborn(Process):
         @may
@@ -237,9 +239,9 @@ def test_simulation_uses_its_whole_time_limit():
     def tick(progress):
         MACHINE["now"] += bool(progress.frontier)  # a second per batch of runs; macro steps take no time
 
-    report = simulate("raft", {"terms": 1}, Plan(runs=10**6, seconds=6), tell=tick)
+    report = simulate("raft", {"terms": 1}, Plan(runs=10**6, seconds=6), on_progress=tick)
     assert "the limit of 6 seconds" == report.simulation.stopped_by
-    assert (6, 2) == (MACHINE["now"], len(report.calm))
+    assert (6, 2) == (MACHINE["now"], len(report.macro_searches))
 
 
 def test_size_limits():

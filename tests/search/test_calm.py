@@ -2,31 +2,31 @@
 
 from typing import Any
 
-import calm_by_hand
+import macro_step_oracle
 import pytest
 
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.budget import Budget
-from seatrial.checker.search.compiled.calm import _Search, search_calmly
-from seatrial.checker.search.simulation import Plan
-from seatrial.checker.search.verdict import Limits, Verdict, untold
-from seatrial.checker.simulate import simulate
-from seatrial.core.system import System, World
+from seatrial.checker.search.compiled.macro_search import _Search, search_macro_steps
+from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
+from seatrial.core.system import GlobalState, System
 
 ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 
 
-def levels(system: System, late: int) -> list[set[calm_by_hand.Calmed]]:
+def levels(system: System, late: int) -> list[set[macro_step_oracle.MacroState]]:
     """Return the states that the kernel finds at each depth, without abstraction."""
     search = _Search(system, (), late, lambda value: value)
-    search.run(Budget(), untold)
+    search.run(Budget(), ignore_progress)
     result = []
     for level in search.levels:
-        states = ((search.tables.world_of(row[: search.width]), int(row[search.width])) for row in level)
+        states = ((search.tables.state_of(row[: search.width]), int(row[search.width])) for row in level)
         result.append(
             {
-                calm_by_hand.Calmed(World(state.locals, _sorted(state.messages)), late)
+                macro_step_oracle.MacroState(GlobalState(state.locals, _sorted(state.messages)), late)
                 for state, late in states
             }
         )
@@ -51,10 +51,12 @@ def test_kernel_matches_pure_python(scenario: str, parameters: dict[str, int | N
     system = make_case(scenario, parameters).system
     expected = [
         {
-            calm_by_hand.Calmed(World(item.world.locals, _sorted(item.world.messages)), item.late)
+            macro_step_oracle.MacroState(
+                GlobalState(item.world.locals, _sorted(item.world.messages)), item.late
+            )
             for item in level
         }
-        for level in calm_by_hand.levels(system, late)
+        for level in macro_step_oracle.levels(system, late)
     ]
     assert sum(map(len, expected)) > 20
     assert expected == levels(system, late)
@@ -64,7 +66,7 @@ def test_abstraction_merges_equivalent_states() -> None:
     """Ignoring names merges some states; a constant abstraction leaves one state per depth."""
     case = make_case("raft", ONE_ELECTION)
     exact, anonymous, constant = (
-        search_calmly(case.system, (), 0, look=abstraction)
+        search_macro_steps(case.system, (), 0, look=abstraction)
         for abstraction in (lambda value: value, lambda _: None, lambda _: "alike")
     )
     assert exact.stopped_by is anonymous.stopped_by is constant.stopped_by is None
@@ -78,17 +80,17 @@ def test_finds_mutants_without_random_runs(mutant: str, late: int) -> None:
     report = simulate("raft", {"in-flight": None}, Plan(runs=0), mutant=mutant)
     assert Verdict.VIOLATED == report.verdict
     assert report.trace is not None
-    assert [result.violation is not None for result in report.calm] == [False] * late + [True]
+    assert [result.violation is not None for result in report.macro_searches] == [False] * late + [True]
     assert "in the macro-step search" in render_simulation(report)
 
 
 def test_stops_at_a_limit_or_an_interrupt() -> None:
     case = make_case("raft", {"in-flight": None})
-    assert "the limit of 10 states" == search_calmly(case.system, (), 0, Limits(states=10)).stopped_by
+    assert "the limit of 10 states" == search_macro_steps(case.system, (), 0, Limits(states=10)).stopped_by
 
     def interrupt(_: Any) -> None:
         raise KeyboardInterrupt
 
-    interrupted = search_calmly(case.system, (), 0, tell=interrupt)
+    interrupted = search_macro_steps(case.system, (), 0, on_progress=interrupt)
     assert interrupted.interrupted
     assert interrupted.states > 0

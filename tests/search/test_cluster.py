@@ -9,23 +9,23 @@ from typing import Any
 
 import manifest
 import pytest
-from checkpoint_tools import load_tickets, released
-from engines import built, comparable
+from checkpoint_tools import copy_released_checkpoint, load_tickets
+from engine_oracles import build_from_catalogue, comparable
 from systems.hearsay import hearsay
 from test_engines_agree import SEARCHES, SMALL
 
-from seatrial.checker.case import make_case, stated_in
+from seatrial.checker.case import build_by_name, make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.backend import CompiledBackend
-from seatrial.checker.search.cluster import head
-from seatrial.checker.search.cluster import node as node_module
-from seatrial.checker.search.cluster.machines import Lost
-from seatrial.checker.search.cluster.node import Node, Problem, Questions
+from seatrial.checker.search.checkpoint import Checkpoint, CheckpointPart
 from seatrial.checker.search.compiled import search as compiled
-from seatrial.checker.search.compiled.store.disk import Disk
+from seatrial.checker.search.compiled.store.disk import DiskStore
+from seatrial.checker.search.distributed import coordinator
+from seatrial.checker.search.distributed import node as node_module
+from seatrial.checker.search.distributed.node import Problem, QueryLog, SearchNode
+from seatrial.checker.search.distributed.transport import NodeLostError
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.folder import Folder, Part
-from seatrial.checker.search.verdict import Limits, Progress, Result, Tell, untold
+from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, ignore_progress
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
@@ -39,25 +39,25 @@ class InProcessCluster:
 
     def __init__(self, problem: Problem, losses: Sequence[int] = ()) -> None:
         self.nodes, self._problem, self._losses = 3, problem, [*losses]
-        self._calls, self._parts = 0, list[Part]()
+        self._calls, self._parts = 0, list[CheckpointPart]()
 
     def open(self, nodes: int | None) -> None:
         assert nodes in {None, 3}
 
     def start(self, query_batches: Any, parts: Sequence[tuple[str, Json]]) -> None:
         self.close()
-        self.sync_queries = Questions(query_batches).sync_queries
-        self._parts = [Part(Path(path), mark) for path, mark in parts]
+        self.sync_queries = QueryLog(query_batches).sync_queries
+        self._parts = [CheckpointPart(Path(path), mark) for path, mark in parts]
         node_parts = self._parts or [None] * self.nodes
         settings = self.nodes, self._problem, self.sync_queries
-        self._nodes = [Node(index, *settings, part) for index, part in enumerate(node_parts)]
+        self._nodes = [SearchNode(index, *settings, part) for index, part in enumerate(node_parts)]
         self._calls = 0
 
     def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
         self._calls += 1
         if self._losses and self._calls == self._losses[0]:
             del self._losses[0]
-            raise Lost("its machine was switched off")
+            raise NodeLostError("its machine was switched off")
         return getattr(self._nodes[node], method)(*args)
 
     def get(self, futures: list[Any]) -> list[Any]:
@@ -72,9 +72,9 @@ class InProcessCluster:
 def _small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     """Distribute from the second level on, in small batches, and rebalance constantly."""
     for module, name, value in (
-        (head, "LARGE", 2),
-        (head, "AT_ONCE", 256),
-        (head, "UNEVEN", 1),
+        (coordinator, "LARGE", 2),
+        (coordinator, "AT_ONCE", 256),
+        (coordinator, "UNEVEN", 1),
         (node_module, "ROWS", 64),
         (node_module, "REMEMBERED", 1),
     ):
@@ -85,11 +85,13 @@ def distributed_search(
     problem: Problem,
     limits: Limits = Limits(),
     losses: Sequence[int] = (),
-    on_progress: Tell = untold,
-    store: Disk | None = None,
+    on_progress: ProgressCallback = ignore_progress,
+    store: DiskStore | None = None,
 ) -> Result:
     """Search on three nodes."""
-    return head.Head(problem, limits, on_progress, InProcessCluster(problem, losses), store=store).run()
+    return coordinator.Coordinator(
+        problem, limits, on_progress, InProcessCluster(problem, losses), store=store
+    ).run()
 
 
 def test_faults_do_not_mask_a_deadlock() -> None:
@@ -104,20 +106,20 @@ def test_matches_single_process_after_two_node_failures(
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
     name, mutant, parameters = case
-    system, properties = built(name, mutant, **parameters)
+    system, properties = build_from_catalogue(name, mutant, **parameters)
     expected = comparable(compiled.search(system, properties))
     assert expected == comparable(distributed_search(Problem(system, properties), losses=[40, 90]))
 
 
 def test_matches_single_process_with_symmetry() -> None:
-    system, properties = built("raft", "vote-twice")
+    system, properties = build_from_catalogue("raft", "vote-twice")
     expected = comparable(compiled.search(system, properties, symmetric=True))
     assert expected == comparable(distributed_search(Problem(system, properties, symmetric=True)))
 
 
 def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
     """Counts and trace are unchanged after repeated failures of the head and of nodes."""
-    system, properties = built("raft", "vote-twice")
+    system, properties = build_from_catalogue("raft", "vote-twice")
     problem = Problem(system, properties)
     expected, random = comparable(compiled.search(system, properties)), Random(5)  # noqa: S311
     for attempt in range(6):
@@ -129,11 +131,11 @@ def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
             if not remaining:
                 raise Killed
 
-        checkpoint = Folder(tmp_path / "run", {}, resumes=attempt > 0, often=0)
+        checkpoint = Checkpoint(tmp_path / "run", {}, resumes=attempt > 0, often=0)
         try:
             actual = comparable(
                 distributed_search(
-                    problem, on_progress=on_progress, store=Disk(checkpoint, 2**40), losses=[30]
+                    problem, on_progress=on_progress, store=DiskStore(checkpoint, 2**40), losses=[30]
                 )
             )
         except Killed:
@@ -147,8 +149,8 @@ def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
 def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Nodes rebuild a released checkpoint, handle a renamed class, and recheck a changed property."""
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
-    path, cluster = released("cluster", tmp_path), Engine(cluster="here")
-    resume = partial(check, "tickets:office", folder=partial(Folder, path, resumes=True))
+    path, cluster = copy_released_checkpoint("cluster", tmp_path), Engine(cluster="here")
+    resume = partial(check, "tickets:office", open_checkpoint=partial(Checkpoint, path, resumes=True))
     load_tickets(tmp_path, monkeypatch)
     assert 9 == resume(engine=cluster, limits=Limits(depth=9)).result.depth
     with pytest.raises(WrongUsage, match="Add --cluster"):
@@ -163,22 +165,25 @@ def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.Monkey
 
 
 def test_gives_up_after_repeated_node_failures() -> None:
-    system, properties = built("raft-election")
+    system, properties = build_from_catalogue("raft-election")
     with pytest.raises(WrongUsage, match="lost nodes 4 times in one level"):
         distributed_search(Problem(system, properties), losses=[9] * 9)
 
 
 def test_node_with_a_different_model_is_rejected() -> None:
-    system, properties = built("raft-election")
-    other, _ = built("raft-election", "vote-twice")
+    system, properties = build_from_catalogue("raft-election")
+    other, _ = build_from_catalogue("raft-election", "vote-twice")
     with pytest.raises(WrongUsage, match="the model behaves differently on a node"):
-        head.Head(
-            Problem(system, properties), Limits(), untold, InProcessCluster(Problem(other, properties))
+        coordinator.Coordinator(
+            Problem(system, properties),
+            Limits(),
+            ignore_progress,
+            InProcessCluster(Problem(other, properties)),
         ).run()
 
 
 def test_stops_soon_after_the_state_limit() -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     result = distributed_search(Problem(system, properties), Limits(states=5_000))
     assert result.stopped_by == "the limit of 5,000 states"
     assert 5_000 <= result.states < 8_000
@@ -188,19 +193,22 @@ def test_stops_soon_after_the_state_limit() -> None:
     find_spec("ray") is None, reason="Ray is not installed: pip install -c constraints.txt -e '.[cluster]'"
 )
 def test_ray_cluster_survives_a_killed_actor() -> None:
-    from seatrial.checker.search.cluster.on_ray import OnRay, ray  # noqa: PLC0415  # optional dependency
+    from seatrial.checker.search.distributed.ray_transport import RayTransport, ray  # noqa: PLC0415  # optional dependency
 
-    rebuild = partial(stated_in, "raft", {}, "vote-twice", "election-safety")
+    rebuild = partial(build_by_name, "raft", {}, "vote-twice", "election-safety")
     problem = Problem(*rebuild())
     kinds = [(prop.name, prop.kind) for prop in problem.properties]
-    machines, killed = OnRay("local:3", partial(Problem.again, rebuild, kinds, symmetric=False)), list[Any]()
+    machines, killed = (
+        RayTransport("local:3", partial(Problem.rebuild, rebuild, kinds, symmetric=False)),
+        list[Any](),
+    )
 
     def kill(progress: Progress) -> None:
         if progress.depth == 3 and not killed:
             killed.append(machines._actors[1])
             ray.kill(killed[0])
 
-    actual = head.Head(problem, Limits(), kill, machines).run()
+    actual = coordinator.Coordinator(problem, Limits(), kill, machines).run()
     assert killed
     assert comparable(compiled.search(problem.system, problem.properties)) == comparable(actual)
 

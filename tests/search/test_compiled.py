@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 import pytest
 from attrs import evolve, frozen
-from engines import built, comparable
+from engine_oracles import build_from_catalogue, comparable
 from random_systems import Poke, State
 from toys import Count, below, counters, never_back
 
@@ -17,8 +17,8 @@ from seatrial.checker.search import reference
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.arrays import Visited
 from seatrial.checker.search.compiled.kernels import interleave
-from seatrial.checker.search.compiled.kernels.settle import StepBuffer
-from seatrial.checker.search.compiled.worker import Crew, Worker
+from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
+from seatrial.checker.search.compiled.worker import Worker, WorkerPool
 from seatrial.checker.search.resources import with_large_stack
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.errors import WrongUsage
@@ -37,7 +37,7 @@ from seatrial.core.system import Action, ActionKind, System
     ],
 )
 def test_reaching_a_limit_is_incomplete(limits: Limits, reason: str) -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     result = compiled.search(system, properties, limits)
     assert result.verdict == Verdict.INCOMPLETE
     assert reason == result.stopped_by
@@ -53,13 +53,13 @@ def test_violation_takes_precedence_over_a_limit() -> None:
 
 
 def test_interrupt_returns_partial_counts() -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
 
     def interrupt_at(progress: Any) -> None:
         if progress.depth == 10:
             raise KeyboardInterrupt
 
-    result = compiled.search(system, properties, tell=interrupt_at)
+    result = compiled.search(system, properties, on_progress=interrupt_at)
     assert result.verdict == Verdict.INCOMPLETE
     assert result.interrupted
     assert result.depth == 10
@@ -68,9 +68,9 @@ def test_interrupt_returns_partial_counts() -> None:
 
 @pytest.mark.parametrize("search", [reference.search, compiled.search], ids=["reference", "compiled"])
 def test_interrupted_counts_match_the_progress_report(search: Any) -> None:
-    system, properties = built("raft-election")
+    system, properties = build_from_catalogue("raft-election")
     reports: list[Any] = []
-    search(system, properties, tell=reports.append)
+    search(system, properties, on_progress=reports.append)
     for stop_at in (1, 5, 15):
         calls = iter(range(1, stop_at + 1))
 
@@ -78,7 +78,7 @@ def test_interrupted_counts_match_the_progress_report(search: Any) -> None:
             if next(calls) == stop_at:
                 raise KeyboardInterrupt
 
-        result = search(system, properties, tell=interrupt)
+        result = search(system, properties, on_progress=interrupt)
         assert result.interrupted
         expected = reports[stop_at - 1]
         assert (expected.states, expected.transitions) == (result.states, result.transitions)
@@ -88,9 +88,9 @@ def test_interrupted_counts_match_the_progress_report(search: Any) -> None:
 @pytest.mark.usefixtures("ctrl_c")
 @pytest.mark.parametrize("interrupt_at", [1, 10, 20])
 def test_interrupt_during_a_batch_leaves_consistent_counts(interrupt_at: int) -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     reports: list[Any] = []
-    compiled.search(system, properties, tell=reports.append)
+    compiled.search(system, properties, on_progress=reports.append)
     exploration = compiled.Exploration(system, properties, Limits(), lambda _: None, None, False, 1)  # noqa: FBT003
     append, appended = exploration.predecessors.append, 0
 
@@ -125,7 +125,7 @@ def test_step_that_exceeds_several_bounds_reports_all() -> None:
 def test_cache_miss_buffer_overflow(capacity: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Misses that do not fit in the buffer are evaluated in the next round."""
     monkeypatch.setattr("seatrial.checker.search.compiled.worker.MAX_MISSES", capacity)
-    system, properties = built("raft-election")
+    system, properties = build_from_catalogue("raft-election")
     assert comparable(compiled.search(system, properties)) == comparable(reference.search(system, properties))
 
 
@@ -138,7 +138,9 @@ def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
             return Outcome(local)
         return Outcome(Count((local.number > 0) * many + event)) if local.number <= many else None
 
-    actions = (Action("go", ((process, 0), (process, to)), sentence=f"to {to}") for to in range(1, many + 1))
+    actions = (
+        Action("go", ((process, 0), (process, to)), description=f"to {to}") for to in range(1, many + 1)
+    )
     kind = ActionKind("go", "advance", tuple(actions))
     system = System((process,), (Count(),), react, (kind,))
     exploration = compiled.Exploration(system, [never_back], Limits(), lambda _: None, None, False, 1)  # noqa: FBT003
@@ -150,7 +152,7 @@ def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
     worker.begin(0, many)
     while not worker.is_done:
         worker.expand(exploration.tables.program, exploration.levels[1].block(0))
-    assert len(worker.watched.take()[0]) == many * many == worker.taken.sum()
+    assert len(worker.watched.drain()[0]) == many * many == worker.taken.sum()
     assert worker.found < many * many
 
 
@@ -172,7 +174,7 @@ def test_action_order_across_word_boundaries(sizes: tuple[int, ...]) -> None:
                 else None
             )
 
-        return ActionKind(f"take-{payload}", "receive a message", about=about)
+        return ActionKind(f"take-{payload}", "receive a message", for_message=about)
 
     kinds = []
     for index, size in enumerate(sizes):
@@ -186,7 +188,7 @@ def test_action_order_across_word_boundaries(sizes: tuple[int, ...]) -> None:
 
 def test_slow_worker_gets_a_smaller_share(monkeypatch: pytest.MonkeyPatch) -> None:
     """Shares follow the workers' speed and do not affect the result."""
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     expected = comparable(compiled.search(system, properties))
     monkeypatch.setattr("seatrial.checker.search.compiled.worker.ROWS", 128)
     monkeypatch.setattr("seatrial.checker.search.compiled.worker.SPARE_KEYS", 1)
@@ -233,14 +235,14 @@ def test_witness_of_a_joint_action_uses_process_order() -> None:
 def test_many_processes_and_kinds_fit_on_the_stack() -> None:
     """A row's candidate list grows with the number of messages, not of processes."""
     ids = tuple(ProcessId(f"p{number}") for number in range(600))
-    kinds = tuple(ActionKind(f"k{number}", "nothing", about=lambda _: None) for number in range(1000))
+    kinds = tuple(ActionKind(f"k{number}", "nothing", for_message=lambda _: None) for number in range(1000))
     assert 1 == compiled.search(System(ids, (0,) * 600, lambda *_: None, kinds), ()).states
 
 
 def test_urgent_kind_cannot_wait_for_urgent() -> None:
     """The engines would disagree on which of its actions are enabled."""
     with pytest.raises(WrongUsage, match="the kind go sets both urgent and waits_for_urgent"):
-        ActionKind("go", "advance", urgent=True, patient=True)
+        ActionKind("go", "advance", urgent=True, waits_for_urgent=True)
 
 
 def test_static_action_cannot_have_a_message() -> None:
@@ -254,7 +256,7 @@ def test_static_action_cannot_have_a_message() -> None:
 def test_stops_before_the_visited_set_exceeds_the_memory_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     """The next table would need 32 MiB. Batches also shrink when memory is low."""
     monkeypatch.setattr("seatrial.checker.search.budget.resident_bytes", lambda: 70 << 20)
-    system, properties = built("ongaro")
+    system, properties = build_from_catalogue("ongaro")
     reports: list[Any] = []
     limits = Limits(memory=100 << 20)
     exploration = compiled.Exploration(system, properties, limits, reports.append, None, False, 1)  # noqa: FBT003
@@ -268,14 +270,14 @@ def test_stops_before_the_visited_set_exceeds_the_memory_limit(monkeypatch: pyte
 @pytest.mark.parametrize("workers", [1, 3])
 def test_widening_rows_in_a_level_of_many_blocks(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """When the rows widen, some blocks are already freed, some are full, and the last is partly filled."""
-    system, properties = built("raft", in_flight=None, duplicates=2)
+    system, properties = build_from_catalogue("raft", in_flight=None, duplicates=2)
     expected = comparable(reference.search(system, properties, Limits(depth=5)))
     monkeypatch.setattr("seatrial.checker.search.compiled.store.levels.CHUNK", 8)
     assert expected == comparable(compiled.search(system, properties, Limits(depth=5), workers=workers))
 
 
 def test_tuple_local_state_is_not_unpacked() -> None:
-    @always(Shape.PAIR, tuple, cites="", sees=lambda local: local[:1])
+    @always(Shape.PAIR, tuple, cites="", projection=lambda local: local[:1])
     def echo(a: Any, b: Any) -> str:
         """Return the arguments as the violation message."""
         return repr(a + b)
@@ -298,7 +300,9 @@ def test_calls_cause_no_page_faults_at_any_stack_depth() -> None:
 
 def test_states_wider_than_the_initial_row() -> None:
     """A state with more messages than a row initially holds is stored completely."""
-    system, properties = built("raft", servers=5, terms=1, entries=0, requests=0, in_flight=None)
+    system, properties = build_from_catalogue(
+        "raft", servers=5, terms=1, entries=0, requests=0, in_flight=None
+    )
     limited = comparable(reference.search(system, properties, Limits(states=3000)))
     result = comparable(compiled.search(system, properties, Limits(depth=4)))
     reference_result = comparable(reference.search(system, properties, Limits(depth=4)))
@@ -308,7 +312,7 @@ def test_states_wider_than_the_initial_row() -> None:
 
 def test_growing_buffers_preserves_queued_keys() -> None:
     """The result is the same as with buffers so large that they never grow."""
-    system, properties = built(
+    system, properties = build_from_catalogue(
         "raft", servers=5, terms=2, duplicates=3, in_flight=None, crashes=1, requests=1
     )
     capacity = 1 << 20
@@ -337,7 +341,7 @@ def test_growing_buffers_preserves_queued_keys() -> None:
 def many_at_once(processes: int) -> System:
     """Return a system in which one joint action changes every process."""
     ids = tuple(ProcessId(f"p{number}") for number in range(processes))
-    everyone = Action("all", tuple((process, Poke(0)) for process in ids), sentence="all at once")
+    everyone = Action("all", tuple((process, Poke(0)) for process in ids), description="all at once")
 
     def react(process: ProcessId, local: Any, event: Any) -> Outcome | None:
         return Outcome(State(local.number + 1)) if local.number < 5 else None
@@ -363,7 +367,7 @@ def test_one_action_may_change_every_process(processes: int) -> None:
 
 def test_too_many_candidate_actions_are_rejected() -> None:
     process = ProcessId("p")
-    static = tuple(Action("poke", ((process, Poke(number)),), sentence="") for number in range(70_000))
+    static = tuple(Action("poke", ((process, Poke(number)),), description="") for number in range(70_000))
     system = System((process,), (State(0),), lambda *_: None, (ActionKind("poke", "poke", static),))
     with pytest.raises(WrongUsage, match="a state has up to 70,000 actions"):
         compiled.search(system, ())
@@ -405,7 +409,7 @@ def test_classes_with_the_same_name_are_rejected() -> None:
 
     first, second = make_class(), make_class()
     process = ProcessId("p")
-    poke = Action("poke", ((process, Poke(0)),), sentence="poke")
+    poke = Action("poke", ((process, Poke(0)),), description="poke")
     system = System(
         (process,),
         (first(),),
@@ -417,7 +421,7 @@ def test_classes_with_the_same_name_are_rejected() -> None:
 
 
 def test_interrupt_preserves_a_violation() -> None:
-    system, properties = built("raft", "vote-twice")
+    system, properties = build_from_catalogue("raft", "vote-twice")
     expected = compiled.search(system, properties)
 
     def interrupt(_: Any) -> None:
@@ -443,10 +447,10 @@ def test_step_blocked_by_an_urgent_action_is_not_checked() -> None:
         return Outcome(State(10 if local.number >= 9 else (local.number + 1) % 9))
 
     urgent, waiting = ids = ProcessId("urgent"), ProcessId("waiting")
-    tick, wait = (Action("poke", ((process, Poke(0)),), sentence=f"{process} advances") for process in ids)
+    tick, wait = (Action("poke", ((process, Poke(0)),), description=f"{process} advances") for process in ids)
     kinds = (
         ActionKind("tick", "urgent step", (evolve(tick, kind="tick"),), urgent=True),
-        ActionKind("wait", "waiting step", (evolve(wait, kind="wait"),), patient=True),
+        ActionKind("wait", "waiting step", (evolve(wait, kind="wait"),), waits_for_urgent=True),
     )
     system = System((urgent, waiting), (State(0), State(9)), react, kinds)
     result = compiled.search(system, [stays_below_ten])
@@ -461,7 +465,7 @@ def _put(visited: Visited, fingerprints: list[int], buckets: list[int], threads:
     for share in (slice(half), slice(half, None)):
         arrays = np.array(fingerprints[share], np.uint64), np.array(buckets[share], np.uint16)
         marks.append((*arrays, np.zeros(len(arrays[0]), np.bool_)))
-    visited.admit(marks, Crew(threads, 1, 0).shares(0, 4096))
+    visited.admit(marks, WorkerPool(threads, 1, 0).shares(0, 4096))
     return [bool(mark) for *_, fresh in marks for mark in fresh]
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve, frozen
-from console import Ran, typed
+from console import CliResult, run_in_process
 
 from seatrial.checker.check import check
 from seatrial.checker.deepen import deepen
@@ -17,7 +17,7 @@ from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.checker.trace.replay import replay
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
 
@@ -49,7 +49,7 @@ def race(parameters: Mapping[str, Any], _: type | None = None) -> System:
         return Outcome(type(local)(local.count + 1))
 
     ids = tuple(map(ProcessId, ("laps", "stops")))
-    actions = tuple(Action("more", ((name, More()),), sentence=f"one more of the {name}") for name in ids)
+    actions = tuple(Action("more", ((name, More()),), description=f"one more of the {name}") for name in ids)
     return System(
         ids,
         (Laps(), Stops()),
@@ -63,7 +63,7 @@ def race(parameters: Mapping[str, Any], _: type | None = None) -> System:
 
 
 @always(Shape.ALL, Car, cites="")
-def no_puncture(cars: tuple[Car, ...]) -> Finding:
+def no_puncture(cars: tuple[Car, ...]) -> PropertyResult:
     """A car never has both 3 laps and 2 stops."""
     return "a puncture" if cars[0].count >= 3 and cars[1].count >= 2 else None
 
@@ -73,8 +73,8 @@ RACE = Scenario(
     "A race.",
     (
         Parameter("cars", "cars", 1, 1),
-        Parameter("laps", "laps", 1, most=3),
-        Parameter("stops", "stops", 0, most=4),
+        Parameter("laps", "laps", 1, maximum=3),
+        Parameter("stops", "stops", 0, maximum=4),
     ),
     race,
     (no_puncture,),
@@ -112,7 +112,7 @@ def test_finds_the_smallest_violating_bounds() -> None:
 
 
 @always(Shape.ONE, Laps, cites="")
-def fewer_than_nine(laps: Laps) -> Finding:
+def fewer_than_nine(laps: Laps) -> PropertyResult:
     """The car drives fewer than nine laps."""
     return "nine laps" if laps.count >= 9 else None
 
@@ -173,14 +173,14 @@ class VoteNotRecorded(Raft):
 @pytest.fixture
 def run(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Callable[..., Ran]:
+) -> Callable[..., CliResult]:
     """Return a function that checks a user-defined mutant from the command line."""
     (tmp_path / "own_votes.py").write_text(USER_MUTANT, encoding="utf-8")
     monkeypatch.chdir(tmp_path)
-    return partial(typed, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
+    return partial(run_in_process, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
 
 
-def test_user_mutant_is_deepened_by_default(run: Callable[..., Ran]) -> None:
+def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> None:
     """The default bounds are too small to expose this bug."""
     result = run()
     assert result.code == 12
@@ -192,7 +192,7 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., Ran]) -> None:
 
 @pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1")])
 def test_explicit_bounds_or_no_deepen_disable_deepening(
-    run: Callable[..., Ran], args: tuple[str, ...]
+    run: Callable[..., CliResult], args: tuple[str, ...]
 ) -> None:
     result = run(*args, "--format", "json")
     assert result.json["deepened"] is None

@@ -7,13 +7,13 @@ from typing import Any
 
 import manifest
 import pytest
-from engines import built, comparable
+from engine_oracles import build_from_catalogue, comparable
 from test_engines_agree import OUTCOMES, SMALL, has_no_quotient
 
-from seatrial.checker.search import folder
+from seatrial.checker.search import checkpoint
+from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled import search as compiled
-from seatrial.checker.search.compiled.store.disk import Disk
-from seatrial.checker.search.folder import Folder
+from seatrial.checker.search.compiled.store.disk import DiskStore
 from seatrial.checker.search.verdict import Limits, Result
 
 AMPLE_MEMORY, MINIMAL_MEMORY = 2**40, 1
@@ -41,10 +41,12 @@ def search_on_disk(
             if not remaining:
                 raise exception
 
-        system, properties = built(*case, **parameters)
-        checkpoint = Folder(path, {}, resumes=attempt > 0, often=0)
+        system, properties = build_from_catalogue(*case, **parameters)
+        checkpoint = Checkpoint(path, {}, resumes=attempt > 0, often=0)
         try:
-            result = compiled.search(system, properties, tell=on_progress, store=Disk(checkpoint, memory))
+            result = compiled.search(
+                system, properties, on_progress=on_progress, store=DiskStore(checkpoint, memory)
+            )
             checkpoint.end(result.verdict.value)
             if not result.interrupted:
                 return result
@@ -65,9 +67,9 @@ def test_matches_in_memory_search_after_two_kills(
     memory: int,
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
-    monkeypatch.setattr(folder, "DEAREST", 0)  # save a checkpoint after every batch
+    monkeypatch.setattr(checkpoint, "DEAREST", 0)  # save a checkpoint after every batch
     name, mutant, parameters = case
-    expected = comparable(compiled.search(*built(name, mutant, **parameters)))
+    expected = comparable(compiled.search(*build_from_catalogue(name, mutant, **parameters)))
     actual = search_on_disk(tmp_path / "run", memory, name, mutant, kills=2, **parameters)
     assert expected == comparable(actual)
 
@@ -81,7 +83,7 @@ def test_agrees_with_the_manifest(
     """Counts, verdict, witnesses and trace id match for every scenario and mutant."""
     if not has_no_quotient(scenario):
         pytest.skip("needs the reference engine, which has no disk store")
-    open_checkpoint = partial(Folder, tmp_path / "run", resumes=False)
+    open_checkpoint = partial(Checkpoint, tmp_path / "run", resumes=False)
     report = manifest.search(
         scenario, mutant, killed_by, limits=Limits(memory=memory), folder=open_checkpoint
     )

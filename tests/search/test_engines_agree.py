@@ -2,14 +2,14 @@
 
 import manifest
 import pytest
-from engines import built, comparable
+from engine_oracles import build_from_catalogue, comparable
 from toys import ANNA, BERT, PEOPLE, Count, Tick, below, one_inside, ticket_lock
 
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search import reference
 from seatrial.checker.search.compiled import search as compiled
-from seatrial.checker.search.compiled.walks import walk
 from seatrial.checker.search.engines import REFERENCE, Engine
-from seatrial.checker.search.simulation import Plan
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.process import Event, Outcome, Passed, ProcessId
@@ -49,7 +49,7 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
 
 @pytest.mark.parametrize(("name", "mutant", "parameters"), SMALL)
 def test_agree_at_small_bounds(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
-    system, properties = built(name, mutant, **parameters)
+    system, properties = build_from_catalogue(name, mutant, **parameters)
     expected = comparable(reference.search(system, properties))
     assert expected["stopped_by"] is None
     for workers in (1, 2):
@@ -120,6 +120,6 @@ def test_workers_agree_with_the_manifest(scenario: str, workers: int) -> None:
 
 
 def test_until_stops_both_engines_at_the_same_level() -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     expected = comparable(reference.search(system, properties, until="entry-committed"))
     assert expected == comparable(compiled.search(system, properties, until="entry-committed"))

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 import pytest
 
-from seatrial.checker.fuzz import Fuzz
+from seatrial.checker.fuzzing.fuzz import Fuzz
 from seatrial.properties.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,

@@ -6,7 +6,7 @@ from threading import Thread
 
 import pytest
 
-from seatrial.checker.search.resources import held_back
+from seatrial.checker.search.resources import defer_sigint
 
 pytestmark = pytest.mark.usefixtures("ctrl_c")
 
@@ -18,7 +18,7 @@ def send_sigint() -> None:
 def test_interrupt_is_raised_after_the_block() -> None:
     done = []
 
-    @held_back()
+    @defer_sigint()
     def work() -> None:
         send_sigint()
         done.append("the rest")
@@ -31,7 +31,7 @@ def test_interrupt_is_raised_after_the_block() -> None:
 def test_second_interrupt_is_raised_immediately() -> None:
     done = []
 
-    @held_back()
+    @defer_sigint()
     def work() -> None:
         send_sigint()
         done.append("between")
@@ -45,13 +45,13 @@ def test_second_interrupt_is_raised_immediately() -> None:
 
 def test_signal_handler_is_restored() -> None:
     before = signal.getsignal(signal.SIGINT)
-    with held_back():
+    with defer_sigint():
         assert signal.getsignal(signal.SIGINT) != before
     assert signal.getsignal(signal.SIGINT) == before
 
 
 def test_exception_in_the_block_propagates() -> None:
-    with pytest.raises(ValueError, match="in the block"), held_back():
+    with pytest.raises(ValueError, match="in the block"), defer_sigint():
         raise ValueError("raised in the block")
 
 
@@ -59,7 +59,7 @@ def test_does_nothing_outside_the_main_thread() -> None:
     handlers = []
 
     def record_handler() -> None:
-        with held_back():
+        with defer_sigint():
             handlers.append(signal.getsignal(signal.SIGINT))
 
     before = signal.getsignal(signal.SIGINT)

@@ -12,10 +12,10 @@ import numpy as np
 import pytest
 from filelock import FileLock
 
-from seatrial.checker.search.compiled.kernels import compiler, dispatch, kept
-from seatrial.checker.search.compiled.kernels.dispatch import Kernel
-from seatrial.checker.search.compiled.kernels.functions import inline
-from seatrial.checker.search.compiled.kernels.processor import scratch
+from seatrial.checker.jit import compiler, dispatch, loader
+from seatrial.checker.jit.decorators import inline
+from seatrial.checker.jit.dispatch import Kernel
+from seatrial.checker.jit.primitives import scratch
 from seatrial.core import platform
 from seatrial.core.errors import WrongUsage
 
@@ -71,11 +71,11 @@ def cache_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.delenv("SEATRIAL_CACHE_DIR", raising=False)
     monkeypatch.setenv("SEATRIAL_KERNELS", "native")
     monkeypatch.setattr(dispatch, "backends", dispatch.Backends)
-    monkeypatch.setattr(kept, "HERE", tmp_path / "installed")
-    shutil.copytree(Path(kept.__file__).parent, kept.HERE, ignore=shutil.ignore_patterns("__pycache__"))
-    kept._folders.cache_clear()
-    yield kept._folders()[0]
-    kept._folders.cache_clear()
+    monkeypatch.setattr(loader, "HERE", tmp_path / "installed")
+    shutil.copytree(Path(loader.__file__).parent, loader.HERE, ignore=shutil.ignore_patterns("__pycache__"))
+    loader._cache_directories.cache_clear()
+    yield loader._cache_directories()[0]
+    loader._cache_directories.cache_clear()
 
 
 def reloaded(kernel: Kernel) -> Kernel:
@@ -92,7 +92,7 @@ def compiles(kernel: Kernel, *arguments: Any) -> bool:
     return bool(calls)
 
 
-REAL_COMPILE = compiler.compiled
+REAL_COMPILE = compiler.compile_kernel
 
 
 def test_compiles_once_per_signature(cache_dir: Path) -> None:
@@ -103,8 +103,8 @@ def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert not compiles(total, *ARGUMENTS)
     assert not compiles(reloaded(total), *ARGUMENTS), "loaded from the cache"
     assert len([*cache_dir.glob("total-*")]) == 2
-    assert dispatch.is_kept("total")
-    assert not dispatch.is_kept("tot")
+    assert dispatch.is_cached("total")
+    assert not dispatch.is_cached("tot")
 
 
 def test_unsupported_arguments_and_operations_are_rejected() -> None:
@@ -134,12 +134,12 @@ def test_corrupt_cache_file_is_recompiled(cache_dir: Path) -> None:
 
 
 def test_cache_directory_depends_only_on_the_source_text(cache_dir: Path, tmp_path: Path) -> None:
-    with (kept.HERE / "walk.py").open("a") as source:
-        kept._folders.cache_clear()
-        assert kept._folders()[0] == cache_dir
+    with (loader.HERE / "walk.py").open("a") as source:
+        loader._cache_directories.cache_clear()
+        assert loader._cache_directories()[0] == cache_dir
         source.write("# changed\n")
-    kept._folders.cache_clear()
-    assert kept._folders()[0] != cache_dir
+    loader._cache_directories.cache_clear()
+    assert loader._cache_directories()[0] != cache_dir
 
 
 def test_unwritable_cache_directory(
@@ -147,12 +147,12 @@ def test_unwritable_cache_directory(
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "file"))
     (tmp_path / "file").touch()
-    kept._folders.cache_clear()
+    loader._cache_directories.cache_clear()
     assert compiles(reloaded(total), *ARGUMENTS)
     assert not compiles(reloaded(total), *ARGUMENTS), "cached next to the sources"
-    shutil.rmtree(kept.HERE / "__pycache__")
-    (kept.HERE / "__pycache__").touch()
-    kept.notify_once.cache_clear()
+    shutil.rmtree(loader.HERE / "__pycache__")
+    (loader.HERE / "__pycache__").touch()
+    loader.notify_once.cache_clear()
     assert compiles(reloaded(total), *ARGUMENTS)
     assert compiles(reloaded(total), *ARGUMENTS)
     assert caplog.text.count("Set SEATRIAL_CACHE_DIR") == 1
@@ -170,7 +170,7 @@ def test_a_lock_that_is_never_released_is_ignored(cache_dir, monkeypatch):
     assert compiles(reloaded(total), *ARGUMENTS)
     (file,) = cache_dir.glob("total-*")
     file.unlink()
-    monkeypatch.setattr(kept, "LOCK_TIMEOUT", 0)
+    monkeypatch.setattr(loader, "LOCK_TIMEOUT", 0)
     with FileLock(cache_dir / f".{file.name}.lock"):
         assert compiles(reloaded(total), *ARGUMENTS)
 

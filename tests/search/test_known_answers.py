@@ -2,7 +2,7 @@
 
 Some counts are published; each system names the specification that it follows. Counts from TLC include
 generated states and levels, both of which include the initial state. The other counts come from a naive
-search that shares no code with the engines (`engines` in tests/support).
+search that shares no code with the engines (`engine_oracles` in tests/support).
 """
 
 from collections.abc import Callable
@@ -10,7 +10,7 @@ from functools import cache
 from itertools import product
 from typing import Any
 
-import engines
+import engine_oracles
 import pytest
 from attrs import frozen
 from systems.jugs import jugs, not_solved
@@ -34,7 +34,7 @@ from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.network import Network
 from seatrial.core.process import Bound
 from seatrial.core.property import Property
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.mutants.disks import AckBeforeFsync
 from seatrial.model.raft.mutants.votes import QuorumHalf, VoteTwice
@@ -111,7 +111,7 @@ def test_two_phase_commit_with_symmetry(count: int) -> None:
     assert (result.verdict, result.states) == (Verdict.HOLDS, SYMMETRIC[count])
 
 
-def sorted_state(state: World, *, by_all_fields: bool) -> tuple[object, ...]:
+def sorted_state(state: GlobalState, *, by_all_fields: bool) -> tuple[object, ...]:
     """Return a state with its resource managers sorted, by all their fields or only by `state`."""
     manager: Manager = state.locals[-1]
     resources: tuple[Resource, ...] = state.locals[:-1]
@@ -166,7 +166,7 @@ def test_raft_counts_match_naive_search(bounds: RaftBounds) -> None:
     system = raft_group(bounds)
     result = search(system, [election_safety])
     assert result.verdict is Verdict.HOLDS
-    assert engines.count(system) == (result.states, result.transitions)
+    assert engine_oracles.count_state_space(system) == (result.states, result.transitions)
 
 
 @pytest.mark.parametrize(
@@ -184,12 +184,14 @@ def test_raft_counts_match_naive_search(bounds: RaftBounds) -> None:
 )
 def test_toy_counts_match_naive_search(system: System) -> None:
     result = search(system, [in_flight])
-    assert engines.count(system) == (result.states, result.transitions)
+    assert engine_oracles.count_state_space(system) == (result.states, result.transitions)
 
 
 def test_naive_search_depends_on_the_model() -> None:
-    assert engines.count(counters(2, 3)) == (12, 17)
-    assert engines.count(counters(2, 2)) != engines.count(counters(2, 3))
+    assert engine_oracles.count_state_space(counters(2, 3)) == (12, 17)
+    assert engine_oracles.count_state_space(counters(2, 2)) != engine_oracles.count_state_space(
+        counters(2, 3)
+    )
 
 
 @pytest.mark.parametrize(
@@ -221,4 +223,4 @@ def test_trace_is_the_shortest(
     result = search(system, [prop])
     assert result.violation is not None
     assert (steps, states) == (len(result.violation.actions), result.states)
-    assert steps == engines.distance(system, is_bad)
+    assert steps == engine_oracles.shortest_violation_depth(system, is_bad)

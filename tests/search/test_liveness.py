@@ -8,14 +8,14 @@ from pathlib import Path
 import post
 import pytest
 from attrs import evolve
-from console import Ran, typed
+from console import CliResult, run_in_process
 from feast import feast, hungry, race
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
-from seatrial.checker.search.liveness.judge import judge
+from seatrial.checker.search.liveness.validation import validate_lasso
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
@@ -24,7 +24,7 @@ from seatrial.core.liveness import Fairness, eventually
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 REFERENCE_ENGINE = Engine(REFERENCE)
 
@@ -37,7 +37,7 @@ each_engine = pytest.mark.parametrize(
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def trace_of(report: Report) -> Trace:
@@ -50,7 +50,7 @@ def test_holds_under_its_declared_fairness(engine: Engine) -> None:
     """Every philosopher eats if free forks are eventually taken. The report lists the assumption."""
     report = check("feast:feast", engine=engine)
     assert report.result.exit_code == 0
-    assert report.standing() == {
+    assert report.property_statuses() == {
         "no-fork-in-two-hands": "holds",
         "no-fork-is-snatched": "holds",
         "somebody-eats-again": "holds",
@@ -115,7 +115,7 @@ def test_undetermined_at_the_bound(engine: Engine) -> None:
     """The property is undetermined if a bound prunes a fair action before the goal is reached."""
     report = check("feast:race", engine=engine)
     assert (report.result.verdict.value, report.result.exit_code) == ("undetermined", 20)
-    assert report.standing() == {"somebody-is-at-three": "undetermined"}
+    assert report.property_statuses() == {"somebody-is-at-three": "undetermined"}
     assert report.result.bounds_reached == ("goal",)
     trace = trace_of(report)
     assert ([step.sentence for step in trace.steps], trace.loop) == (["c1 adds 1", "c1 adds 1"], None)
@@ -129,14 +129,14 @@ def test_undetermined_at_the_bound(engine: Engine) -> None:
 @pytest.mark.parametrize("name", ["all-stay-apart", "all-are-low-again", "three-leads-back"])
 def test_undetermined_if_it_could_be_violated_beyond_the_bound(name: str, engine: Engine) -> None:
     report = check("feast:apart", property=name, engine=engine)
-    assert report.standing()[name] == "undetermined"
+    assert report.property_statuses()[name] == "undetermined"
     assert "the bound on goal prunes a fair action" in trace_of(report).finding
 
 
 @each_engine
 def test_undetermined_even_if_the_goal_is_reached_within_the_bounds(engine: Engine) -> None:
     report = check("feast:apart", engine=engine)
-    assert report.standing()["all-stay-apart"] == "undetermined"
+    assert report.property_statuses()["all-stay-apart"] == "undetermined"
     assert trace_of(report).finding == (
         "after step 2 the goal holds, and whether it keeps holding is unknown: the bound on goal prunes "
         "a fair action (c1 adds 1)"
@@ -145,14 +145,16 @@ def test_undetermined_even_if_the_goal_is_reached_within_the_bounds(engine: Engi
 
 @each_engine
 def test_holds_with_a_larger_bound(engine: Engine) -> None:
-    assert check("feast:race", {"goal": 3}, engine=engine).standing() == {"somebody-is-at-three": "holds"}
+    assert check("feast:race", {"goal": 3}, engine=engine).property_statuses() == {
+        "somebody-is-at-three": "holds"
+    }
 
 
 @each_engine
 def test_without_fairness_it_is_violated_despite_the_bound(engine: Engine) -> None:
     """A run with no fairness obligations is a counterexample at any bound."""
     report = check("feast:race", engine=engine, fair=False)
-    assert report.standing() == {"somebody-is-at-three": "violated"}
+    assert report.property_statuses() == {"somebody-is-at-three": "violated"}
 
 
 # Quotients and fairness to messages
@@ -177,7 +179,7 @@ def test_bounds_measure_the_normal_form() -> None:
 def test_fairness_applies_to_each_message() -> None:
     """A run is unfair if one letter never arrives, even if other letters of its class do."""
     report = check("post:first_arrives")
-    assert report.standing() == {"the-first-arrives": "unchecked"}
+    assert report.property_statuses() == {"the-first-arrives": "unchecked"}
     assert (report.result.verdict.value, report.result.exit_code) == ("incomplete", 20)
     assert report.result.stopped_by is not None
     assert report.result.stopped_by.startswith("the-first-arrives: fairness to individual messages")
@@ -186,42 +188,42 @@ def test_fairness_applies_to_each_message() -> None:
 def test_fair_run_may_always_have_a_message_in_flight() -> None:
     """A run in which every letter eventually arrives is fair, although the network is never empty."""
     report = check("post:all_arrive", {"letters": 3})
-    assert report.standing() == {"all-have-arrived": "violated"}
+    assert report.property_statuses() == {"all-have-arrived": "violated"}
     trace = trace_of(report)
     assert replay(trace).finding == trace.finding == "from some time on and for ever, a letter is on its way"
     assert trace.returns == "2 more letters sent"
 
 
 def test_starved_message_is_named() -> None:
-    """`judge` tracks a letter across loop iterations and names the one that never arrives."""
+    """`validate_lasso` tracks a letter across loop iterations and names the one that never arrives."""
     case = make_case("post:first_arrives", {}, None, None)
     run = post.run_of(case.system, "send", "send", 2)
-    judgement = judge(case.system, post.the_first_arrives, run, 1)
-    assert judgement.why_not == "it is not fair: it never takes the step “letter 1 arrives”"
+    judgement = validate_lasso(case.system, post.the_first_arrives, run, 1)
+    assert judgement.reason == "it is not fair: it never takes the step “letter 1 arrives”"
     assert judgement.starves
 
 
 def test_message_delivered_in_the_next_iteration_is_not_starved() -> None:
     system = make_case("post:all_arrive", {"letters": 3}, None, None).system
     run = post.run_of(system, "send", 1, "send", "send", 2)
-    assert judge(system, post.all_have_arrived, run, 3).standing == "violated"
+    assert validate_lasso(system, post.all_have_arrived, run, 3).status == "violated"
 
 
 def test_weak_fairness_applies_only_to_messages_that_stay_in_flight() -> None:
     weak = Fairness("weak on the arrival of each letter", weak=("arrive",))
     case = make_case("post:first_arrives", {}, None, None)
-    judgement = judge(
+    judgement = validate_lasso(
         case.system,
         evolve(post.the_first_arrives, fairness=weak),
         post.run_of(case.system, "send", "send", 2),
         1,
     )
-    assert judgement.why_not == "it is not fair: it never takes the step “letter 1 arrives”"
+    assert judgement.reason == "it is not fair: it never takes the step “letter 1 arrives”"
     lossy = make_case("post:all_may_be_lost", {}, None, None).system
     assert (
-        judge(
+        validate_lasso(
             lossy, evolve(post.a_letter_arrives, fairness=weak), post.run_of(lossy, "send", "lose"), 0
-        ).standing
+        ).status
         == "violated"
     )
 
@@ -229,16 +231,16 @@ def test_weak_fairness_applies_only_to_messages_that_stay_in_flight() -> None:
 def test_losing_every_message_is_fair() -> None:
     """Some letter is deliverable infinitely often, but each only once, so losing all of them is fair."""
     report = check("post:all_may_be_lost")
-    assert report.standing() == {"a-letter-arrives": "violated"}
+    assert report.property_statuses() == {"a-letter-arrives": "violated"}
     assert [step.sentence for step in trace_of(report).steps] == ["a letter is sent", "1 is lost"]
 
 
 def test_resent_message_keeps_its_fairness() -> None:
     """A letter that is lost and resent under the same name counts as the same letter."""
-    assert check("post:in_turn", {"renamed": 0}, engine=REFERENCE_ENGINE).standing() == {
+    assert check("post:in_turn", {"renamed": 0}, engine=REFERENCE_ENGINE).property_statuses() == {
         "letter-one-arrives": "holds"
     }
-    assert check("post:in_turn").standing() == {"letter-one-arrives": "unchecked"}
+    assert check("post:in_turn").property_statuses() == {"letter-one-arrives": "unchecked"}
 
 
 # Reports and replay
@@ -326,16 +328,16 @@ def test_symmetry_is_rejected() -> None:
 def test_liveness_needs_an_exhausted_state_space() -> None:
     """Liveness stays unchecked after a limit or a safety violation."""
     report = check("feast:feast", limits=Limits(depth=1), engine=REFERENCE_ENGINE)
-    assert report.standing()["the-last-eats"] == "unchecked"
+    assert report.property_statuses()["the-last-eats"] == "unchecked"
     report = check("feast:feast", mutant="dining:Grabs", engine=REFERENCE_ENGINE)
-    assert (report.result.exit_code, report.standing()["the-last-eats"]) == (12, "unchecked")
+    assert (report.result.exit_code, report.property_statuses()["the-last-eats"]) == (12, "unchecked")
 
 
 def test_selecting_a_property_by_name(run: Run) -> None:
     """A misspelled name gets suggestions."""
     report = check("feast:feast", property="the-last-eats", engine=REFERENCE_ENGINE)
-    assert report.standing()["somebody-eats-again"] == "unchecked"
-    assert report.standing()["the-last-eats"] == "holds"
+    assert report.property_statuses()["somebody-eats-again"] == "unchecked"
+    assert report.property_statuses()["the-last-eats"] == "holds"
     result = run("check", "feast:feast", "--property", "the-last-eat")
     assert result.code == 2
     assert result.err.endswith("'the-last-eat'; did you mean the-last-eats or who-has-a-fork-eats?\n")
@@ -392,8 +394,10 @@ def test_duplicate_action_counts_once_for_weak_fairness(
         """It ends."""
         return None if local_states == (2,) else "it is still running"
 
-    flip = ActionKind("flip", "it flips", (Action("flip", ((process, "flip"),), sentence="it flips"),))
-    duplicates = tuple(Action("end", ((process, "end"),), sentence=text) for text in ("it ends", "it stops"))
+    flip = ActionKind("flip", "it flips", (Action("flip", ((process, "flip"),), description="it flips"),))
+    duplicates = tuple(
+        Action("end", ((process, "end"),), description=text) for text in ("it ends", "it stops")
+    )
     system = System((process,), (0,), react, (flip, ActionKind("end", "it ends", duplicates)))
     scenario = evolve(hungry, build=lambda *_, **__: system, properties=(), liveness=(it_ends,))
     assert check(scenario, engine=engine).result.liveness == {"it-ends": status}

@@ -6,14 +6,14 @@ from typing import Any
 import numpy as np
 import pytest
 from attrs import frozen
-from engines import Plain, Step, nearest, objection_to, standing
+from engine_oracles import EdgeListGraph, Step, distance_to_nearest, lasso_error, naive_liveness_status
 from hypothesis import event, find, given, settings
 from hypothesis import strategies as st
 
-from seatrial.checker.search.liveness.fairness import Owed
+from seatrial.checker.search.liveness.decision import decide
+from seatrial.checker.search.liveness.fairness import Grouping
 from seatrial.checker.search.liveness.graph import Array, Graph
-from seatrial.checker.search.liveness.settle import answer_of
-from seatrial.core.liveness import Fairness, LivenessProperty, When
+from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 
 ACTIONS = "abcd"
 
@@ -54,7 +54,7 @@ class GraphCase:
     If `shares_unit` is set, actions a and b form one fairness unit, which the brute-force checker calls a.
     """
 
-    graph: Plain
+    graph: EdgeListGraph
     shares_unit: bool
     when: str
     goal: frozenset[int]
@@ -66,11 +66,11 @@ class GraphCase:
         """Return the name of an action's fairness unit."""
         return "a" if self.shares_unit and action == "b" else action
 
-    def simple_graph(self) -> Plain:
+    def simple_graph(self) -> EdgeListGraph:
         """Return the graph for the brute-force checker, with steps labelled by fairness unit."""
         steps = {(source, self.unit(action), target) for source, action, target in self.graph.steps}
         forbidden = {(state, self.unit(action)) for state, action in self.graph.forbidden}
-        return Plain(self.graph.size, tuple(sorted(steps)), tuple(sorted(forbidden)))
+        return EdgeListGraph(self.graph.size, tuple(sorted(steps)), tuple(sorted(forbidden)))
 
     def actions(self) -> list[FakeAction]:
         """Return the actions of the graph, each once."""
@@ -104,11 +104,11 @@ def graph_of(case: GraphCase) -> Graph:
         targets=np.array([target for _, _, target in steps], np.int32),
         labels=np.array([ACTIONS.index(action) for _, action, _ in steps], np.int32),
         levels=levels,
-        forbidden=np.array(
+        pruned=np.array(
             [(state, ACTIONS.index(action)) for state, action in simple.forbidden], np.int64
         ).reshape(-1, 2),
         actions=case.actions(),  # type: ignore[arg-type]  # a stub
-        ask=evaluate,
+        evaluate=evaluate,
     )
 
 
@@ -117,10 +117,10 @@ def liveness_of(case: GraphCase) -> LivenessProperty:
         "drawn",
         "The generated goal is reached.",
         "",
-        When(case.when),
+        TemporalOperator(case.when),
         object,
         Fairness("drawn", weak=tuple(case.weak), strong=tuple(case.strong)),
-        lack=lambda state: None if state in case.goal else "the goal is false",  # type: ignore[comparison-overlap]  # a stub
+        unmet_goal=lambda state: None if state in case.goal else "the goal is false",  # type: ignore[comparison-overlap]  # a stub
         trigger=lambda state: "it is triggered" if state in case.trigger else None,  # type: ignore[comparison-overlap]  # a stub
     )
 
@@ -142,7 +142,9 @@ def graph_cases(draw: st.DrawFn) -> GraphCase:
     # As in a real system, an action has at most one successor per state.
     targets = {(source, action): target for source, action, target in sorted(steps - tree)}
     targets |= {(source, action): target for source, action, target in tree}
-    draft = Plain(size, tuple((source, action, target) for (source, action), target in targets.items()))
+    draft = EdgeListGraph(
+        size, tuple((source, action, target) for (source, action), target in targets.items())
+    )
     size = max(draft.reachable([0], frozenset(range(size)))) + 1
     reachable = draft.reachable([0], frozenset(range(size)))
     index_of = {state: index for index, state in enumerate(sorted(reachable))}
@@ -154,9 +156,9 @@ def graph_cases(draw: st.DrawFn) -> GraphCase:
     taken = {(source, action) for source, action, _ in renumbered}
     strong = draw(st.frozensets(actions))
     return GraphCase(
-        Plain(len(reachable), renumbered, tuple(sorted(forbidden - taken))),
+        EdgeListGraph(len(reachable), renumbered, tuple(sorted(forbidden - taken))),
         draw(st.booleans()),
-        draw(st.sampled_from([when.value for when in When])),
+        draw(st.sampled_from([when.value for when in TemporalOperator])),
         goal=draw(st.frozensets(states)),
         trigger=draw(st.frozensets(states, min_size=1)),
         weak=draw(st.frozensets(actions)) - strong,
@@ -166,7 +168,9 @@ def graph_cases(draw: st.DrawFn) -> GraphCase:
 
 def expected_status(case: GraphCase) -> str:
     """Return the property's status according to the brute-force checker."""
-    return standing(case.simple_graph(), case.when, case.goal, case.trigger, case.weak, case.strong)
+    return naive_liveness_status(
+        case.simple_graph(), case.when, case.goal, case.trigger, case.weak, case.strong
+    )
 
 
 @settings(max_examples=10 * settings().max_examples)
@@ -180,13 +184,13 @@ def assert_agrees(case: GraphCase) -> None:
     """Assert that the real checker gives the expected status and a valid counterexample."""
     graph, prop, simple = graph_of(case), liveness_of(case), case.simple_graph()
     problem = (simple, case.when, case.goal, case.trigger, case.weak, case.strong)
-    result = answer_of(graph, prop, Owed.CLASSES if case.shares_unit else Owed.ACTIONS)
-    assert expected_status(case) == result.standing
+    result = decide(graph, prop, Grouping.CLASSES if case.shares_unit else Grouping.ACTIONS)
+    assert expected_status(case) == result.status
     if result.loop is not None:
         run = decode_steps(result.run, graph, case)
         stem, loop = run[: result.loop], run[result.loop :]
-        assert objection_to(*problem, stem, loop) is None
-    elif result.standing == "undetermined":
+        assert lasso_error(*problem, stem, loop) is None
+    elif result.status == "undetermined":
         at_bound = frozenset(state for state, action in simple.forbidden if action in case.weak | case.strong)
         undecided = frozenset(range(simple.size)) - (case.goal if case.when == "eventually" else frozenset())
         run = decode_steps(result.run, graph, case)
@@ -194,13 +198,13 @@ def assert_agrees(case: GraphCase) -> None:
         assert [source for source, _, _ in run] == states[:-1]
         assert set(states) <= undecided
         assert states[-1] in at_bound
-        assert len(run) == nearest(simple, at_bound, undecided)
+        assert len(run) == distance_to_nearest(simple, at_bound, undecided)
     else:
-        assert result.standing == "holds"
+        assert result.status == "holds"
 
 
 each_status = pytest.mark.parametrize("status", ["holds", "violated", "undetermined"])
-each_kind = pytest.mark.parametrize("when", [when.value for when in When])
+each_kind = pytest.mark.parametrize("when", [when.value for when in TemporalOperator])
 
 
 @each_status
@@ -209,7 +213,7 @@ def test_agrees_on_one_state(when: str, status: str) -> None:
     """Every kind of property can have every status in a graph with a single state."""
     is_bounded = status == "undetermined"
     case = GraphCase(
-        Plain(1, (), ((0, "a"),) * is_bounded),
+        EdgeListGraph(1, (), ((0, "a"),) * is_bounded),
         shares_unit=False,
         when=when,
         goal=frozenset([0] * (status == "holds")),

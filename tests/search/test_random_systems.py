@@ -7,26 +7,26 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from engines import Plain, comparable, standing
+from engine_oracles import EdgeListGraph, comparable, naive_liveness_status
 from random_systems import State
 from sampling import sample
 from test_symmetry import count_orbits, distances
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.search.compiled import walks
-from seatrial.checker.search.compiled.worker import Crew
+from seatrial.checker.fuzzing import walks
+from seatrial.checker.fuzzing.plan import Plan, Strategy
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.state_machine import Violated
+from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.checker.search.engines import REFERENCE, Engine
-from seatrial.checker.search.liveness import settle as liveness_check
+from seatrial.checker.search.liveness import decision as liveness_check
 from seatrial.checker.search.liveness.graph import Graph
-from seatrial.checker.search.shrink import shrink
-from seatrial.checker.search.simulation import Plan, Strategy
-from seatrial.checker.search.state_machine import Violated
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import NotPossible, replay
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Shape, always
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 
 MAX_STATES = 1_000
 """Larger scenarios are skipped, because the reference engine would be too slow."""
@@ -59,7 +59,7 @@ def assert_replays(case: Case, violation: Violation | None) -> None:
     """Assert that replaying a violation's trace reproduces it."""
     if violation is not None:
         replayed = replay(make_trace(case.name, case.parameters, case.mutant, case.system, violation))
-        assert violation.finding == replayed.finding
+        assert violation.message == replayed.finding
 
 
 def assert_agrees_under_symmetry(case: Case, expected: Result, limits: Limits) -> None:
@@ -71,7 +71,7 @@ def assert_agrees_under_symmetry(case: Case, expected: Result, limits: Limits) -
         assert sorted(expected.witnesses) == sorted(result.witnesses)
         assert_replays(case, result.violation)
         if expected.violation is None:
-            assert expected.states == result.stands_for
+            assert expected.states == result.unreduced_states
             assert expected.states > MAX_STATES_FOR_ORBITS or result.states == count_orbits(case.system)
         else:
             assert result.violation is not None
@@ -107,13 +107,13 @@ def liveness_statuses(case: Case) -> dict[str, str]:
     result, graph = Engine(REFERENCE).explore(case.system, witnesses, Limits(states=MAX_STATES))
     if graph is None:
         return {}
-    expected = liveness_check.settle(result, graph, case.liveness)
+    expected = liveness_check.check_liveness(result, graph, case.liveness)
     assert_replays(case, expected.violation)
     for engine in COMPILED:
         result, compiled_graph = engine.explore(case.system, witnesses)
         assert compiled_graph is not None
         assert comparable(expected) == comparable(
-            liveness_check.settle(result, compiled_graph, case.liveness)
+            liveness_check.check_liveness(result, compiled_graph, case.liveness)
         )
     if graph.size <= 6:
         assert {prop.name: brute_force_status(graph, prop) for prop in case.liveness} == expected.liveness
@@ -123,7 +123,7 @@ def liveness_statuses(case: Case) -> dict[str, str]:
 def brute_force_status(graph: Graph, prop: LivenessProperty) -> str:
     """Return a liveness property's status in a small graph, according to the brute-force checker."""
     steps = zip(graph.sources().tolist(), map(str, graph.labels), graph.targets.tolist(), strict=True)
-    forbidden = tuple((state, str(label)) for state, label in graph.forbidden.tolist())
+    forbidden = tuple((state, str(label)) for state, label in graph.pruned.tolist())
     weak, strong = (
         frozenset(str(label) for label, action in enumerate(graph.actions) if action.kind in kinds)
         for kinds in (prop.fairness.weak, prop.fairness.strong)
@@ -131,10 +131,10 @@ def brute_force_status(graph: Graph, prop: LivenessProperty) -> str:
     assert prop.trigger is not None
     goal, trigger = (
         frozenset(states.nonzero()[0].tolist())
-        for states in (graph.ask(prop, prop.lack), ~graph.ask(prop, prop.trigger))
+        for states in (graph.evaluate(prop, prop.unmet_goal), ~graph.evaluate(prop, prop.trigger))
     )
-    simple = Plain(graph.size, tuple(steps), forbidden)
-    return standing(simple, prop.when.value, goal, trigger, weak, strong)
+    simple = EdgeListGraph(graph.size, tuple(steps), forbidden)
+    return naive_liveness_status(simple, prop.when.value, goal, trigger, weak, strong)
 
 
 @pytest.mark.parametrize(
@@ -174,32 +174,35 @@ def test_forbidden_state_is_found_at_its_depth(seed: int) -> None:
     assert len(shrink(system, forbidden, simulated).actions) >= steps
 
 
-def drops_actions(system: System, state: World) -> list[Any]:
+def drops_actions(system: System, state: GlobalState) -> list[Any]:
     """Return only the first six enabled actions."""
     return list(ACTIONS(system, state))[:6]
 
 
-def drops_states(crew: Crew, visited: Any) -> None:
+def drops_states(crew: WorkerPool, visited: Any) -> None:
     """Mark only the first six new states of each worker as new."""
     ADMIT(crew, visited)
     for worker in crew.workers:
         worker.fresh[worker.fresh.cumsum() > 6] = False
 
 
-ACTIONS, ADMIT, FAIR_PARTS, TABLES = System.actions, Crew.admit, liveness_check.fair_parts, walks.Tables
+ACTIONS, ADMIT, FAIR_PARTS, TABLES = (
+    System.actions,
+    WorkerPool.admit,
+    liveness_check.find_fair_components,
+    walks.Tables,
+)
 INJECTED_BUGS: dict[str, Any] = {
     "seatrial.core.system.System.actions": drops_actions,
-    "seatrial.checker.search.compiled.worker.Crew.admit": drops_states,
+    "seatrial.checker.search.compiled.worker.WorkerPool.admit": drops_states,
     # A subset of the permutations that is not closed under composition.
     "seatrial.checker.search.compiled.symmetry.permutations": lambda group: [*permutations(group)][:3],
     # Actions pruned by a bound lose their fairness obligation.
-    "seatrial.checker.search.liveness.settle.fair_parts": lambda *args, owed, visit: FAIR_PARTS(
+    "seatrial.checker.search.liveness.decision.fair_parts": lambda *args, owed, visit: FAIR_PARTS(
         *args, owed=owed[:0], visit=visit
     ),
     # Random runs ignore the bounds.
-    "seatrial.checker.search.compiled.walks.Tables": lambda system, *args: TABLES(
-        evolve(system, bounds=()), *args
-    ),
+    "seatrial.checker.fuzzing.walks.Tables": lambda system, *args: TABLES(evolve(system, bounds=()), *args),
 }
 """Buggy replacements, keyed by the import path to patch."""
 

@@ -21,10 +21,10 @@ from toys import (
 )
 
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.reference import LOOK_UP_EVERY, search
+from seatrial.checker.search.reference import PROGRESS_INTERVAL, search
 from seatrial.checker.search.verdict import DEADLOCK, Limits, Progress, Result, Verdict
 from seatrial.core.process import Bound
-from seatrial.core.property import Finding, Property, Shape, always, sometimes
+from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.mutants.votes import QuorumHalf
 from seatrial.model.raft.state import Server
@@ -96,7 +96,7 @@ def test_violation_has_property_message_and_shortest_trace() -> None:
     assert result.verdict is Verdict.VIOLATED
     assert result.exit_code == 12
     assert result.violation is not None
-    assert (result.violation.property, result.violation.finding) == ("below-limit", "a counter reached 2")
+    assert (result.violation.property, result.violation.message) == ("below-limit", "a counter reached 2")
     assert trace_of(result) == ["c1 adds 1", "c1 adds 1"]
 
 
@@ -130,7 +130,7 @@ def test_violation_in_the_initial_state() -> None:
 def test_step_property_is_checked_on_steps_to_visited_states() -> None:
     result = search(ring(3), [never_back])
     assert result.violation is not None
-    assert result.violation.finding == "from 2 to 0"
+    assert result.violation.message == "from 2 to 0"
     assert trace_of(result) == ["tick"] * 3
     assert counts(result) == (3, 3, 2)
 
@@ -138,7 +138,7 @@ def test_step_property_is_checked_on_steps_to_visited_states() -> None:
 def test_message_property_is_checked_on_messages_in_flight() -> None:
     result = search(passing(), [never_to_anna])
     assert result.violation is not None
-    assert result.violation.finding == "Bert sends it to Anna"
+    assert result.violation.message == "Bert sends it to Anna"
     assert trace_of(result) == ["Anna passes the token", "Bert receives the token", "Bert passes the token"]
 
 
@@ -159,7 +159,7 @@ def test_trace_leads_to_the_violation() -> None:
     assert result.violation is not None
     inspector = Inspector([election_safety])
     observations = inspector.of_run(system, result.violation.actions)
-    assert result.violation.finding == observations[0].finding
+    assert result.violation.message == observations[0].message
     assert inspector.of_run(system, result.violation.actions[:-1]) == ()
 
 
@@ -171,7 +171,7 @@ def test_state_without_enabled_actions_is_a_deadlock() -> None:
     assert result.verdict is Verdict.DEADLOCK
     assert result.exit_code == 11
     assert result.violation is not None
-    assert (result.violation.property, result.violation.finding) == (DEADLOCK, "no action is enabled")
+    assert (result.violation.property, result.violation.message) == (DEADLOCK, "no action is enabled")
     assert trace_of(result) == ["c1 adds 1", "c1 adds 1", "c2 adds 1"]
 
 
@@ -214,7 +214,7 @@ def test_unreached_witness_is_not_a_violation() -> None:
 
 def test_step_witness() -> None:
     @sometimes(Shape.STEP, Count)
-    def wraps_around(before: Count, after: Count) -> Finding:
+    def wraps_around(before: Count, after: Count) -> PropertyResult:
         """The counter wraps around."""
         return f"after {before.number}" if after.number < before.number else None
 
@@ -246,7 +246,7 @@ def test_state_limit() -> None:
     assert result.verdict is Verdict.INCOMPLETE
     assert result.exit_code == 20
     assert result.stopped_by == "the limit of 1,000 states"
-    assert 1000 <= result.states < 1000 + 2 * LOOK_UP_EVERY
+    assert 1000 <= result.states < 1000 + 2 * PROGRESS_INTERVAL
 
 
 def test_time_limit() -> None:
@@ -286,7 +286,7 @@ def test_interrupt_returns_partial_counts() -> None:
         if len(reports) == 4:
             raise KeyboardInterrupt
 
-    result = search(counters(9, 9), [below(99)], tell=on_progress)
+    result = search(counters(9, 9), [below(99)], on_progress=on_progress)
     assert result.verdict is Verdict.INCOMPLETE
     assert result.interrupted
     assert result.exit_code == 130
@@ -295,12 +295,12 @@ def test_interrupt_returns_partial_counts() -> None:
 
 
 def test_interrupt_before_the_first_step() -> None:
-    assert counts(search(ring(3), [below(9)], tell=interrupt_at(1))) == (1, 0, 0)
+    assert counts(search(ring(3), [below(9)], on_progress=interrupt_at(1))) == (1, 0, 0)
 
 
 def test_progress_is_reported_at_each_level() -> None:
     reports: list[Progress] = []
-    search(counters(2, 1), [below(9)], tell=reports.append)
+    search(counters(2, 1), [below(9)], on_progress=reports.append)
     assert [(report.states, report.transitions, report.depth, report.frontier) for report in reports] == [
         (1, 0, 0, 1),
         (3, 2, 1, 2),
@@ -311,9 +311,9 @@ def test_progress_is_reported_at_each_level() -> None:
 
 def test_progress_is_reported_within_a_large_level() -> None:
     reports: list[Progress] = []
-    search(counters(*[1] * 12), [below(9)], tell=reports.append)
+    search(counters(*[1] * 12), [below(9)], on_progress=reports.append)
     widest = [report.frontier for report in reports if report.depth == 6]
-    assert widest == [924, 924 - LOOK_UP_EVERY]
+    assert widest == [924, 924 - PROGRESS_INTERVAL]
 
 
 # Properties
@@ -322,7 +322,7 @@ def test_progress_is_reported_within_a_large_level() -> None:
 def test_property_is_not_called_for_other_process_classes() -> None:
     shapes = (Shape.ONE, Shape.PAIR, Shape.ALL, Shape.STEP)
 
-    def fail(*_: object) -> Finding:
+    def fail(*_: object) -> PropertyResult:
         raise AssertionError("must not be called")
 
     properties = [Property(shape.value, "", "", never_back.kind, shape, Server, fail) for shape in shapes]
@@ -334,7 +334,7 @@ def test_pair_property_is_called_in_both_orders() -> None:
     calls = []
 
     @always(Shape.PAIR, Count, cites="")
-    def recorder(a: Count, b: Count) -> Finding:
+    def recorder(a: Count, b: Count) -> PropertyResult:
         """Record the arguments."""
         calls.append((a.number, b.number))
         return None
@@ -347,7 +347,7 @@ def test_all_property_receives_its_class_in_process_order() -> None:
     calls = []
 
     @always(Shape.ALL, Server, cites="")
-    def recorder(servers: Sequence[Server]) -> Finding:
+    def recorder(servers: Sequence[Server]) -> PropertyResult:
         """Record the arguments."""
         calls.append([str(server.id) for server in servers])
         return None

@@ -12,20 +12,20 @@ from random_systems import scenarios
 from toys import Count, Tick, counters, reaches
 
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import LOW_WEIGHT, Plan, Strategy, default_weights
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.fuzzing.walks import _Walker, walk
 from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.compiled.search import search
-from seatrial.checker.search.compiled.walks import _Walker, walk
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.shrink import shrink
-from seatrial.checker.search.simulation import SELDOM, Plan, Strategy, usual_weights
 from seatrial.checker.search.verdict import Limits, Result, Verdict
-from seatrial.checker.simulate import simulate
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Property, Shape, always, sometimes
-from seatrial.core.scenario import Hunt, Scenario
+from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import Action, ActionKind, System
 
 
@@ -50,7 +50,7 @@ def is_valid_run(system: System, actions: list[Any]) -> bool:
 
 def witnesses_of(system: System, properties: tuple[Property, ...], actions: list[Any]) -> set[str]:
     """Return the names of the properties that a run triggers, without using the compiled engine."""
-    return {observation.stated.name for observation in Inspector(properties).of_run(system, actions)}
+    return {observation.prop.name for observation in Inspector(properties).of_run(system, actions)}
 
 
 @given(scenarios())
@@ -67,7 +67,7 @@ def test_simulates_any_system(scenario: Scenario) -> None:
             assert list(result.violation.actions) == actions[: len(result.violation.actions)]
             actions = list(result.violation.actions)
         assert is_valid_run(system, actions)
-        violations = {s.stated.name for s in Inspector(properties).of_run(system, actions) if s.is_violation}
+        violations = {s.prop.name for s in Inspector(properties).of_run(system, actions) if s.is_violation}
         assert bool(violations) == (result.failed_run == run)
         seen.update(witnesses_of(system, properties, actions))
     if result.violation is None:
@@ -95,7 +95,7 @@ def test_witnesses_are_counted_by_run(strategy: Strategy) -> None:
 def rings(count: int) -> System:
     """Return clocks that count modulo 3. All local steps are memoized long before all states are seen."""
     ids = tuple(ProcessId(f"c{number}") for number in range(count))
-    ticks = tuple(Action("tick", ((clock, Tick()),), sentence=f"{clock} ticks") for clock in ids)
+    ticks = tuple(Action("tick", ((clock, Tick()),), description=f"{clock} ticks") for clock in ids)
     kinds = (ActionKind("tick", "a clock ticks", ticks),)
     return System(ids, (Count(),) * count, lambda _, local, __: Outcome(Count((local.number + 1) % 3)), kinds)
 
@@ -202,7 +202,7 @@ def test_weights_scale_how_often_a_kind_is_drawn() -> None:
 def test_kinds_that_exhaust_a_bound_are_rare_in_odd_runs() -> None:
     """Timeouts and crashes are enabled initially, unlike requests. An explicit weight overrides this."""
     case = make_case("raft", {"terms": 50, "crashes": 1})
-    assert {"time-out": SELDOM, "crash": SELDOM} == usual_weights(case.system)
+    assert {"time-out": LOW_WEIGHT, "crash": LOW_WEIGHT} == default_weights(case.system)
     plan = Plan(runs=40, steps=60)
     runs = [
         Counter(action.kind for action in actions_of(case.system, (), plan, run)) for run in range(plan.runs)
@@ -236,11 +236,11 @@ FAST_MUTANTS = {
             marks=[pytest.mark.deep] * (mutation.mutant.name not in FAST_MUTANTS[strategy]),
         )
         for strategy in Strategy
-        for mutation in find_scenario("raft").hunts
+        for mutation in find_scenario("raft").mutation_tests
         if mutation.late is None
     ],
 )
-def test_finds_each_mutant(mutation: Hunt, strategy: Strategy) -> None:
+def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
     """A run violates the property and is shrunk, and a search confirms the shortest trace."""
     plan = Plan(runs=60_000, steps=100, strategy=strategy)
     report = simulate("raft", {}, plan, mutant=mutation.mutant.name, property=mutation.killed_by)
@@ -257,12 +257,12 @@ def test_finds_each_mutant(mutation: Hunt, strategy: Strategy) -> None:
     "mutation",
     [
         pytest.param(mutation, id=name, marks=[pytest.mark.deep] * (name not in FAST_MUTANTS[Strategy.KINDS]))
-        for mutation in find_scenario("raft").hunts
+        for mutation in find_scenario("raft").mutation_tests
         for name in [mutation.mutant.name]
         if mutation.late is None
     ],
 )
-def test_correct_protocol_passes(mutation: Hunt) -> None:
+def test_correct_protocol_passes(mutation: MutationTest) -> None:
     report = simulate("raft", mutation.parameters, Plan(runs=2000, steps=100), property=mutation.killed_by)
     # Bounds that suffice to kill a mutant may leave witnesses unreachable.
     assert report.verdict in {Verdict.INCOMPLETE, Verdict.VACUOUS}
@@ -288,7 +288,7 @@ def test_shrunk_run_is_1_minimal() -> None:
             if step_result is None or step_result[1]:
                 continue
             before, state = state, step_result[0]
-            observations += [*inspector.of_step(before, state), *inspector.of_world(state)]
+            observations += [*inspector.of_step(before, state), *inspector.of_state(state)]
         assert not [item for item in observations if item.is_violation]
 
 
@@ -312,7 +312,7 @@ def interrupted_search(_: Engine, *args: Any) -> Result:
 def test_reports_why_the_trace_may_not_be_the_shortest(
     monkeypatch: pytest.MonkeyPatch, name: str, replacement: Any, reason: str
 ) -> None:
-    monkeypatch.setattr(f"seatrial.checker.simulate.{name}", replacement)
+    monkeypatch.setattr(f"seatrial.checker.fuzzing.simulate.{name}", replacement)
     report = simulate("raft", {}, Plan(runs=2000), mutant="vote-twice", property="election-safety")
     assert report.shortened is not None
     assert not report.shortened.shortest

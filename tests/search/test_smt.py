@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 import z3
 
-from seatrial.checker.proof.lemmas import Outcome, Proof, prove
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome, prove
 from seatrial.core.lemma import Lemma
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.quorum import majorities_intersect
-from seatrial.properties.lemmas.symbolic import whole
+from seatrial.properties.lemmas.symbolic import symbolic_int
 
-N, F = whole("N"), whole("f")
+N, F = symbolic_int("N"), symbolic_int("f")
 X, Y, Z = z3.Ints("x y z")
 P = z3.Real("p")
 
@@ -32,7 +32,7 @@ def proof_of(formula: object, seconds: float = 10) -> Proof:
 
 def test_proved() -> None:
     proof = proof_of(z3.Implies(X > 2, X * X > 4))
-    assert (proof.outcome, proof.counterexample, proof.told) == (Outcome.PROVED, {}, None)
+    assert (proof.outcome, proof.counterexample, proof.explanation) == (ProofOutcome.PROVED, {}, None)
     assert str(proof) == "a-lemma is proved"
 
 
@@ -68,8 +68,8 @@ def test_boolean_variables() -> None:
 
 
 def test_claim_without_variables() -> None:
-    assert proof_of(quorum.is_quorum(2, 3)).outcome == Outcome.PROVED
-    assert proof_of(quorum.is_quorum(1, 3)).outcome == Outcome.REFUTED
+    assert proof_of(quorum.is_quorum(2, 3)).outcome == ProofOutcome.PROVED
+    assert proof_of(quorum.is_quorum(1, 3)).outcome == ProofOutcome.REFUTED
 
 
 @pytest.mark.parametrize(
@@ -83,14 +83,14 @@ def test_claim_without_variables() -> None:
 def test_vacuous(claim: object, premise: str) -> None:
     """An unsatisfiable premise anywhere in the claim makes the lemma vacuous, not proved."""
     proof = proof_of(claim)
-    assert proof.outcome == Outcome.VACUOUS
+    assert proof.outcome == ProofOutcome.VACUOUS
     assert f"its premise is unsatisfiable: {premise}" == proof.reason
 
 
 def test_timeout_is_unknown() -> None:
     fermat = z3.Implies(z3.And(X > 0, Y > 0, Z > 0), X * X * X + Y * Y * Y != Z * Z * Z)
     proof = proof_of(fermat, seconds=0.2)
-    assert proof.outcome == Outcome.UNKNOWN
+    assert proof.outcome == ProofOutcome.UNKNOWN
     assert str(proof).startswith("a-lemma is unknown: Z3 gave up: ")
 
 

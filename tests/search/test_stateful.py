@@ -17,10 +17,10 @@ from sampling import sample
 from test_fuzz import large_bounds
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
-from seatrial.checker.fuzz import Fuzz
-from seatrial.checker.pytest_plugin import summary
+from seatrial.checker.fuzzing.fuzz import Fuzz
+from seatrial.checker.fuzzing.pytest_plugin import summary
+from seatrial.checker.fuzzing.state_machine import Machine, Run, Violated, make_state_machine
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.state_machine import Machine, Run, Violated, machine_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
 from seatrial.checker.trace.replay import replay
@@ -70,7 +70,7 @@ def failure_of(case: type[Fuzz]) -> tuple[Violated, str]:
 def run_machine(system: System, steps: int, visit: Any, **options: Any) -> None:
     """Run a state machine, calling `visit` after each rule application."""
 
-    class Visited(machine_of(system, RAFT.properties, **options)):  # type: ignore[misc]  # created at run time
+    class Visited(make_state_machine(system, RAFT.properties, **options)):  # type: ignore[misc]  # created at run time
         def take(self, kind: str, chosen: Any) -> None:
             before = self.applications
             super().take(kind, chosen)
@@ -96,7 +96,7 @@ def run_machine(system: System, steps: int, visit: Any, **options: Any) -> None:
 
 def test_one_rule_for_each_kind() -> None:
     """The rules are ordered from least to most disruptive."""
-    machine = machine_of(group(3), RAFT.properties)
+    machine = make_state_machine(group(3), RAFT.properties)
     names = [name for name in dir(machine) if name.startswith("rule_")]
     assert [kind.replace("-", "_") for kind in KINDS] == [re.sub(r"^rule_\d+_", "", name) for name in names]
     assert len(KINDS) == len(machine.setup_state().rules)
@@ -108,10 +108,10 @@ def test_rule_requires_an_enabled_action_within_the_bounds() -> None:
     system = group(3)
 
     def visit(machine: Machine, *_: object) -> None:
-        enabled = {action.kind for action, _, exceeded in system.actions(machine.world) if not exceeded}
+        enabled = {action.kind for action, _, exceeded in system.actions(machine.state) if not exceeded}
         rules = machine.setup_state().rules
         active = {kind for kind, rule in zip(KINDS, rules, strict=True) if rule.preconditions[0](machine)}
-        assert enabled == set(machine.menu)
+        assert enabled == set(machine.enabled)
         assert (enabled or {"deliver"}) == active
 
     run_machine(system, 30, visit, rests=dict.fromkeys(KINDS, 0))
@@ -132,12 +132,12 @@ def test_cooldown() -> None:
 
     def visit(machine: Machine, kind: str, _: object) -> None:
         last[kind] = machine.applications
-        for other in machine.awake:
-            woken_early = machine.applications < machine.wakes[other]
+        for other in machine.ready_kinds:
+            woken_early = machine.applications < machine.ready_at[other]
             assert not woken_early or all(
-                machine.wakes[other] <= machine.wakes[enabled] for enabled in machine.menu
+                machine.ready_at[other] <= machine.ready_at[enabled] for enabled in machine.enabled
             )
-        assert machine.wakes[kind] == machine.applications + machine.rests[kind]
+        assert machine.ready_at[kind] == machine.applications + machine.rests[kind]
         assert machine.rests["deliver"] == 0
 
     run_machine(group(3), 30, visit)
@@ -156,7 +156,7 @@ def test_every_action_is_enabled_and_within_the_bounds() -> None:
             assert () == step_result[1]
             state = step_result[0]
         observations = Inspector(RAFT.properties).of_run(system, run.actions)
-        assert run.witnesses == {observation.stated.name for observation in observations}
+        assert run.witnesses == {observation.prop.name for observation in observations}
 
 
 def test_seed_determines_the_runs() -> None:
@@ -208,7 +208,7 @@ SHALLOW_MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync")
 
 @pytest.mark.parametrize(
     "mutation",
-    [mutation for mutation in RAFT.hunts if mutation.mutant.name in SHALLOW_MUTANTS],
+    [mutation for mutation in RAFT.mutation_tests if mutation.mutant.name in SHALLOW_MUTANTS],
     ids=lambda mutation: mutation.mutant.name,
 )
 def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
@@ -233,8 +233,8 @@ def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
         before, state = state, enabled[str(dict(encoded))]
     properties = [prop for prop in RAFT.properties if prop.name == trace.property]
     inspector = Inspector(properties)
-    observations = (*inspector.of_step(before, state), *inspector.of_world(state))
-    assert trace.finding == observations[0].finding == replay(trace).finding
+    observations = (*inspector.of_step(before, state), *inspector.of_state(state))
+    assert trace.finding == observations[0].message == replay(trace).finding
 
 
 def test_passing_test_writes_no_trace(tmp_path: Path) -> None:
@@ -246,7 +246,9 @@ def test_a_mutant_can_be_a_class_and_a_scenario_a_name(tmp_path: Path) -> None:
     """Parameters default to those of the mutant's mutation test."""
     failure_of(fuzz(tmp_path, scenario="raft", mutant=VoteTwice))
     trace = load(next(tmp_path.iterdir()))
-    defaults = next(mutation.parameters for mutation in RAFT.hunts if mutation.mutant.protocol is VoteTwice)
+    defaults = next(
+        mutation.parameters for mutation in RAFT.mutation_tests if mutation.mutant.protocol is VoteTwice
+    )
     assert ("raft", "vote-twice") == (trace.scenario, trace.mutant)
     assert defaults.items() <= trace.parameters.items()
 
@@ -296,7 +298,7 @@ def test_misspelled_setting_is_rejected() -> None:
 
 
 def test_unknown_parameter_is_rejected() -> None:
-    with pytest.raises(WrongUsage, match="there is no parameter of raft 'server'; did you mean"):
+    with pytest.raises(WrongUsage, match="raft has no parameter 'server'; did you mean"):
         type(
             "TestMine", (Fuzz,), {"scenario": RAFT, "parameters": {"server": 3}}
         )().test_keeps_its_properties()
@@ -389,7 +391,7 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
         (
             "vote_quorum of the mutant my_system:Counts returned 1 and then 3 for the same arguments; a rule",
             "there is no scenario 'rafft'; did you mean raft or ",
-            "there is no parameter of raft 'sservers'; did you mean servers or ",
+            "raft has no parameter 'sservers'; did you mean servers or ",
         ),
         strict=True,
     ):

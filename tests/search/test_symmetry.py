@@ -5,20 +5,20 @@ from typing import Any
 import manifest
 import pytest
 from attrs import evolve
-from engines import built
+from engine_oracles import build_from_catalogue
 
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
-from seatrial.core.scenario import Hunt
-from seatrial.core.system import Action, ActionKind, System, World
+from seatrial.core.scenario import MutationTest
+from seatrial.core.system import Action, ActionKind, GlobalState, System
 
 OUTCOMES = manifest.read()
 MUTATIONS = [
     pytest.param(mutation, id=name, marks=[pytest.mark.deep] * (OUTCOMES[f"raft {name}"]["states"] > 10_000))
-    for mutation in find_scenario("raft").hunts
+    for mutation in find_scenario("raft").mutation_tests
     for name in [mutation.mutant.name]
     if mutation.late is None
 ]
@@ -34,7 +34,7 @@ MUTATIONS = [
     ],
 )
 def test_symmetry_preserves_verdict_and_depth(name: str, parameters: dict[str, int | None]) -> None:
-    system, properties = built(name, **parameters)
+    system, properties = build_from_catalogue(name, **parameters)
     full = compiled.search(system, properties)
     canonical = compiled.search(system, properties, symmetric=True)
     assert full.verdict == canonical.verdict
@@ -43,7 +43,7 @@ def test_symmetry_preserves_verdict_and_depth(name: str, parameters: dict[str, i
     assert full.states > canonical.states
 
 
-def distances(system: System) -> dict[World, int]:
+def distances(system: System) -> dict[GlobalState, int]:
     """Return each reachable state's distance from the initial state, in order of discovery."""
     distance = {system.initial(): 0}
     queue = [system.initial()]
@@ -65,7 +65,9 @@ def count_orbits(system: System) -> int:
         local_states = list(state.locals)
         for process, local in zip(system.processes, state.locals, strict=True):
             local_states[index_of[renaming.process(process)]] = renaming.of(local)
-        return system.world(tuple(local_states), tuple(renaming.of(message) for message in state.messages))
+        return system.global_state(
+            tuple(local_states), tuple(renaming.of(message) for message in state.messages)
+        )
 
     permutations = renamings(system, symmetric=True)
     reachable = distances(system)
@@ -78,13 +80,13 @@ def count_orbits(system: System) -> int:
 
 
 def test_symmetry_counts_orbits() -> None:
-    system, properties = built("raft", terms=1, requests=1)
+    system, properties = build_from_catalogue("raft", terms=1, requests=1)
     assert count_orbits(system) == compiled.search(system, properties, symmetric=True).states
 
 
 @pytest.mark.parametrize("mutation", MUTATIONS)
-def test_symmetry_preserves_trace_length(mutation: Hunt) -> None:
-    system, properties = built("raft", mutation.mutant.name)
+def test_symmetry_preserves_trace_length(mutation: MutationTest) -> None:
+    system, properties = build_from_catalogue("raft", mutation.mutant.name)
     killer = [prop for prop in properties if prop.name == mutation.killed_by]
     result = compiled.search(system, killer, symmetric=True)
     assert result.violation is not None
@@ -99,7 +101,7 @@ def test_asymmetric_property_is_rejected() -> None:
         """The first server never leads."""
         return "n1 leads" if server.id == "n1" and server.leads() else None
 
-    system, _ = built("raft")
+    system, _ = build_from_catalogue("raft")
     with pytest.raises(WrongUsage, match="n1-never-leads distinguishes interchangeable ids or values"):
         compiled.search(system, [n1_never_leads], symmetric=True)
 
@@ -121,15 +123,15 @@ def test_initial_state_is_checked_for_symmetry() -> None:
 
 
 def test_symmetry_needs_interchangeable_ids() -> None:
-    system, properties = built("raft")
+    system, properties = build_from_catalogue("raft")
     with pytest.raises(WrongUsage, match="no interchangeable ids"):
         compiled.search(evolve(system, symmetries=()), properties, symmetric=True)
 
 
 def test_unreduced_count_needs_a_symmetric_initial_state() -> None:
     """If one server starts down, the canonical states also represent unreachable states."""
-    system, properties = built("raft", down=1, requests=1)
-    assert compiled.search(system, properties, symmetric=True).stands_for is None
-    system, properties = built("raft", requests=1)
+    system, properties = build_from_catalogue("raft", down=1, requests=1)
+    assert compiled.search(system, properties, symmetric=True).unreduced_states is None
+    system, properties = build_from_catalogue("raft", requests=1)
     canonical = compiled.search(system, properties, symmetric=True)
-    assert compiled.search(system, properties).states == canonical.stands_for
+    assert compiled.search(system, properties).states == canonical.unreduced_states

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
 
 from seatrial.checker.cli import prove, screen
 from seatrial.checker.search.verdict import Result, Verdict
@@ -147,7 +147,7 @@ def test_progress_shows_the_row_and_the_state_count(
     monkeypatch.setattr(screen, "NARROW_EVERY", 0.0)
     small = evolve(TABLE, rows=TABLE.rows[:2])
     monkeypatch.setattr(prove, "find_table", lambda _: small)
-    result = typed(capsys, "table", "tolerance")
+    result = run_in_process(capsys, "table", "tolerance")
     assert result.code == 0
     lines = result.err.splitlines()
     assert any(line.startswith("1 (1 of 2): depth 0: 1 states") for line in lines)
@@ -161,20 +161,22 @@ def test_output_file(
     proved = evolve(TABLE, rows=tuple(evolve(row, searches=()) for row in TABLE.rows[:2]))
     monkeypatch.setattr(prove, "find_table", lambda _: proved)
     file = tmp_path / "table.json"
-    result = typed(capsys, "table", "tolerance", "-o", file)
+    result = run_in_process(capsys, "table", "tolerance", "-o", file)
     assert f"The report is in {file}" in result.out
     assert "confirmed by" in result.out
-    assert typed(capsys, "table", "tolerance", "--format", "json").json == json.loads(file.read_text())
-    rejected = typed(capsys, "table", "tolerance", "-o", tmp_path / "nowhere" / "table.json")
-    assert_refused(rejected, "nowhere")
+    assert run_in_process(capsys, "table", "tolerance", "--format", "json").json == json.loads(
+        file.read_text()
+    )
+    rejected = run_in_process(capsys, "table", "tolerance", "-o", tmp_path / "nowhere" / "table.json")
+    assert_usage_error(rejected, "nowhere")
 
 
 def test_misplaced_scenario_option_suggests_check(capsys: pytest.CaptureFixture[str]) -> None:
-    assert_refused(
-        typed(capsys, "topology", "--dead", "cp1"),
+    assert_usage_error(
+        run_in_process(capsys, "topology", "--dead", "cp1"),
         "seatrial topology has no option --dead; use seatrial check SCENARIO --dead",
     )
-    assert_refused(
-        typed(capsys, "prove", "--servers", 3),
+    assert_usage_error(
+        run_in_process(capsys, "prove", "--servers", 3),
         "seatrial prove has no option --servers; use seatrial check SCENARIO --servers",
     )

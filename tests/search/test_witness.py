@@ -5,7 +5,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from console import Ran, assert_refused, typed
+from console import CliResult, assert_usage_error, run_in_process
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
@@ -13,12 +13,12 @@ from seatrial.checker.render.text.report import render_report
 from seatrial.checker.search.engines import NAMES, Engine
 from seatrial.checker.trace.file import load
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def test_the_shortest_run_is_shown(run: Run, tmp_path: Path) -> None:
@@ -84,9 +84,9 @@ def test_negated_witness_keeps_its_metadata(name: str) -> None:
     negation, *_ = case.checked
     witness = case.witness
     assert witness is not None
-    assert (witness.name, witness.sentence, witness.shape) == (
+    assert (witness.name, witness.description, witness.shape) == (
         negation.name,
-        negation.sentence,
+        negation.description,
         negation.shape,
     )
     assert witness.is_witness
@@ -96,4 +96,4 @@ def test_negated_witness_keeps_its_metadata(name: str) -> None:
 def test_simulate_rejects_a_selected_witness(run: Run) -> None:
     """A simulation always counts the runs that reach each witness."""
     result = run("simulate", "raft", "--property", "leader-elected")
-    assert_refused(result, "leader-elected is a witness, and simulate only counts the runs that reach it")
+    assert_usage_error(result, "leader-elected is a witness, and simulate only counts the runs that reach it")

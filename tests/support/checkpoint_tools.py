@@ -6,12 +6,12 @@ import sys
 from pathlib import Path
 from types import ModuleType
 
-from seatrial.checker.search import folder
+from seatrial.checker.search import checkpoint
 
 RELEASED = Path(__file__).parents[1] / "compatibility" / "checkpoints"
 
 
-def released(name, tmp_path):
+def copy_released_checkpoint(name, tmp_path):
     """Return a copy of a checkpoint of release 34ba862."""
     return shutil.copytree(RELEASED / name, tmp_path / name)
 
@@ -36,12 +36,12 @@ def contents(directory):
 
 def edit_header(directory, keys, value):
     """Set one value in checkpoint.json, and correct the checksum."""
-    header = parent = json.loads((directory / folder.MARK).read_text(encoding="utf-8"))
+    header = parent = json.loads((directory / checkpoint.HEADER_FILE).read_text(encoding="utf-8"))
     del header["digest"]
     for key in keys[:-1]:
         parent = parent[key]
     parent[keys[-1]] = value
-    folder._write_header(directory, header)
+    checkpoint._write_header(directory, header)
 
 
 def outcome(result):

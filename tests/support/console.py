@@ -12,14 +12,14 @@ import pytest
 from attrs import frozen
 
 from seatrial.checker.cli.main import main
-from seatrial.checker.search.compiled.kernels.kept import COMPILING
+from seatrial.checker.jit.loader import COMPILING
 
 ROOT = Path(__file__).parents[2]
-HERE = Path(__file__).parent
+SUPPORT_DIR = Path(__file__).parent
 
 
 @frozen
-class Ran:
+class CliResult:
     """The exit code, stdout and stderr of a command."""
 
     code: object
@@ -31,19 +31,19 @@ class Ran:
         return json.loads(self.out)
 
 
-def typed(capsys: pytest.CaptureFixture[str], *args: object) -> Ran:
+def run_in_process(capsys: pytest.CaptureFixture[str], *args: object) -> CliResult:
     """Run a CLI command in-process."""
     with pytest.raises(SystemExit) as exit_info:
         main([str(arg) for arg in args])
     out, err = capsys.readouterr()
-    return Ran(exit_info.value.code, out, err)
+    return CliResult(exit_info.value.code, out, err)
 
 
-def started(*args: object, **environment: str) -> "subprocess.Popen[bytes]":
+def start_subprocess(*args: object, **environment: str) -> "subprocess.Popen[bytes]":
     """Start a CLI command as a subprocess in this directory, so that it can import the test models."""
     return subprocess.Popen(
         [sys.executable, "-m", "seatrial", *map(str, args)],
-        cwd=HERE,
+        cwd=SUPPORT_DIR,
         env={**os.environ, "PYTHONPATH": str(ROOT), **environment},
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
@@ -52,13 +52,13 @@ def started(*args: object, **environment: str) -> "subprocess.Popen[bytes]":
     )
 
 
-def ended(process: "subprocess.Popen[bytes]", seconds: float = 1800) -> Ran:
+def wait_for_exit(process: "subprocess.Popen[bytes]", seconds: float = 1800) -> CliResult:
     """Wait for a subprocess to exit. The timeout only guards against hangs."""
     out, err = process.communicate(timeout=seconds)
-    return Ran(process.returncode, out.decode(), err.decode())
+    return CliResult(process.returncode, out.decode(), err.decode())
 
 
-def assert_refused(result: Ran, *fragments: str) -> None:
+def assert_usage_error(result: CliResult, *fragments: str) -> None:
     """Assert exit code 2, empty stdout, and a one-line error that contains every fragment.
 
     An error raised during a search may be preceded by the notice that kernels are being compiled.

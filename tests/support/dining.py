@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Event, Local, Outcome, ProcessId
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.rule import rule
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
@@ -119,7 +119,7 @@ def build(parameters: Mapping[str, Any], protocol: type[Manners] | None) -> Syst
         raise AssertionError(event)
 
     takes = tuple(
-        Action("take", ((person, Take(fork)), (fork, TakenBy(person))), sentence=f"{person} takes {fork}")
+        Action("take", ((person, Take(fork)), (fork, TakenBy(person))), description=f"{person} takes {fork}")
         for person in people
         for fork in forks_of[person]
     )
@@ -127,7 +127,7 @@ def build(parameters: Mapping[str, Any], protocol: type[Manners] | None) -> Syst
         Action(
             "eat",
             ((person, PutBack()), *((fork, PutBack()) for fork in forks_of[person])),
-            sentence=f"{person} eats",
+            description=f"{person} eats",
         )
         for person in people
     )
@@ -140,14 +140,14 @@ def build(parameters: Mapping[str, Any], protocol: type[Manners] | None) -> Syst
 
 
 @always(Shape.PAIR, Philosopher, cites="Dijkstra, EWD 310")
-def no_fork_in_two_hands(a: Philosopher, b: Philosopher) -> Finding:
+def no_fork_in_two_hands(a: Philosopher, b: Philosopher) -> PropertyResult:
     """No two philosophers hold the same fork."""
     shared = a.holds & b.holds
     return f"{a.id} and {b.id} both hold {' and '.join(sorted(shared))}" if shared else None
 
 
 @each_step(Fork, cites="good manners")
-def no_fork_is_snatched(before: Fork, after: Fork) -> Finding:
+def no_fork_is_snatched(before: Fork, after: Fork) -> PropertyResult:
     """A fork goes from hand to hand by way of the table only."""
     if before.held_by is None or after.held_by is None:
         return None
@@ -155,21 +155,21 @@ def no_fork_is_snatched(before: Fork, after: Fork) -> Finding:
 
 
 @sometimes(Shape.ONE, Philosopher)
-def somebody_eats(philosopher: Philosopher) -> Finding:
+def somebody_eats(philosopher: Philosopher) -> PropertyResult:
     """Somebody has both forks."""
     return f"{philosopher.id} eats" if len(philosopher.holds) == 2 else None
 
 
 @sometimes(Shape.ALL, Philosopher)
-def everybody_eats(philosophers: tuple[Philosopher, ...]) -> Finding:
+def everybody_eats(philosophers: tuple[Philosopher, ...]) -> PropertyResult:
     """Everybody has two forks, at the same time."""
     return "everybody eats" if all(len(philosopher.holds) == 2 for philosopher in philosophers) else None
 
 
 scenario = Scenario(
     name="dining",
-    sentence="Philosophers dine at a round table, with a fork between any two.",
-    parameters=(Parameter("seats", "philosophers at the table", 2, least=2, most=5),),
+    summary="Philosophers dine at a round table, with a fork between any two.",
+    parameters=(Parameter("seats", "philosophers at the table", 2, minimum=2, maximum=5),),
     build=build,
     properties=(no_fork_in_two_hands, no_fork_is_snatched, somebody_eats, everybody_eats),
     protocol=Manners,

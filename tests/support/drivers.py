@@ -6,7 +6,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.real.build import etcd
 
 
-def built(version: str | None = None) -> tuple[str, ...]:
+def etcd_driver_command(version: str | None = None) -> tuple[str, ...]:
     """Return a driver's command, or skip the test if it cannot be built offline. `make test` builds it."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("GOPROXY", "off")

@@ -11,11 +11,11 @@ from time import process_time
 from typing import Any
 
 from seatrial.checker.check import check
+from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.report import Report
+from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.folder import OpenFolder
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.zoo import exhibits
 from seatrial.core.catalogue import scenarios
 
 FILE = Path(__file__).with_name("manifest.json")
@@ -44,10 +44,12 @@ def search(
     engine: Engine = Engine(),  # frozen
     *,
     limits: Limits = Limits(),  # frozen
-    folder: OpenFolder | None = None,
+    folder: CheckpointOpener | None = None,
 ) -> Report:
     """Search a scenario with its default parameters, or run a mutation test."""
-    return check(scenario, {}, mutant=mutant, property=killed_by, limits=limits, engine=engine, folder=folder)
+    return check(
+        scenario, {}, mutant=mutant, property=killed_by, limits=limits, engine=engine, open_checkpoint=folder
+    )
 
 
 def searches() -> Iterator[tuple[str, str | None, str | None]]:
@@ -58,9 +60,9 @@ def searches() -> Iterator[tuple[str, str | None, str | None]]:
     """
     yield from ((scenario.name, None, None) for scenario in scenarios())
     yield from (
-        (exhibit.found_as, exhibit.name, exhibit.hunt.killed_by)
-        for exhibit in exhibits()
-        if exhibit.is_exhausted
+        (entry.found_as, entry.name, entry.test.killed_by)
+        for entry in zoo_entries()
+        if entry.is_exhausted
     )
 
 

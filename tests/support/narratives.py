@@ -19,7 +19,7 @@ from seatrial.checker.trace.step import steps_of
 TRACES = Path(__file__).parents[2] / "traces"
 """The directory of committed traces, from which the gallery is built."""
 
-NAMES = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))
+ZOO_MUTANTS = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))
 """The mutants that have a committed trace."""
 
 
@@ -27,37 +27,37 @@ NAMES = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))
 def trace_of(
     scenario: str,
     mutant: str | None = None,
-    stated: str | None = None,
+    property_name: str | None = None,
     *,
     deadlock: bool = False,
     **parameters: int,
 ) -> Trace:
     """Run a check and return its trace."""
     options = {name.replace("_", "-"): value for name, value in parameters.items()}
-    report = check(scenario, options, mutant=mutant, property=stated, limits=Limits(deadlock=deadlock))
+    report = check(scenario, options, mutant=mutant, property=property_name, limits=Limits(deadlock=deadlock))
     assert report.trace is not None
     return report.trace
 
 
 @cache
-def committed(name: str) -> Trace:
+def zoo_trace(name: str) -> Trace:
     """Load the committed trace of a zoo mutant."""
     return load(TRACES / "zoo" / f"{name}.json")
 
 
 @cache
-def replay_of(name: str) -> Replay:
+def zoo_replay(name: str) -> Replay:
     """Replay the committed trace of a mutant."""
-    return replay(committed(name))
+    return replay(zoo_trace(name))
 
 
 @cache
-def narrative_at(name: str) -> Narrative:
+def zoo_narrative(name: str) -> Narrative:
     """Return the narrative of a mutant's committed trace."""
-    return narrate(replay_of(name))
+    return narrate(zoo_replay(name))
 
 
-def told(trace: Trace) -> Narrative:
+def narrate_trace(trace: Trace) -> Narrative:
     """Replay a trace and return its narrative."""
     return narrate(replay(trace))
 

@@ -8,29 +8,29 @@ from shutil import copy
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from narratives import TRACES, narrative_at
+from narratives import TRACES, zoo_narrative
 
-from seatrial.checker.render.html.course import COURSE, course_in
 from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.html.site import CAPTIONS, site_of
 from seatrial.checker.search.verdict import Violation
+from seatrial.checker.teaching.course import COURSE, load_course
+from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.catalogue import find_scenario
 
-SHOWN = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/must-be-odd.json")
+EXTRA_GALLERY_TRACES = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/must-be-odd.json")
 """Traces that tests look for in the gallery, besides those of the course."""
 
-VOID = {"meta", "link", "br", "hr", "img", "input", "wbr"}
+VOID_ELEMENTS = {"meta", "link", "br", "hr", "img", "input", "wbr"}
 """HTML elements without a closing tag. SVG elements are self-closing."""
 
 
 @cache
 def page_of(name: str) -> str:
     """Return the page of the committed trace of a mutant."""
-    return trace_html(narrative_at(name))
+    return trace_html(zoo_narrative(name))
 
 
 @cache
@@ -39,13 +39,13 @@ def site() -> dict[str, str]:
 
     The sample covers every kind of page; rendering all committed traces would take 10 s.
     """
-    course_traces = {f"{name}.json" for lesson in course_in(TRACES) for name in lesson.traces}
+    course_traces = {f"{name}.json" for lesson in load_course(TRACES) for name in lesson.traces}
     all_traces = sorted(path.relative_to(TRACES).as_posix() for path in TRACES.glob("*/*.json"))
     with TemporaryDirectory() as directory:
-        for name in {CAPTIONS, COURSE, *course_traces, *SHOWN, *all_traces[::9]}:
+        for name in {CAPTIONS, COURSE, *course_traces, *EXTRA_GALLERY_TRACES, *all_traces[::9]}:
             (Path(directory) / name).parent.mkdir(exist_ok=True)
             copy(TRACES / name, Path(directory) / name)
-        return site_of(Path(directory))
+        return build_gallery(Path(directory))
 
 
 def long_narrative(steps: int) -> Narrative:
@@ -65,7 +65,7 @@ def long_narrative(steps: int) -> Narrative:
     return narrate(Replay(trace, scenario, system, tuple(run), "nothing is wrong", steps))
 
 
-class Read(HTMLParser):
+class ParsedPage(HTMLParser):
     """A strictly parsed page: elements must nest properly, and attributes and ids must be unique."""
 
     def __init__(self, text: str) -> None:
@@ -81,7 +81,7 @@ class Read(HTMLParser):
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         self.handle_startendtag(tag, attrs)
-        if tag not in VOID:
+        if tag not in VOID_ELEMENTS:
             self._open.append(tag)
 
     def handle_startendtag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:

@@ -6,17 +6,17 @@ from typing import Any
 from attrs import evolve, frozen
 from toys import Count
 
-from seatrial.core.liveness import Fairness, Lack, always_eventually, eventually, leads_to
+from seatrial.core.liveness import Fairness, GoalResult, always_eventually, eventually, leads_to
 from seatrial.core.parameter import Parameter
 from seatrial.core.process import Bound, Event, Outcome, ProcessId, Receive
-from seatrial.core.property import Finding, Shape, sometimes
+from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.scenario import Scenario
-from seatrial.core.system import Action, ActionKind, Quotient, System, World
+from seatrial.core.system import Action, ActionKind, GlobalState, Quotient, System
 
 SENDER, RECEIVER = ProcessId("sender"), ProcessId("receiver")
 
 FAIR = Fairness("strong on the arrival of each letter, weak on sending", weak=("send",), strong=("arrive",))
-SURE = Fairness("strong on the arrival of each letter", strong=("arrive",))
+ARRIVAL_ONLY = Fairness("strong on the arrival of each letter", strong=("arrive",))
 
 
 @frozen(order=True)
@@ -53,70 +53,73 @@ def react(process: ProcessId, local: Any, event: Event) -> Outcome | None:
     return None
 
 
-def normal(state: World) -> World:
+def renumber_letters(state: GlobalState) -> GlobalState:
     """Renumber the letters in flight consecutively. Only the original first letter gets number 1."""
     _, received = state.locals
     first = 2 if received.first else 1
     letters = tuple(Letter(number) for number, _ in enumerate(state.messages, start=first))
-    return World((Count(len(letters) + first - 1), Received(first - 1, received.first)), letters)
+    return GlobalState((Count(len(letters) + first - 1), Received(first - 1, received.first)), letters)
 
 
-def told(before: World, after: World) -> str:
+def describe_shift(before: GlobalState, after: GlobalState) -> str:
     return f"{after.locals[0].number - before.locals[0].number} more letters sent"
 
 
-def first_on_its_way(locals_: tuple[Any, ...]) -> Lack:
+def first_in_flight(locals_: tuple[Any, ...]) -> GoalResult:
     """Return a message if the first letter was sent but has not arrived."""
     sent, received = locals_
     return "the first letter has not arrived" if sent.number and not received.first else None
 
 
-@leads_to(object, first_on_its_way, fairness=SURE, cites="")
-def the_first_arrives(locals_: tuple[Any, ...]) -> Lack:
+@leads_to(object, first_in_flight, fairness=ARRIVAL_ONLY, cites="")
+def the_first_arrives(locals_: tuple[Any, ...]) -> GoalResult:
     """Once sent, the first letter arrives."""
-    return first_on_its_way(locals_)
+    return first_in_flight(locals_)
 
 
 @eventually(Received, fairness=FAIR, cites="")
-def a_letter_arrives(receivers: tuple[Received, ...]) -> Lack:
+def a_letter_arrives(receivers: tuple[Received, ...]) -> GoalResult:
     """A letter arrives."""
     return None if receivers[0].letters else "no letter has arrived"
 
 
 @eventually(Received, fairness=FAIR, cites="")
-def letter_one_arrives(receivers: tuple[Received, ...]) -> Lack:
+def letter_one_arrives(receivers: tuple[Received, ...]) -> GoalResult:
     """A letter with the number 1 arrives."""
     return None if receivers[0].first else "no letter 1 has arrived"
 
 
 @always_eventually(object, fairness=FAIR, cites="")
-def all_have_arrived(locals_: tuple[Any, ...]) -> Lack:
+def all_have_arrived(locals_: tuple[Any, ...]) -> GoalResult:
     """Again and again, what was sent has arrived."""
     sent, received = locals_
     return None if sent.number == received.letters else "a letter is on its way"
 
 
 @sometimes(Shape.ONE, Received)
-def first_arrived(receiver: Received) -> Finding:
+def first_arrived(receiver: Received) -> PropertyResult:
     """The first letter has arrived."""
     return "it has" if receiver.first else None
 
 
 def arrival(letter: Letter) -> Action:
     parts = ((RECEIVER, Receive(letter)),)
-    return Action("arrive", parts, letter, sentence=f"letter {letter.number} arrives")
+    return Action("arrive", parts, letter, description=f"letter {letter.number} arrives")
 
 
 def build(parameters: Mapping[str, Any], _: type | None = None) -> System:
-    send = Action("send", ((SENDER, Send()),), sentence="a letter is sent")
+    send = Action("send", ((SENDER, Send()),), description="a letter is sent")
     limit = parameters["letters"]
     return System(
         (SENDER, RECEIVER),
         (Count(), Received()),
         react,
-        (ActionKind("arrive", "a letter arrives", about=arrival), ActionKind("send", "one is sent", (send,))),
+        (
+            ActionKind("arrive", "a letter arrives", for_message=arrival),
+            ActionKind("send", "one is sent", (send,)),
+        ),
         bounds=(Bound("letters", limit, Count, lambda sender: int(sender.number)),),
-        quotient=Quotient(normal, told),
+        quotient=Quotient(renumber_letters, describe_shift),
     )
 
 
@@ -135,7 +138,7 @@ def run_of(system: System, *choices: str | int) -> list[Action]:
 
 first_arrives = Scenario(
     name="first-arrives",
-    sentence="Letters are sent for ever.",
+    summary="Letters are sent for ever.",
     parameters=(Parameter("letters", "how many may be on their way", 2),),
     build=build,
     properties=(first_arrived,),
@@ -161,7 +164,7 @@ class Free:
     """The event that the sender's letter is no longer in flight."""
 
 
-def react_carefully(process: ProcessId, local: Any, event: Event) -> Outcome | None:
+def react_stop_and_wait(process: ProcessId, local: Any, event: Event) -> Outcome | None:
     """React as a stop-and-wait sender with unbounded sequence numbers."""
     match event:
         case Send() if process == SENDER and not local.on_its_way:
@@ -173,19 +176,19 @@ def react_carefully(process: ProcessId, local: Any, event: Event) -> Outcome | N
     return None
 
 
-def react_in_turn(process: ProcessId, local: Any, event: Event) -> Outcome | None:
+def react_alternating(process: ProcessId, local: Any, event: Event) -> Outcome | None:
     """React as a stop-and-wait sender whose sequence numbers alternate between 1 and 2."""
-    outcome = react_carefully(process, local, event)
+    outcome = react_stop_and_wait(process, local, event)
     if outcome is None or outcome.local != Careful(3, on_its_way=True):
         return outcome
     return Outcome(Careful(1, on_its_way=True), (Letter(1),))
 
 
-def anew(state: World) -> World:
+def renumber_to_one(state: GlobalState) -> GlobalState:
     """Renumber the letter in flight to 1."""
     sender, received = state.locals
     letters = tuple(Letter(1) for _ in state.messages)
-    return World((Careful(len(letters), sender.on_its_way), received), letters)
+    return GlobalState((Careful(len(letters), sender.on_its_way), received), letters)
 
 
 def lossy(react_: Any, quotient: Quotient | None) -> System:
@@ -193,16 +196,18 @@ def lossy(react_: Any, quotient: Quotient | None) -> System:
     lost = ActionKind(
         "lose",
         "a letter is lost",
-        about=lambda letter: Action("lose", ((SENDER, Free()),), letter, sentence=f"{letter.number} is lost"),
+        for_message=lambda letter: Action(
+            "lose", ((SENDER, Free()),), letter, description=f"{letter.number} is lost"
+        ),
     )
     arrive = ActionKind(
         "arrive",
         "a letter arrives",
-        about=lambda letter: Action(
+        for_message=lambda letter: Action(
             "arrive",
             ((SENDER, Free()), (RECEIVER, Receive(letter))),
             letter,
-            sentence=f"letter {letter.number} arrives",
+            description=f"letter {letter.number} arrives",
         ),
     )
     _, send = system.kinds
@@ -219,7 +224,7 @@ def lossy(react_: Any, quotient: Quotient | None) -> System:
 all_may_be_lost = evolve(
     first_arrives,
     name="all-may-be-lost",
-    build=lambda parameters, _=None: lossy(react_carefully, Quotient(anew, told)),
+    build=lambda parameters, _=None: lossy(react_stop_and_wait, Quotient(renumber_to_one, describe_shift)),
     liveness=(a_letter_arrives,),
 )
 """Losing every letter is fair, because no single letter is in flight infinitely often."""
@@ -229,7 +234,7 @@ in_turn = evolve(
     name="in-turn",
     parameters=(Parameter("renamed", "whether worlds are renamed, though nothing is", 1),),
     build=lambda parameters, _=None: lossy(
-        react_in_turn, Quotient(lambda state: state, told) if parameters["renamed"] else None
+        react_alternating, Quotient(lambda state: state, describe_shift) if parameters["renamed"] else None
     ),
     liveness=(letter_one_arrives,),
 )

@@ -13,7 +13,7 @@ from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
 
@@ -60,15 +60,15 @@ def _system(first: str, second: str, text: str) -> System:
                 return Outcome(local)
         return None
 
-    write = Action("write", ((sender, Write()),), sentence=f"{sender} writes {text}")
+    write = Action("write", ((sender, Write()),), description=f"{sender} writes {text}")
     return System(
         processes=(sender, receiver),
         initial_locals=(Postman(text), Postman(text)),
         react=react,
         kinds=(
-            ActionKind("deliver", "a letter arrives", about=_deliver),
+            ActionKind("deliver", "a letter arrives", for_message=_deliver),
             ActionKind("write", "a letter is written", (write,)),
-            ActionKind("lose", "a letter is lost", about=_lose(sender)),
+            ActionKind("lose", "a letter is lost", for_message=_lose(sender)),
         ),
     )
 
@@ -76,16 +76,16 @@ def _system(first: str, second: str, text: str) -> System:
 def _deliver(message: Message) -> Action:
     event = Receive(message)
     return Action(
-        "deliver", ((message.destination, event),), message, sentence=f"{message.destination} gets it"
+        "deliver", ((message.destination, event),), message, description=f"{message.destination} gets it"
     )
 
 
 def _lose(sender: ProcessId) -> Any:
-    return lambda message: Action("lose", ((sender, Nothing()),), message, sentence=f"lost: {message}")
+    return lambda message: Action("lose", ((sender, Nothing()),), message, description=f"lost: {message}")
 
 
 @always(Shape.ONE, Postman, cites="")
-def one_letter_at_most(postman: Postman) -> Finding:
+def one_letter_at_most(postman: Postman) -> PropertyResult:
     """Nobody gets more than one letter."""
     return f"two letters: {postman.note}" if postman.got > 1 else None
 
@@ -94,7 +94,7 @@ def letters(first: str = "anna", second: str = "bert", text: str = "hello") -> S
     """Return the scenario with the given process names and letter text."""
     return Scenario(
         name="postmen",
-        sentence=f"Two postmen, and what they write: {text}",
+        summary=f"Two postmen, and what they write: {text}",
         parameters=(),
         build=lambda parameters, protocol: _system(first, second, text),
         properties=(evolve(one_letter_at_most, cites=text),),
@@ -115,4 +115,4 @@ def letters_narrative(first: str = "anna", second: str = "bert", text: str = "he
         run.append(action)
     violation = Inspector(model.properties).violation_of(system, run)
     trace = make_trace("postmen:scenario", {}, None, system, violation)
-    return narrate(Replay(trace, model, system, tuple(run), violation.finding, len(run)))
+    return narrate(Replay(trace, model, system, tuple(run), violation.message, len(run)))

@@ -16,12 +16,12 @@ from hypothesis import strategies as st
 
 from seatrial.core.faults import ENVIRONMENT, Carry, Cut, Environment, Heal, Spend, budget
 from seatrial.core.faults import react as react_environment
-from seatrial.core.liveness import Fairness, LivenessProperty, When
+from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Message, Outcome, ProcessId, Receive
-from seatrial.core.property import Kind, Property, Shape
+from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.rule import mutant_of, rule
-from seatrial.core.scenario import Hunt, Scenario
+from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import Action, ActionKind, System
 
 
@@ -109,8 +109,8 @@ def scenario_of(random: Random, name: str = "drawn") -> Scenario:
         (),
         build,
         properties or (_property(random, Shape.ONE),),
-        liveness=tuple(_liveness(random, when, system) for when in When),
-        hunts=(Hunt(mutant, "", {}),),
+        liveness=tuple(_liveness(random, when, system) for when in TemporalOperator),
+        mutation_tests=(MutationTest(mutant, "", {}),),
         protocol=correct,
     )
 
@@ -198,7 +198,8 @@ def _system(random: Random, groups: Groups) -> System:
         initial_locals=(*initial, Environment()) if budgets else initial,
         react=lambda *_: None,
         kinds=tuple(
-            evolve(kind, urgent=index < urgent, patient=index >= patient) for index, kind in enumerate(kinds)
+            evolve(kind, urgent=index < urgent, waits_for_urgent=index >= patient)
+            for index, kind in enumerate(kinds)
         ),
         network=Network(
             bag, capacity if bag or len(ids) > 1 else None, random.choice((None, 1, 2)) if bag else None
@@ -215,7 +216,7 @@ def _kinds(ids: tuple[ProcessId, ...], budgets: Mapping[str, int]) -> Iterator[A
     """Yield the action kinds, including one for each fault that has a budget."""
 
     def static(name: str, actions: Mapping[str, Any]) -> ActionKind:
-        named = (Action(name, parts, sentence=f"{name} {label}") for label, parts in actions.items())
+        named = (Action(name, parts, description=f"{name} {label}") for label, parts in actions.items())
         return ActionKind(name, name, tuple(named))
 
     def per_message(
@@ -230,7 +231,7 @@ def _kinds(ids: tuple[ProcessId, ...], budgets: Mapping[str, int]) -> Iterator[A
             received = ((message.destination, Receive(message)),) if arrives else ()
             return Action(name, (*carried, *spent, *received), message, consumes, f"{name} {message}")
 
-        return ActionKind(name, name, about=make)
+        return ActionKind(name, name, for_message=make)
 
     links = {f"{a}-{b}": frozenset((a, b)) for a in ids for b in ids if a < b}
     yield static("poke", {f"{process} {n}": ((process, Poke(n)),) for process in ids for n in range(2)})
@@ -262,15 +263,15 @@ def _property(random: Random, shape: Shape) -> Property:
             found = tuple(local.number for local in arguments) + (numbers[1],) * (2 - len(arguments))
         return f"{shape.value}: {found}" if found == numbers else None
 
-    safety_kind = Kind.STEP if shape is Shape.STEP else Kind.ALWAYS
-    kind = safety_kind if random.random() < 0.35 else Kind.SOMETIMES
+    safety_kind = PropertyKind.STEP if shape is Shape.STEP else PropertyKind.ALWAYS
+    kind = safety_kind if random.random() < 0.35 else PropertyKind.SOMETIMES
     of = Word if shape is Shape.MESSAGE else State
     projection = (lambda local: State(local.number)) if random.random() < 0.5 else None
     itself = shape is Shape.PAIR and random.random() < 0.5
     return Property(f"{shape.value}-{kind.value}", "", "", kind, shape, of, check, projection, itself)
 
 
-def _liveness(random: Random, when: When, system: System) -> LivenessProperty:
+def _liveness(random: Random, when: TemporalOperator, system: System) -> LivenessProperty:
     """Generate a liveness property whose goal is that some process has a given number."""
     goal, trigger = random.randrange(NUMBERS), random.randrange(NUMBERS)
     kinds = [kind.name for kind in system.kinds]

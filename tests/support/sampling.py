@@ -6,7 +6,7 @@ import hypothesis
 from hypothesis import HealthCheck, Phase
 from hypothesis.stateful import run_state_machine_as_test
 
-from seatrial.checker.search.state_machine import Run, machine_of
+from seatrial.checker.fuzzing.state_machine import Run, make_state_machine
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
@@ -20,7 +20,7 @@ def sample(system: System, properties: Sequence[Property], *, runs: int, steps: 
         Violated: If a run violates a property.
     """
     sampled: list[Run] = []
-    machine = machine_of(system, properties, ended=sampled.append)
+    machine = make_state_machine(system, properties, on_run_end=sampled.append)
     run_state_machine_as_test(
         hypothesis.seed(seed)(machine),
         settings=hypothesis.settings(

@@ -7,7 +7,7 @@ from attrs import frozen
 
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Message, Outcome, Passed, ProcessId, Receive
-from seatrial.core.property import Finding, Property, Shape, always, each_step, sometimes
+from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.system import Action, ActionKind, System
 
 ANNA, BERT = PEOPLE = (ProcessId("Anna"), ProcessId("Bert"))
@@ -31,7 +31,7 @@ class Add:
 def count(process: ProcessId, local: Count, event: Event) -> Outcome | None:
     """React as a counter."""
     number = local.number + event.amount
-    return None if event.most is not None and number > event.most else Outcome(Count(number))
+    return None if event.maximum is not None and number > event.maximum else Outcome(Count(number))
 
 
 def counters(
@@ -44,7 +44,7 @@ def counters(
     """
     processes = tuple(ProcessId(f"c{number}") for number in range(1, len(maxima) + 1))
     actions = tuple(
-        Action(kind, ((process, Add(amount, limit)),), sentence=f"{process} adds {amount}")
+        Action(kind, ((process, Add(amount, limit)),), description=f"{process} adds {amount}")
         for (process, limit), amount in product(zip(processes, maxima, strict=True), amounts)
     )
     return System(
@@ -68,7 +68,7 @@ def ring(size: int) -> System:
     def tick(process: ProcessId, local: Count, event: Event) -> Outcome:
         return Outcome(Count((local.number + 1) % size))
 
-    ticks = ActionKind("tick", "it ticks", (Action("tick", ((clock, Tick()),), sentence="tick"),))
+    ticks = ActionKind("tick", "it ticks", (Action("tick", ((clock, Tick()),), description="tick"),))
     return System((clock,), (Count(),), tick, (ticks,))
 
 
@@ -112,29 +112,34 @@ def passing(*, keeps: bool = False, network: Network = Network()) -> System:  # 
 
     def deliver(message: Message) -> Action:
         event = ((message.destination, Receive(message)),)
-        return Action("deliver", event, message, sentence=f"{message.destination} receives {message.payload}")
+        return Action(
+            "deliver", event, message, description=f"{message.destination} receives {message.payload}"
+        )
 
     passes = tuple(
-        Action("pass", ((person, Pass()),), sentence=f"{person} passes the token") for person in PEOPLE
+        Action("pass", ((person, Pass()),), description=f"{person} passes the token") for person in PEOPLE
     )
-    kinds = (ActionKind("deliver", "it arrives", about=deliver), ActionKind("pass", "one passes", passes))
+    kinds = (
+        ActionKind("deliver", "it arrives", for_message=deliver),
+        ActionKind("pass", "one passes", passes),
+    )
     return System(PEOPLE, (Holder(has_token=True), Holder(has_token=False)), react, kinds, network)
 
 
 @always(Shape.ALL, Holder, cites="")
-def one_token(holders: tuple[Holder, ...]) -> Finding:
+def one_token(holders: tuple[Holder, ...]) -> PropertyResult:
     """At most one of two has the token."""
     return "both have the token" if all(holder.has_token for holder in holders) else None
 
 
 @sometimes(Shape.MESSAGE, Token)
-def in_flight(message: Message) -> Finding:
+def in_flight(message: Message) -> PropertyResult:
     """The token is in flight."""
     return f"to {message.destination}"
 
 
 @always(Shape.MESSAGE, Token, cites="")
-def never_to_anna(message: Message) -> Finding:
+def never_to_anna(message: Message) -> PropertyResult:
     """Anna is never sent the token."""
     return f"{message.source} sends it to Anna" if message.destination == ANNA else None
 
@@ -143,7 +148,7 @@ def below(limit: int, of: type = Count) -> Property:
     """Return the invariant that no counter reaches `limit`."""
 
     @always(Shape.ONE, of, cites="")
-    def below_limit(local: Count) -> Finding:
+    def below_limit(local: Count) -> PropertyResult:
         """No counter reaches the limit."""
         return f"a counter reached {local.number}" if local.number >= limit else None
 
@@ -154,7 +159,7 @@ def reaches(limit: int) -> Property:
     """Return the witness that some counter reaches `limit`."""
 
     @sometimes(Shape.ONE, Count)
-    def reaches_limit(local: Count) -> Finding:
+    def reaches_limit(local: Count) -> PropertyResult:
         """A counter reaches the limit."""
         return f"a counter reached {local.number}" if local.number >= limit else None
 
@@ -165,7 +170,7 @@ def sum_below(limit: int) -> Property:
     """Return the invariant that the sum of all counters stays below `limit`."""
 
     @always(Shape.ALL, Count, cites="")
-    def sum_below_limit(counts: tuple[Count, ...]) -> Finding:
+    def sum_below_limit(counts: tuple[Count, ...]) -> PropertyResult:
         """The counters stay below the limit together."""
         total = sum(counter.number for counter in counts)
         return f"together they reached {total}" if total >= limit else None
@@ -174,7 +179,7 @@ def sum_below(limit: int) -> Property:
 
 
 @each_step(Count, cites="")
-def never_back(before: Count, after: Count) -> Finding:
+def never_back(before: Count, after: Count) -> PropertyResult:
     """A counter never goes back."""
     return f"from {before.number} to {after.number}" if after.number < before.number else None
 
@@ -231,7 +236,7 @@ def ticket_lock(threads: int, tickets: int, *, honest: bool = True) -> System:
         return Action(
             operation,
             ((memory, Use(operation)), (thread, Passed()), (memory, Passed())),
-            sentence=f"{thread}: {operation}",
+            description=f"{thread}: {operation}",
         )
 
     kinds = (
@@ -249,6 +254,6 @@ def ticket_lock(threads: int, tickets: int, *, honest: bool = True) -> System:
 
 
 @always(Shape.PAIR, Thread, cites="")
-def one_inside(first: Thread, second: Thread) -> Finding:
+def one_inside(first: Thread, second: Thread) -> PropertyResult:
     """At most one thread is inside."""
     return "two are inside" if first.inside and second.inside else None

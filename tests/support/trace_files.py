@@ -8,25 +8,27 @@ from typing import Any
 
 import narratives
 
-Content = dict[str, Any]
+TraceJson = dict[str, Any]
 
 
 def trace_of(
     scenario: str, mutant: str, property_name: str | None = None, *, deadlock: bool = False
-) -> Content:
+) -> TraceJson:
     """Return a mutant's counterexample as JSON."""
     trace = narratives.trace_of(scenario, mutant, property_name, deadlock=deadlock)
-    content: Content = json.loads(json.dumps(trace.as_json()))
+    content: TraceJson = json.loads(json.dumps(trace.as_json()))
     return content
 
 
-VOTES: Content = json.loads((narratives.TRACES / "zoo" / "vote-twice.json").read_text(encoding="utf-8"))
+VOTE_TWICE_TRACE: TraceJson = json.loads(
+    (narratives.TRACES / "zoo" / "vote-twice.json").read_text(encoding="utf-8")
+)
 """Six steps: n2 elects n1, then n3 becomes a candidate and n1 votes for it."""
 
-FORKS = trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched")
+STOLEN_FORK_TRACE = trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched")
 """Two steps: p1 takes f1, then p2 also takes it."""
 
-STUCK = trace_of("dining:scenario", "dining:LeftFirst", deadlock=True)
+DEADLOCK_TRACE = trace_of("dining:scenario", "dining:LeftFirst", deadlock=True)
 """Two steps: each philosopher takes the left fork."""
 
 
@@ -36,18 +38,18 @@ def write(path: Path, content: object) -> Path:
     return path
 
 
-def changed(trace: Content, **fields: object) -> Content:
+def edited_trace(trace: TraceJson, **fields: object) -> TraceJson:
     """Return a copy of a trace with some fields replaced and its id recomputed."""
     content = {**trace, **fields}
     return {**content, "id": id_of(content)}
 
 
-def act(kind: str, *parts: tuple[str, dict[str, Any]]) -> dict[str, Any]:
+def action_json(kind: str, *parts: tuple[str, dict[str, Any]]) -> dict[str, Any]:
     """Return an action without a message, as JSON."""
     return {"kind": kind, "parts": [list(part) for part in parts]}
 
 
-def id_of(trace: Content) -> str:
+def id_of(trace: TraceJson) -> str:
     """Return ``ST-`` plus the first 10 characters of base32(sha256(canonical JSON of the replay inputs))."""
     replayed = {name: trace[name] for name in ("scenario", "parameters", "mutant", "actions")}
     if isinstance(replayed["mutant"], str):

@@ -7,7 +7,7 @@ from importlib import invalidate_caches
 from pathlib import Path
 
 import pytest
-from console import Ran, typed
+from console import CliResult, run_in_process
 
 from seatrial.checker.cli import screen
 
@@ -28,16 +28,16 @@ class Mine({base}):
 @pytest.fixture
 def run(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> Callable[..., Ran]:
+) -> Callable[..., CliResult]:
     """Run a CLI command in-process, in an empty directory."""
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
     monkeypatch.setattr(screen, "NARROW_EVERY", 3600)  # no progress lines, even on a slow machine
     monkeypatch.chdir(tmp_path)
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
-def write_mutant(run: Callable[..., Ran], tmp_path: Path) -> Iterator[Callable[..., str]]:
+def write_mutant(run: Callable[..., CliResult], tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Return a function that writes a mutant with the given method to a fresh module and returns its name."""
 
     def write(method: str, base: str = "Raft") -> str:

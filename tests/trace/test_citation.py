@@ -10,21 +10,21 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from console import ROOT, Ran, assert_refused, typed
+from console import ROOT, CliResult, assert_usage_error, run_in_process
 from narratives import TRACES, trace_of
 
-from seatrial.checker.trace.citation import AUTHOR, YEAR, citation_of, command_of
+from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.trace.citation import AUTHOR, YEAR, command_of, make_citation
 from seatrial.checker.trace.file import Trace, load, trace_id
-from seatrial.checker.zoo import exhibits
 from seatrial.core.catalogue import find_scenario
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 @pytest.fixture
 def run(capsys: pytest.CaptureFixture[str]) -> Run:
     """Run a CLI command in-process."""
-    return partial(typed, capsys)
+    return partial(run_in_process, capsys)
 
 
 def vote_twice() -> Any:
@@ -88,7 +88,7 @@ def parse_bibtex(bibtex: str) -> tuple[str, str, dict[str, str]]:
 def test_bibtex_is_well_formed() -> None:
     """The entry has all required fields, and TeX's special characters are escaped."""
     trace = trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched")
-    bibtex = citation_of(trace, Path("trace.json")).bibtex
+    bibtex = make_citation(trace, Path("trace.json")).bibtex
     kind, key, fields = parse_bibtex(bibtex)
     assert ("misc", trace.id) == (kind, key)
     assert {"author", "title", "year", "howpublished", "note"} <= set(fields)
@@ -133,7 +133,7 @@ def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
 
 def test_edited_witness_name_is_rejected(run: Run, tmp_path: Path) -> None:
     content = {**witness(), "property": "split-vote"}
-    assert_refused(
+    assert_usage_error(
         run("cite", write(tmp_path, content)),
         "property: the file has 'split-vote', the replay 'leader-elected'",
     )
@@ -171,7 +171,7 @@ def test_edited_witness_name_is_rejected(run: Run, tmp_path: Path) -> None:
 )
 def test_edited_field_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any], message: str) -> None:
     """A file that disagrees with its replay is rejected, and the error shows the difference."""
-    assert_refused(run("cite", write(tmp_path, {**vote_twice(), **edit})), message)
+    assert_usage_error(run("cite", write(tmp_path, {**vote_twice(), **edit})), message)
 
 
 def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
@@ -188,7 +188,7 @@ def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
     ):
         content = vote_twice()
         content["steps"][step][field] = value
-        assert_refused(
+        assert_usage_error(
             run("cite", write(tmp_path, content)), "cannot be cited: ", message, "the file was edited, or"
         )
 
@@ -215,13 +215,13 @@ def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
 def test_edited_lasso_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any], message: str) -> None:
     """The loop start, the fairness flag and the state shift per iteration are all verified."""
     file = write(tmp_path, {**lasso(), **edit})
-    assert_refused(run("cite", file), message)
+    assert_usage_error(run("cite", file), message)
     is_regenerated = "steps" in edit
     for command in ("show", "replay"):
         if is_regenerated:
             assert "" == run(command, file).err, "step descriptions are regenerated"
         else:
-            assert_refused(run(command, file), message)
+            assert_usage_error(run(command, file), message)
 
 
 def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_path: Path) -> None:
@@ -237,16 +237,16 @@ def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_
     result = run("replay", file)
     assert (0, "") == (result.code, result.err)
     assert "gone: every step is possible, but it is not fair" in result.out
-    assert_refused(run("cite", file), "cannot be cited: with the current model, it is not fair")
+    assert_usage_error(run("cite", file), "cannot be cited: with the current model, it is not fair")
 
 
 @pytest.mark.parametrize("path", sorted(TRACES.glob("*/*.json")), ids=lambda path: path.stem)
 def test_every_committed_trace_can_be_cited(path: Path) -> None:
     """Committed traces match their replays, and zoo traces are cited without explicit parameters."""
-    citation = citation_of(load(path), path)
+    citation = make_citation(load(path), path)
     if path.parent.name == "zoo":
-        exhibit = next(entry for entry in exhibits() if entry.name == path.stem)
-        arguments = f"check {exhibit.found_as} --mutant {path.stem} --property {exhibit.hunt.killed_by}"
+        exhibit = next(entry for entry in zoo_entries() if entry.name == path.stem)
+        arguments = f"check {exhibit.found_as} --mutant {path.stem} --property {exhibit.test.killed_by}"
         assert f"seatrial {arguments if exhibit.is_exhausted else f'zoo {path.stem}'}" == citation.command
 
 
@@ -255,7 +255,7 @@ def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None
     for step in content["steps"]:
         step["sentence"] = "nothing happens"
     result = run("cite", write(tmp_path, {**content, "finding": "nothing"}))
-    assert_refused(result, "step 1: the file has 'nothing happens'")
+    assert_usage_error(result, "step 1: the file has 'nothing happens'")
     assert "step 2" not in result.err
 
 
@@ -271,7 +271,7 @@ def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None
 )
 def test_cited_command_reproduces_the_trace(run: Run, trace: Trace, options: str) -> None:
     """The command lists the non-default parameters and finds the same trace."""
-    command = citation_of(trace, Path("trace.json")).command
+    command = make_citation(trace, Path("trace.json")).command
     assert command.endswith(options)
     _, *arguments = shlex.split(command)
     assert trace.id == run(*arguments, "--format", "json").json["trace"]["id"]

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve
-from console import Ran
+from console import CliResult
 
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
@@ -13,7 +13,7 @@ from seatrial.core import Action, ActionKind, Outcome, ProcessId, Scenario, Shap
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 ELECTION = {"requests": 0, "entries": 0, "terms": 1}
 
@@ -35,9 +35,9 @@ class Equivalent(Raft):
 def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
     counts = call_counts()
     assert counts == call_counts(REFERENCE)
-    statistics = check("raft", ELECTION, mutant=Equivalent).tally
+    statistics = check("raft", ELECTION, mutant=Equivalent).rule_calls
     assert statistics is not None
-    assert 3 == statistics.asked == counts["vote_is_free"]
+    assert 3 == statistics.calls == counts["vote_is_free"]
     assert 1 == counts["vote_quorum"], "the rule takes no arguments"
 
 
@@ -94,7 +94,7 @@ def build(default: type[Counting]) -> Callable[..., System]:
         def react(_: ProcessId, count: int, __: object) -> Outcome | None:
             return Outcome(rules.after(count)) if rules().may_count(count) else None
 
-        kind = ActionKind("count", "increment", (Action("count", ((ME, "count"),), sentence="increment"),))
+        kind = ActionKind("count", "increment", (Action("count", ((ME, "count"),), description="increment"),))
         return System((ME,), (0,), react, (kind,))
 
     return build_system

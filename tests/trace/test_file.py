@@ -7,16 +7,25 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from console import ROOT, Ran, assert_refused, ended, started, typed
+from console import ROOT, CliResult, assert_usage_error, run_in_process, start_subprocess, wait_for_exit
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from trace_files import FORKS, STUCK, VOTES, Content, canonical, changed, id_of, write
+from trace_files import (
+    DEADLOCK_TRACE,
+    STOLEN_FORK_TRACE,
+    VOTE_TWICE_TRACE,
+    TraceJson,
+    canonical,
+    edited_trace,
+    id_of,
+    write,
+)
 
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 FIELDS = ("id", "scenario", "parameters", "mutant", "property", "finding", "actions", "steps")
@@ -28,20 +37,22 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "trace.json"
 
 
-@pytest.mark.parametrize("trace", [VOTES, FORKS, STUCK], ids=["votes", "forks", "stuck"])
-def test_id_can_be_recomputed(trace: Content) -> None:
+@pytest.mark.parametrize(
+    "trace", [VOTE_TWICE_TRACE, STOLEN_FORK_TRACE, DEADLOCK_TRACE], ids=["votes", "forks", "stuck"]
+)
+def test_id_can_be_recomputed(trace: TraceJson) -> None:
     """An independent implementation of the documented algorithm gives the same id."""
     assert trace["id"] == id_of(trace)
 
 
 def test_id_is_stable_across_releases() -> None:
     """Ids may be cited, so they must never change."""
-    assert STUCK["id"] == "ST-UPCXMIKUPB"
+    assert DEADLOCK_TRACE["id"] == "ST-UPCXMIKUPB"
 
 
 def test_id_hashes_non_ascii_text_as_utf8(file: Path) -> None:
     assert canonical({"b": "Å", "a": None}) == '{"a":null,"b":"Å"}'
-    trace = changed(FORKS, scenario="Ångström")
+    trace = edited_trace(STOLEN_FORK_TRACE, scenario="Ångström")
     with pytest.raises(WrongUsage, match="there is no scenario 'Ångström'"):
         replay(load(write(file, trace)))
 
@@ -59,37 +70,38 @@ def test_trace_is_independent_of_engine_and_hash_seed() -> None:
     )
     seeds = {"reference": "1", "compiled": "2"}
     processes = [
-        started(*arguments, "--engine", engine, PYTHONHASHSEED=seed) for engine, seed in seeds.items()
+        start_subprocess(*arguments, "--engine", engine, PYTHONHASHSEED=seed)
+        for engine, seed in seeds.items()
     ]
-    assert [ended(process).json["trace"] for process in processes] == [VOTES] * 2
+    assert [wait_for_exit(process).json["trace"] for process in processes] == [VOTE_TWICE_TRACE] * 2
 
 
 def test_id_depends_only_on_replay_inputs() -> None:
     """The scenario, parameters, mutant and actions affect the id; descriptive fields do not."""
     for edit in (
         {"scenario": "raft-election"},
-        {"parameters": {**VOTES["parameters"], "terms": 2}},
+        {"parameters": {**VOTE_TWICE_TRACE["parameters"], "terms": 2}},
         {"mutant": None},
-        {"actions": VOTES["actions"][:-1]},
+        {"actions": VOTE_TWICE_TRACE["actions"][:-1]},
     ):
-        assert id_of({**VOTES, **edit}) != VOTES["id"]
-    assert id_of({**VOTES, "steps": [], "finding": "", "property": ""}) == VOTES["id"]
+        assert id_of({**VOTE_TWICE_TRACE, **edit}) != VOTE_TWICE_TRACE["id"]
+    assert id_of({**VOTE_TWICE_TRACE, "steps": [], "finding": "", "property": ""}) == VOTE_TWICE_TRACE["id"]
 
 
 def test_full_report_loads_as_a_trace(run: Run, tmp_path: Path) -> None:
     report = tmp_path / "report.json"
     run("check", "raft", "--mutant", "vote-twice", "--property", "election-safety", "-o", report)
-    assert load(report) == load(write(tmp_path / "trace.json", VOTES))
+    assert load(report) == load(write(tmp_path / "trace.json", VOTE_TWICE_TRACE))
 
 
 def test_key_order_and_whitespace_are_ignored(file: Path) -> None:
-    file.write_text(json.dumps(dict(reversed(VOTES.items())), indent=7), encoding="utf-8")
-    assert load(file) == load(write(file.with_name("plain.json"), VOTES))
+    file.write_text(json.dumps(dict(reversed(VOTE_TWICE_TRACE.items())), indent=7), encoding="utf-8")
+    assert load(file) == load(write(file.with_name("plain.json"), VOTE_TWICE_TRACE))
 
 
 def test_passing_report_with_a_trace_is_rejected(run: Run, file: Path) -> None:
-    report = {"verdict": "holds", "trace": FORKS}
-    assert_refused(
+    report = {"verdict": "holds", "trace": STOLEN_FORK_TRACE}
+    assert_usage_error(
         run("replay", write(file, report)), "is damaged: its verdict is 'holds', but it has a trace"
     )
 
@@ -102,7 +114,7 @@ def test_passing_report_with_a_trace_is_rejected(run: Run, file: Path) -> None:
         b"\n",
         b"seatrial",
         b"\x7fELF\x02\x01\x01\x00\xff\xfe",
-        json.dumps(VOTES).encode()[:-100],
+        json.dumps(VOTE_TWICE_TRACE).encode()[:-100],
         b"[" * 100_000,
         b"9" * 5_000,
     ],
@@ -110,7 +122,7 @@ def test_passing_report_with_a_trace_is_rejected(run: Run, file: Path) -> None:
 )
 def test_invalid_json_is_rejected(run: Run, file: Path, command: str, content: bytes) -> None:
     file.write_bytes(content)
-    assert_refused(run(command, file), f"{file} is not a trace file: it is not JSON (")
+    assert_usage_error(run(command, file), f"{file} is not a trace file: it is not JSON (")
 
 
 @pytest.mark.parametrize(
@@ -120,7 +132,7 @@ def test_invalid_json_is_rejected(run: Run, file: Path, command: str, content: b
         3,
         "ST-UPCXMIKUPB",
         [],
-        [VOTES],
+        [VOTE_TWICE_TRACE],
         {},
         {"actions": {}},
         {"#meta": {"format": "ITF"}, "vars": ["x"], "states": [{"#meta": {"index": 0}, "x": 1}]},
@@ -129,24 +141,24 @@ def test_invalid_json_is_rejected(run: Run, file: Path, command: str, content: b
     ],
 )
 def test_unrelated_json_is_rejected(run: Run, file: Path, content: object) -> None:
-    assert_refused(
+    assert_usage_error(
         run("replay", write(file, content)), f"{file} is not a trace file: it must be an object with id"
     )
 
 
 def test_report_without_trace_is_rejected(run: Run, file: Path) -> None:
     run("check", "dining:scenario", "-o", file, "--engine", "reference")
-    assert_refused(run("replay", file), f"{file} is a report without a trace: nothing was violated")
+    assert_usage_error(run("replay", file), f"{file} is a report without a trace: nothing was violated")
 
 
 def test_directory_is_rejected(run: Run, tmp_path: Path) -> None:
-    assert_refused(run("show", tmp_path), f"{tmp_path} cannot be read: Is a directory")
+    assert_usage_error(run("show", tmp_path), f"{tmp_path} cannot be read: Is a directory")
 
 
 @pytest.mark.parametrize("field", [field for field in FIELDS if field != "actions"])
 def test_missing_field_is_named(run: Run, file: Path, field: str) -> None:
-    content = {name: value for name, value in VOTES.items() if name != field}
-    assert_refused(
+    content = {name: value for name, value in VOTE_TWICE_TRACE.items() if name != field}
+    assert_usage_error(
         run("replay", write(file, content)),
         f"{file} is damaged: required field missing @ $.{field}",
     )
@@ -185,15 +197,15 @@ def test_missing_field_is_named(run: Run, file: Path, field: str) -> None:
         ("steps", {"1": "n1 times out"}, "expected tuple @ $.steps"),
         (
             "steps",
-            [*VOTES["steps"][:4], {**VOTES["steps"][4], "sent": 7}],
+            [*VOTE_TWICE_TRACE["steps"][:4], {**VOTE_TWICE_TRACE["steps"][4], "sent": 7}],
             "expected tuple @ $.steps[4].sent",
         ),
         (
             "steps",
-            [{**VOTES["steps"][0], "sent": [None]}],
+            [{**VOTE_TWICE_TRACE["steps"][0], "sent": [None]}],
             "expected str @ $.steps[0].sent[0]",
         ),
-        ("steps", [{**VOTES["steps"][0], "why": ""}], "extra fields found (why) @ $.steps[0]"),
+        ("steps", [{**VOTE_TWICE_TRACE["steps"][0], "why": ""}], "extra fields found (why) @ $.steps[0]"),
         ("loop", "1", "expected int | None @ $.loop"),
         ("fair", 1, "expected bool @ $.fair"),
         ("colour", "red", "extra fields found (colour) @ $"),
@@ -202,7 +214,9 @@ def test_missing_field_is_named(run: Run, file: Path, field: str) -> None:
 def test_mistyped_or_unknown_field_is_located(
     run: Run, file: Path, field: str, value: object, message: str
 ) -> None:
-    assert_refused(run("replay", write(file, {**VOTES, field: value})), f"{file} is damaged: ", message)
+    assert_usage_error(
+        run("replay", write(file, {**VOTE_TWICE_TRACE, field: value})), f"{file} is damaged: ", message
+    )
 
 
 @pytest.mark.parametrize(
@@ -211,19 +225,19 @@ def test_mistyped_or_unknown_field_is_located(
         {"id": "ST-AAAAAAAAAA"},
         {"id": ""},
         {"scenario": "raft-election"},
-        {"parameters": {**VOTES["parameters"], "terms": 2}},
+        {"parameters": {**VOTE_TWICE_TRACE["parameters"], "terms": 2}},
         {"parameters": {}},
         {"mutant": None},
         {"mutant": "quorum-half"},
         {"actions": []},
-        {"actions": VOTES["actions"][::-1]},
-        {"actions": [{**VOTES["actions"][0], "kind": "crash"}, *VOTES["actions"][1:]]},
+        {"actions": VOTE_TWICE_TRACE["actions"][::-1]},
+        {"actions": [{**VOTE_TWICE_TRACE["actions"][0], "kind": "crash"}, *VOTE_TWICE_TRACE["actions"][1:]]},
     ],
 )
-def test_id_mismatch_is_rejected(run: Run, file: Path, fields: Content) -> None:
+def test_id_mismatch_is_rejected(run: Run, file: Path, fields: TraceJson) -> None:
     """The error shows both the stored and the recomputed id."""
-    content = {**VOTES, **fields}
-    assert_refused(
+    content = {**VOTE_TWICE_TRACE, **fields}
+    assert_usage_error(
         run("replay", write(file, content)),
         f"{file} is damaged: its id is {content['id']}, but its scenario, parameters, mutant and "
         f"actions hash to {id_of(content)}",
@@ -232,8 +246,8 @@ def test_id_mismatch_is_rejected(run: Run, file: Path, fields: Content) -> None:
 
 def test_lone_surrogate_is_rejected(run: Run, file: Path) -> None:
     """JSON can represent a lone surrogate, but UTF-8 cannot."""
-    assert_refused(
-        run("replay", write(file, {**VOTES, "mutant": "\ud83d"})),
+    assert_usage_error(
+        run("replay", write(file, {**VOTE_TWICE_TRACE, "mutant": "\ud83d"})),
         f"{file} is damaged: it contains an unpaired Unicode surrogate",
     )
 
@@ -264,9 +278,9 @@ JSON_VALUES = st.one_of(
 
 
 @st.composite
-def damaged(draw: st.DrawFn) -> Content:
+def damaged(draw: st.DrawFn) -> TraceJson:
     """Draw a committed trace with a few random corruptions, sometimes with a recomputed id."""
-    content: Content = json.loads(draw(st.sampled_from(SMALL)).read_text(encoding="utf-8"))
+    content: TraceJson = json.loads(draw(st.sampled_from(SMALL)).read_text(encoding="utf-8"))
     for _ in range(draw(st.integers(1, 3))):
         candidates = locations(content)
         if not candidates:
@@ -295,14 +309,14 @@ def damaged(draw: st.DrawFn) -> Content:
 def test_random_damage_never_crashes(
     capsys: pytest.CaptureFixture[str],
     tmp_path_factory: pytest.TempPathFactory,
-    content: Content,
+    content: TraceJson,
     command: str,
 ) -> None:
     """A corrupted file either gives a one-line error with exit code 2 or is still a valid trace."""
     file = write(tmp_path_factory.mktemp("damaged") / "trace.json", content)
-    result = typed(capsys, command, file)
+    result = run_in_process(capsys, command, file)
     if result.code == 2:
-        assert_refused(result)
+        assert_usage_error(result)
         assert not re.search(r"Error|cattrs|NoneType|Traceback|object at 0x", result.err), result.err
     else:
         assert result.err == ""

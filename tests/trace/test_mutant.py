@@ -7,21 +7,21 @@ from typing import Any
 
 import pytest
 from attrs import Factory, evolve, frozen
-from console import Ran, assert_refused
+from console import CliResult, assert_usage_error
 from hypothesis import settings
 from toys import ANNA, Holder, Token, passing
 
-from seatrial.checker.fuzz import Fuzz
+from seatrial.checker.fuzzing.fuzz import Fuzz
+from seatrial.checker.mutation.deviation import Deviation, format_result
+from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.search.reference import search
-from seatrial.checker.trace.answer import WrongAnswer, told
-from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import guarded
 from seatrial.core.process import Event, Message, Outcome, ProcessId
 from seatrial.core.rule import mutant_of, rule
 from seatrial.properties.raft.scenarios import RAFT
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 
 
@@ -125,9 +125,9 @@ class IgnoresDivisor(Protocol):
         return 12
 
 
-def monitored(mutant: type) -> tuple[RuleWatch, Any]:
+def monitored(mutant: type) -> tuple[RuleMonitor, Any]:
     """Return a monitor for the mutant, and the instrumented protocol."""
-    monitor = RuleWatch(mutant_of(mutant, name="mutant"))
+    monitor = RuleMonitor(mutant_of(mutant, name="mutant"))
     return monitor, monitor.protocol()
 
 
@@ -137,8 +137,8 @@ def test_deviations_are_recorded_with_named_arguments() -> None:
     assert rules.fits(3)
     assert rules.fits(3, strict=True)
     assert monitor.taken() == (
-        WrongAnswer("fits", (("number", "4"),), "True", "False"),
-        WrongAnswer("fits", (("number", "3"), ("strict", "True")), "True", "False"),
+        Deviation("fits", (("number", "4"),), "True", "False"),
+        Deviation("fits", (("number", "3"), ("strict", "True")), "True", "False"),
     )
     assert monitor.taken() == ()
 
@@ -154,7 +154,7 @@ def test_iterators_are_rejected() -> None:
     """An iterator cannot be passed to both rules, and two iterators cannot be compared."""
     monitor, rules = monitored(CountsFirst)
     assert rules.total((1, 2, 3)) == 1
-    assert monitor.taken() == (WrongAnswer("total", (("numbers", "[1, 2, 3]"),), "1", "6"),)
+    assert monitor.taken() == (Deviation("total", (("numbers", "[1, 2, 3]"),), "1", "6"),)
     with pytest.raises(
         WrongUsage, match=r"^total of the mutant mutant was called with an iterator, .*; use a collection"
     ):
@@ -174,14 +174,14 @@ def test_repeated_call_is_reevaluated() -> None:
         WrongUsage, match=r"returned True and then False for the same arguments \(called with number 4"
     ):
         rules.fits(4)
-    assert monitor.tally().asked == 1
+    assert monitor.rule_calls().calls == 1
 
 
 def test_results_without_equality_do_not_count_as_impure() -> None:
     monitor, rules = monitored(MakesThings)
     assert isinstance(rules.thing(), Thing)
     assert isinstance(rules.thing(), Thing)
-    monitor.confirm()
+    monitor.check_determinism()
 
 
 def test_return_type_is_checked_when_the_correct_rule_raises() -> None:
@@ -209,7 +209,7 @@ def test_record_results_show_only_differing_fields() -> None:
     monitor, rules = monitored(Renames)
     rules.identity(Record(7, "mine"))
     assert monitor.taken() == (
-        WrongAnswer("identity", (("record", "number 7, name mine"),), "name other", "name mine"),
+        Deviation("identity", (("record", "number 7, name mine"),), "name other", "name mine"),
     )
 
 
@@ -218,14 +218,14 @@ def test_exception_in_the_correct_rule_is_a_deviation() -> None:
     monitor, rules = monitored(IgnoresDivisor)
     assert rules.share(0) == 12
     assert monitor.taken() == (
-        WrongAnswer("share", (("number", "0"),), "12", "none: it fails (ZeroDivisionError)"),
+        Deviation("share", (("number", "0"),), "12", "none: it fails (ZeroDivisionError)"),
     )
 
 
 def test_protocol_copies_share_the_monitor() -> None:
     monitor, rules = monitored(FitsAll)
     assert rules.within(0).fits(1)
-    assert monitor.taken() == (WrongAnswer("fits", (("number", "1"),), "True", "False"),)
+    assert monitor.taken() == (Deviation("fits", (("number", "1"),), "True", "False"),)
     assert isinstance(rules, FitsAll)
 
 
@@ -244,7 +244,7 @@ def test_protocol_copies_share_the_monitor() -> None:
     ],
 )
 def test_value_formatting(value: object, expected: str) -> None:
-    assert expected == told(value)
+    assert expected == format_result(value)
 
 
 # User-defined mutants on the command line
@@ -262,7 +262,7 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
         command_line.split(),
     )
     message = f"vote_quorum of the mutant {name} returned 1 and then 2 for the same arguments;"
-    assert_refused(run(command, "raft", "--mutant", name, *SMALL, *options), message, PURITY_HINT)
+    assert_usage_error(run(command, "raft", "--mutant", name, *SMALL, *options), message, PURITY_HINT)
 
 
 @pytest.mark.parametrize(
@@ -294,7 +294,7 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
 def test_every_kind_of_impurity_is_rejected(
     run: Run, write_mutant: WriteMutant, method: str, message: str
 ) -> None:
-    assert_refused(run("check", "raft", "--mutant", write_mutant(method), *SMALL), message, PURITY_HINT)
+    assert_usage_error(run("check", "raft", "--mutant", write_mutant(method), *SMALL), message, PURITY_HINT)
 
 
 def test_unreproducible_violation_is_rejected(run: Run, write_mutant: WriteMutant) -> None:
@@ -306,7 +306,7 @@ def test_unreproducible_violation_is_rejected(run: Run, write_mutant: WriteMutan
         "        return self.wrong or super().vote_is_free(voted_for, candidate)"
     )
     result = run("check", "raft", "--mutant", name, "--in-flight", "none", "--terms", 1, "--entries", 0)
-    assert_refused(
+    assert_usage_error(
         result, f"{name} violated one-vote-per-term during the search, but not on replay", PURITY_HINT
     )
 
@@ -338,20 +338,20 @@ def test_wrong_return_type_is_rejected(
     """The one-line error names the rule and the expected type."""
     name = write_mutant(f"def {method}")
     result = run("check", "raft", "--terms", 2, "--mutant", name, "--crashes", 1)
-    assert_refused(result, method.partition("(")[0], message)
+    assert_usage_error(result, method.partition("(")[0], message)
 
 
 def test_kubernetes_rules_are_monitored(run: Run, write_mutant: WriteMutant) -> None:
     """Kubernetes rules get the same checks, including those called with keyword arguments."""
     name = write_mutant("def may_evict(self, silent, nodes): return 'always'", "Kubernetes")
     result = run("check", "kubernetes-all-silent", "--mutant", name)
-    assert_refused(
+    assert_usage_error(
         result, f"may_evict of the mutant {name} returned 'always' (expected bool) (called with silent"
     )
     name = write_mutant(
         "def may_restore(self, *, apiserver_runs): return next(numbers) % 2 == 0", "Kubernetes"
     )
-    assert_refused(
+    assert_usage_error(
         run("check", "kubernetes-restore", "--mutant", name), "(called with apiserver_runs ", PURITY_HINT
     )
 
@@ -374,18 +374,18 @@ def test_async_rule_is_rejected(
     result = run(
         "check", "raft", "--mutant", write_mutant("async def vote_is_free(self, voted_for, candidate): pass")
     )
-    assert_refused(result, "vote_is_free is a coroutine and would never be awaited; remove async")
+    assert_usage_error(result, "vote_is_free is a coroutine and would never be awaited; remove async")
     gc.collect()
     assert not list(recwarn)
 
 
 def test_missing_module_error_names_the_search_directory(run: Run) -> None:
     result = run("check", "raft-election", "--mutant", "nowhere_to_be_found:Mine")
-    assert_refused(result, "No module named 'nowhere_to_be_found'; put it in ", "PYTHONPATH")
+    assert_usage_error(result, "No module named 'nowhere_to_be_found'; put it in ", "PYTHONPATH")
 
 
 def test_zoo_suggests_check_for_a_user_defined_mutant(run: Run) -> None:
-    assert_refused(run("zoo", "own_module:Mine"), "seatrial check SCENARIO --mutant own_module:Mine")
+    assert_usage_error(run("zoo", "own_module:Mine"), "seatrial check SCENARIO --mutant own_module:Mine")
 
 
 # Messages to unknown processes
@@ -399,13 +399,13 @@ def test_unknown_destination_in_every_engine(run: Run, write_mutant: WriteMutant
     """The error names the rule, the mutant and the destination."""
     name, (command, *options) = write_mutant(SENDS_TO_N4), command_line.split()
     result = run(command, "raft", "--mutant", name, *options)
-    assert_refused(result, f"with asked_for_votes of the mutant {name}, ", UNKNOWN_N4)
+    assert_usage_error(result, f"with asked_for_votes of the mutant {name}, ", UNKNOWN_N4)
 
 
 def test_unknown_destination_in_kubernetes(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def backend_for(self, pool, last): return 'apiserver-cp77'", "Kubernetes")
     result = run("check", "kubernetes-balancer", "--mutant", name)
-    assert_refused(result, "to apiserver-cp77, an unknown process; use one of etcd, apiserver-cp1,")
+    assert_usage_error(result, "to apiserver-cp77, an unknown process; use one of etcd, apiserver-cp1,")
 
 
 def test_unknown_destination_when_fuzzing(write_mutant: WriteMutant, tmp_path: Path) -> None:
@@ -423,7 +423,7 @@ def test_unknown_destination_when_replaying_an_edited_mutant(run: Run, write_mut
     assert run("check", "raft", "--mutant", name, "--in-flight", 3, "-o", "trace.json").code == 12
     write_mutant(SENDS_TO_N4)
     result = run("replay", "trace.json", "--import", "own_module")
-    assert_refused(result, "asked_for_votes of the mutant", UNKNOWN_N4)
+    assert_usage_error(result, "asked_for_votes of the mutant", UNKNOWN_N4)
 
 
 def test_unknown_destination_without_a_mutant() -> None:
@@ -436,6 +436,6 @@ def test_unknown_destination_without_a_mutant() -> None:
     with pytest.raises(WrongUsage, match=f"^{ANNA} sends the token to Carl, an unknown process"):
         search(guarded(misaddressed), ())
     without_delivery = evolve(
-        misaddressed, kinds=tuple(kind for kind in misaddressed.kinds if kind.about is None)
+        misaddressed, kinds=tuple(kind for kind in misaddressed.kinds if kind.for_message is None)
     )
     assert search(guarded(without_delivery), ()).states == 4, "each of the two processes has or has not sent"

@@ -7,38 +7,38 @@ import pytest
 from attrs import evolve, frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from narratives import NAMES, TRACES, narrative_at, replay_of_run, runs, told, trace_of
+from narratives import TRACES, ZOO_MUTANTS, narrate_trace, replay_of_run, runs, trace_of, zoo_narrative
 from postmen import letters_narrative
 from toys import Count, count, counters
 
 from seatrial.checker.case import make_case
+from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.render import phrases
 from seatrial.checker.render.html.page import trace_html
 from seatrial.checker.render.markdown import trace_markdown
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.divergence import prevented_in
 from seatrial.checker.trace.file import load
-from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.checker.trace.narrative import (
+    Deviation,
     Difference,
-    Field,
+    FieldView,
     Flight,
     Narrative,
     Prevented,
-    State,
-    WrongAnswer,
+    StateView,
 )
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Bound, Event, Outcome, ProcessId
-from seatrial.core.property import Kind
+from seatrial.core.property import PropertyKind
 from seatrial.core.rule import mutant_of, rule
 from seatrial.core.system import System
 
 
 def test_vote_twice() -> None:
     """The full six-step narrative: n2 elects n1, then n3 becomes a candidate and n1 also votes for it."""
-    narrative = narrative_at("vote-twice")
+    narrative = zoo_narrative("vote-twice")
     assert [moment.actors for moment in narrative.moments] == [
         *((), ("n1",), ("n2",), ("n1",), ("n3",), ("n1",), ("n3",))
     ]
@@ -54,13 +54,11 @@ def test_vote_twice() -> None:
         ended_at=5,
         ending="received",
     )
-    assert [
-        (moment.number, moment.wrong_answers) for moment in narrative.moments if moment.wrong_answers
-    ] == [
+    assert [(moment.number, moment.deviations) for moment in narrative.moments if moment.deviations] == [
         (
             5,
             (
-                WrongAnswer(
+                Deviation(
                     process="n1",
                     rule="vote_is_free",
                     arguments=(("voted_for", "n1"), ("candidate", "n3")),
@@ -71,16 +69,16 @@ def test_vote_twice() -> None:
         )
     ]
     last = narrative.moments[-1]
-    assert "n1 and n3 were both elected in term 1" == narrative.finding
-    status = last.standing("election-safety")
+    assert "n1 and n3 were both elected in term 1" == narrative.message
+    status = last.status_of("election-safety")
     assert status is not None
-    assert (False, 6, narrative.finding) == (status.holds, status.since, status.finding)
+    assert (False, 6, narrative.message) == (status.holds, status.since, status.message)
     assert "seatrial check raft --mutant vote-twice --property election-safety" == narrative.command
 
 
 def test_divergence_from_the_correct_protocol() -> None:
     """A correct n1 refuses n3, so the next step is impossible: no granted vote is in flight."""
-    divergence = narrative_at("vote-twice").divergence
+    divergence = zoo_narrative("vote-twice").divergence
     assert divergence is not None
     assert (5, 6) == (divergence.at, divergence.stopped_at)
     assert (
@@ -98,51 +96,53 @@ def test_divergence_from_the_correct_protocol() -> None:
 
 
 def test_correct_run_continues_after_diverging() -> None:
-    narrative = narrative_at("leader-grants-prevote")
-    assert "this is the last step, and leader-grants-no-pre-vote holds" == phrases.goes_on(narrative)
+    narrative = zoo_narrative("leader-grants-prevote")
+    assert "this is the last step, and leader-grants-no-pre-vote holds" == phrases.describe_correct_run(
+        narrative
+    )
     assert narrative.divergence is not None
-    contrasts = [phrases.contrast(difference) for difference in narrative.divergence.differences]
+    contrasts = [phrases.describe_difference(difference) for difference in narrative.divergence.differences]
     assert contrasts == [
         "n1: pre-votes granted as leader, in terms: none (with the mutant: [1])",
         "n1: sent nothing (with the mutant: pre-vote granted, term 2 to n2)",
     ]
     earlier = evolve(narrative, divergence=evolve(narrative.divergence, at=6, moments=narrative.moments[6:]))
     expected = "it takes the remaining steps, too, and leader-grants-no-pre-vote is violated as well"
-    assert expected == phrases.goes_on(earlier)
+    assert expected == phrases.describe_correct_run(earlier)
 
 
 def test_state_has_a_summary_and_marks_changed_fields() -> None:
-    narrative = narrative_at("vote-twice")
+    narrative = zoo_narrative("vote-twice")
     state = narrative.moments[3].state("n1")
     assert "leader of term 1, log [], commit 0" == state.summary
     assert ["role", "progress of n2", "progress of n3", "elected in terms", "votes"] == [
         field.name for field in state.fields if field.changed
     ]
-    assert Field("votes", "none", changed=True, is_gone=True) == state.fields[-1]
+    assert FieldView("votes", "none", changed=True, is_gone=True) == state.fields[-1]
     assert not narrative.moments[3].state("n2").changed
 
 
 def test_default_description_lists_fields() -> None:
-    narrative = told(trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched"))
-    assert narrative.moments[1].state("p1") == State(
-        "p1", "holds {f1}", (Field("holds", "{f1}", changed=True),)
+    narrative = narrate_trace(trace_of("dining:scenario", "dining:Grabs", "no-fork-is-snatched"))
+    assert narrative.moments[1].state("p1") == StateView(
+        "p1", "holds {f1}", (FieldView("holds", "{f1}", changed=True),)
     )
     assert narrative.moments[2].actors == ("p2", "f1")
     assert ("True", "False") == (
-        narrative.moments[2].wrong_answers[0].mutated,
-        narrative.moments[2].wrong_answers[0].correct,
+        narrative.moments[2].deviations[0].mutated,
+        narrative.moments[2].deviations[0].correct,
     )
     assert (
         "seatrial check dining:scenario --mutant dining:Grabs --property no-fork-is-snatched"
         == narrative.command
     )
-    assert dining.scenario.sentence == narrative.sentence
+    assert dining.scenario.summary == narrative.scenario_summary
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_message_lifetimes_are_consistent(name: str) -> None:
     """Every message is sent once and ends at most once, and only its destination receives it."""
-    narrative = narrative_at(name)
+    narrative = zoo_narrative(name)
     sent = [flight for moment in narrative.moments for flight in moment.sent]
     assert sorted(sent) == sorted(flight.id for flight in narrative.flights if flight.copy_of is None)
     for flight in narrative.flights:
@@ -161,14 +161,14 @@ def test_message_lifetimes_are_consistent(name: str) -> None:
 STALLED = {"leave-what-failed", "first-endpoint-only"}
 
 
-@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.parametrize("name", ZOO_MUTANTS)
 def test_every_zoo_trace_shows_a_deviation(name: str) -> None:
     """The mutated rule is called and returns a different result from the correct rule.
 
     The exceptions are two traces that stall forever: their bug is a missing action after the last step.
     """
-    narrative = narrative_at(name)
-    deviations = [deviation for moment in narrative.moments for deviation in moment.wrong_answers]
+    narrative = zoo_narrative(name)
+    deviations = [deviation for moment in narrative.moments for deviation in moment.deviations]
     if name in STALLED:
         assert (narrative.loop, deviations) == (len(narrative.steps()), [])
         return
@@ -180,7 +180,7 @@ def test_every_zoo_trace_shows_a_deviation(name: str) -> None:
 
 def diverges_after_first_deviation(narrative: Narrative) -> bool:
     """Return whether the runs diverge no earlier than the mutated rule's first deviation."""
-    first = next(moment.number for moment in narrative.moments if moment.wrong_answers)
+    first = next(moment.number for moment in narrative.moments if moment.deviations)
     return narrative.divergence is not None and narrative.divergence.at >= first
 
 
@@ -308,16 +308,16 @@ def test_resent_message() -> None:
 
 def test_lasso() -> None:
     """The narrative gives the loop start, and the property's status shows whether its goal is met."""
-    narrative = told(trace_of("feast:race_for_ever"))
-    assert (0, Kind.LIVENESS) == (narrative.loop, narrative.property_kind)
-    status = narrative.moments[0].standing(narrative.property)
+    narrative = narrate_trace(trace_of("feast:race_for_ever"))
+    assert (0, PropertyKind.LIVENESS) == (narrative.loop, narrative.property_kind)
+    status = narrative.moments[0].status_of(narrative.property)
     assert status is not None
-    assert (status.kind, status.holds) == (Kind.LIVENESS, False)
+    assert (status.kind, status.holds) == (PropertyKind.LIVENESS, False)
 
 
 def test_deadlock() -> None:
     """A deadlock has no property kind, and the correct protocol diverges from it."""
-    narrative = told(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True))
+    narrative = narrate_trace(trace_of("dining:scenario", "dining:LeftFirst", deadlock=True))
     assert ("deadlock", None) == (narrative.property, narrative.property_kind)
     assert narrative.divergence is not None
     assert (2, "p2 does not accept Take in its current state") == (
@@ -353,12 +353,12 @@ EXPLANATIONS = {
 @pytest.mark.parametrize("mutant", EXPLANATIONS)
 def test_election_explanations(mutant: str) -> None:
     """The explanation names each leader's voters, and which of them had the entry that the leader lacks."""
-    assert EXPLANATIONS[mutant] == narrative_at(mutant).account
+    assert EXPLANATIONS[mutant] == zoo_narrative(mutant).explanation
 
 
 def test_kubernetes_components_are_described() -> None:
     """Each component has a one-line summary. Failed and partitioned components are marked."""
-    narrative = narrative_at("write-on-one-disk")
+    narrative = zoo_narrative("write-on-one-disk")
     assert "led by db1, 3 of 3 members up, revision 0: empty" == narrative.moments[0].state("etcd").summary
     crashed = narrate_kinds("kubernetes-one-control-plane", "die")
     assert [crashed.moments[number].state("apiserver-cp1").summary for number in (0, 1)] == ["up", "down"]
@@ -369,8 +369,8 @@ def test_kubernetes_components_are_described() -> None:
 
 # Actions that a mutant prevents
 
-NO_STORE = WrongAnswer("reaches_store", (("members_up", "[no, yes, yes]"),), "False", "True", "etcd")
-NO_RESTART = WrongAnswer("restarts", (("state", "failed"),), "False", "True", "kubelet-w1")
+NO_STORE = Deviation("reaches_store", (("members_up", "[no, yes, yes]"),), "False", "True", "etcd")
+NO_RESTART = Deviation("restarts", (("state", "failed"),), "False", "True", "kubelet-w1")
 
 
 @pytest.mark.parametrize(
@@ -394,11 +394,11 @@ NO_RESTART = WrongAnswer("restarts", (("state", "failed"),), "False", "True", "k
 )
 def test_prevented_actions(name: str, prevented: tuple[Prevented, ...], deviation: str) -> None:
     """If the bug disables actions, the narrative lists those that the correct rule would enable."""
-    narrative = narrative_at(name)
-    assert all(not moment.wrong_answers for moment in narrative.moments), "no step shows a deviation"
+    narrative = zoo_narrative(name)
+    assert all(not moment.deviations for moment in narrative.moments), "no step shows a deviation"
     assert prevented == narrative.prevented
-    first, *lines = phrases.prevented(narrative)
-    assert prevented[0].sentence in first
+    first, *lines = phrases.describe_prevented(narrative)
+    assert prevented[0].description in first
     assert [f"the mutated rule {deviation}"] == lines
 
 
@@ -431,17 +431,17 @@ def counting(rules: Counting) -> System:
 
 def test_action_beyond_a_bound_is_not_listed_as_prevented() -> None:
     """The mutant blocks both counters, but only c1 is within the bound. Only c1's rule call is listed."""
-    monitor = RuleWatch(mutant_of(Stops, name="stops"))
+    monitor = RuleMonitor(mutant_of(Stops, name="stops"))
     prevented = prevented_in(counting(Counting()), counting(monitor.protocol()), monitor, (), 0)
-    deviation = WrongAnswer("may_increment", (("number", "0"),), "False", "True", "c1")
+    deviation = Deviation("may_increment", (("number", "0"),), "False", "True", "c1")
     assert [Prevented(0, "c1 adds 1", (deviation,))] == list(prevented)
 
 
 def test_no_prevented_actions() -> None:
     """Nothing is listed for finite runs, or for loops in which both protocols enable the same actions."""
     for name in ("prevote-deadlock", "keep-old-backends", "vote-twice"):
-        assert () == narrative_at(name).prevented
-        assert [] == list(phrases.prevented(narrative_at(name)))
+        assert () == zoo_narrative(name).prevented
+        assert [] == list(phrases.describe_prevented(zoo_narrative(name)))
 
 
 def test_prevented_actions_appear_in_text_markdown_and_html() -> None:
@@ -456,7 +456,7 @@ def test_prevented_actions_appear_in_text_markdown_and_html() -> None:
 
 def test_short_step_summaries() -> None:
     """The end of Figure 8 of the Raft paper: an old entry is committed, and the next leader lacks it."""
-    summaries = [str(moment.plain) for moment in narrative_at("commit-old-term-by-count").moments]
+    summaries = [str(moment.summary) for moment in zoo_narrative("commit-old-term-by-count").moments]
     assert summaries[17:] == [
         "n1 wins the election of term 3",
         "n1 sends AppendEntries to n3",
@@ -469,5 +469,5 @@ def test_short_step_summaries() -> None:
         "n1 votes for n2 in term 4",
         "n2 wins the election of term 4",
     ]
-    letters = [moment.plain for moment in letters_narrative().moments[1:]]
+    letters = [moment.summary for moment in letters_narrative().moments[1:]]
     assert "lost: hello 2 from anna to bert" in letters

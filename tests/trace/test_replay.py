@@ -10,8 +10,18 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from console import ROOT, Ran, assert_refused
-from trace_files import FORKS, STUCK, VOTES, Content, act, changed, id_of, trace_of, write
+from console import ROOT, CliResult, assert_usage_error
+from trace_files import (
+    DEADLOCK_TRACE,
+    STOLEN_FORK_TRACE,
+    VOTE_TWICE_TRACE,
+    TraceJson,
+    action_json,
+    edited_trace,
+    id_of,
+    trace_of,
+    write,
+)
 
 from seatrial.article import catalogue as plugin
 from seatrial.checker.check import check
@@ -20,9 +30,9 @@ from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.catalogue import scenarios
 from seatrial.core.errors import WrongUsage
-from seatrial.core.property import Kind
+from seatrial.core.property import PropertyKind
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 
 
 @pytest.fixture
@@ -31,8 +41,8 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "trace.json"
 
 
-def load_json(path: Path) -> Content:
-    content: Content = json.loads(path.read_text(encoding="utf-8"))
+def load_json(path: Path) -> TraceJson:
+    content: TraceJson = json.loads(path.read_text(encoding="utf-8"))
     return content
 
 
@@ -61,21 +71,21 @@ def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> 
     written = load_json(ROOT / "traces" / "claims" / "backup-rebuilds.json")
     write(file, written | {"property": "a-restore-loses-nothing"})
     replayed = replay(file)
-    assert (replayed.trace.property, replayed.kind) == ("restore-loses-write", Kind.SOMETIMES)
+    assert (replayed.trace.property, replayed.kind) == ("restore-loses-write", PropertyKind.SOMETIMES)
     assert replayed.finding == written["finding"]
     assert "reaches the witness restore-loses-write" in run("show", file).out
 
 
 def test_renamed_properties_exist() -> None:
     """Every rename points to a property of a built-in or plugin scenario."""
-    names = {prop.name for scenario in (*scenarios(), *plugin.SCENARIOS) for prop in scenario.statements}
+    names = {prop.name for scenario in (*scenarios(), *plugin.SCENARIOS) for prop in scenario.all_properties}
     assert set(plugin.RENAMED.values()) <= names
 
 
 def test_step_descriptions_are_regenerated_from_actions(run: Run, file: Path) -> None:
     edit = {"steps": [{"sentence": "nothing happens", "changes": [], "sent": []}]}
-    write(file, changed(FORKS, **edit))
-    assert run("show", file, "--format", "json").json == FORKS
+    write(file, edited_trace(STOLEN_FORK_TRACE, **edit))
+    assert run("show", file, "--format", "json").json == STOLEN_FORK_TRACE
     shown = run("show", file).out
     assert "Counterexample: p2 snatched f1 from p1.\n" in shown
     assert "  2. p2 takes f1\n" in shown
@@ -97,23 +107,26 @@ def test_step_descriptions_are_regenerated_from_actions(run: Run, file: Path) ->
     ],
 )
 def test_edited_violation_or_property_is_rejected(
-    run: Run, file: Path, command: str, edit: Content, message: str
+    run: Run, file: Path, command: str, edit: TraceJson, message: str
 ) -> None:
-    assert_refused(
-        run(command, write(file, {**FORKS, **edit})), f"{file}", message, "the file was edited, or"
+    assert_usage_error(
+        run(command, write(file, {**STOLEN_FORK_TRACE, **edit})),
+        f"{file}",
+        message,
+        "the file was edited, or",
     )
 
 
 def test_reworded_violation_message_is_accepted(run: Run, file: Path) -> None:
     """An older file replays if its message mentions the same processes."""
-    write(file, {**FORKS, "finding": "f1 of p1 was taken by p2"})
+    write(file, {**STOLEN_FORK_TRACE, "finding": "f1 of p1 was taken by p2"})
     assert "p2 snatched f1 from p1" in run("replay", file).out
 
 
 def test_fixed_violation_exits_with_zero(run: Run, file: Path) -> None:
     """Every step is still enabled, but the property now holds."""
     violating = trace_of("raft", "quorum-half", "election-safety")
-    correct = changed(violating, mutant=None)
+    correct = edited_trace(violating, mutant=None)
     write(file, correct)
     result = run("replay", file)
     message = f"{correct['id']}: gone: every step is possible, and election-safety holds.\n"
@@ -128,7 +141,7 @@ def test_fixed_violation_exits_with_zero(run: Run, file: Path) -> None:
 
 def test_show_marks_a_fixed_violation(run: Run, file: Path) -> None:
     """The output quotes the stored violation and says that it no longer occurs."""
-    write(file, changed(trace_of("raft", "quorum-half", "election-safety"), mutant=None))
+    write(file, edited_trace(trace_of("raft", "quorum-half", "election-safety"), mutant=None))
     result = run("show", file)
     assert (result.code, result.err) == (0, "")
     assert result.out.startswith(
@@ -142,7 +155,7 @@ def test_show_marks_a_fixed_violation(run: Run, file: Path) -> None:
 
 def test_fixed_deadlock(run: Run, file: Path) -> None:
     """The final state now has an enabled action."""
-    write(file, changed(STUCK, actions=STUCK["actions"][:1]))
+    write(file, edited_trace(DEADLOCK_TRACE, actions=DEADLOCK_TRACE["actions"][:1]))
     result = run("replay", file)
     assert (result.code, result.out) == (
         0,
@@ -151,13 +164,16 @@ def test_fixed_deadlock(run: Run, file: Path) -> None:
 
 
 def test_violation_before_the_last_step_counts(run: Run, file: Path) -> None:
-    p2_releases = act(
+    p2_releases = action_json(
         "eat", ("p2", {"type": "PutBack"}), ("f2", {"type": "PutBack"}), ("f1", {"type": "PutBack"})
     )
-    p2_takes_f2 = act(
+    p2_takes_f2 = action_json(
         "take", ("p2", {"type": "Take", "fork": "f2"}), ("f2", {"type": "TakenBy", "philosopher": "p2"})
     )
-    write(file, changed(FORKS, actions=[*FORKS["actions"], p2_takes_f2, p2_releases]))
+    write(
+        file,
+        edited_trace(STOLEN_FORK_TRACE, actions=[*STOLEN_FORK_TRACE["actions"], p2_takes_f2, p2_releases]),
+    )
     result = run("replay", file)
     assert result.code == 12
     assert result.out.endswith(": still there after 2 steps: p2 snatched f1 from p1.\n")
@@ -193,20 +209,20 @@ def test_violation_in_the_initial_state(run: Run, tmp_path: Path, monkeypatch: p
     [
         ({"scenario": "rafd"}, "there is no scenario 'rafd'; did you mean raft"),
         ({"scenario": "json:raft"}, "the module 'json' has no 'raft'"),
-        ({"mutant": "vote-thrice"}, "there is no mutant of raft 'vote-thrice'; did you mean vote-twice?"),
-        ({"mutant": ""}, "there is no mutant of raft ''; expected one of 23, such as "),
+        ({"mutant": "vote-thrice"}, "raft has no mutant 'vote-thrice'; did you mean vote-twice?"),
+        ({"mutant": ""}, "raft has no mutant ''; expected one of 23, such as "),
         ({"property": "safety"}, "raft has no property 'safety'; did you mean "),
         ({"parameters": {"servers": 99}}, "invalid --servers: 99; use an integer from 1 to 7"),
         ({"parameters": {"servers": None}}, "invalid --servers: none; use an integer"),
-        ({"parameters": {"seats": 2}}, "there is no parameter of raft 'seats'"),
+        ({"parameters": {"seats": 2}}, "raft has no parameter 'seats'"),
         ({"parameters": {"in-flight": 1}}, "invalid --in-flight: 1. Use at least 2, or none "),
     ],
 )  # fmt: skip
 def test_unknown_names_and_invalid_parameters_are_rejected(
-    run: Run, file: Path, fields: Content, message: str
+    run: Run, file: Path, fields: TraceJson, message: str
 ) -> None:
-    content = changed(VOTES, **fields)
-    assert_refused(
+    content = edited_trace(VOTE_TWICE_TRACE, **fields)
+    assert_usage_error(
         run("replay", write(file, content)), f"{file if 'scenario' in fields else content['id']}: {message}"
     )
 
@@ -218,7 +234,9 @@ def untrusted_trace(run: Run, tmp_path: Path) -> Iterator[Path]:
         "import pathlib\npathlib.Path('imported').touch()\nfrom dining import Grabs, scenario\n",
         encoding="utf-8",
     )
-    content = changed(FORKS, scenario="untrusted_model:scenario", mutant="untrusted_model:Grabs")
+    content = edited_trace(
+        STOLEN_FORK_TRACE, scenario="untrusted_model:scenario", mutant="untrusted_model:Grabs"
+    )
     tmp_path.joinpath("traces").mkdir()
     yield write(tmp_path / "traces" / "trace.json", content)
     sys.modules.pop("untrusted_model", None)
@@ -231,7 +249,7 @@ def test_a_trace_runs_no_code(run: Run, untrusted_trace: Path, template: str) ->
     message = (
         "needs a module that is not part of seatrial, and its code would run (if you trust it, add --import"
     )
-    assert_refused(run(*command), f"traces/trace.json {message} untrusted_model);")
+    assert_usage_error(run(*command), f"traces/trace.json {message} untrusted_model);")
     assert not Path("imported").exists()
     result = run(*command, "--import", "untrusted_model")
     assert (result.code, result.err) == (12 if command[0] == "replay" else 0, "")
@@ -242,12 +260,16 @@ def test_already_imported_module_needs_no_option(untrusted_trace: Path) -> None:
     with pytest.raises(WrongUsage, match="--import untrusted_model"):
         replay(untrusted_trace)
     import_module("untrusted_model")
-    assert replay(untrusted_trace).finding == replay(load_json(untrusted_trace)).finding == FORKS["finding"]
+    assert (
+        replay(untrusted_trace).finding
+        == replay(load_json(untrusted_trace)).finding
+        == STOLEN_FORK_TRACE["finding"]
+    )
 
 
 def test_suggested_import_option_is_escaped(run: Run, file: Path) -> None:
     """Shell metacharacters are quoted and control characters are escaped."""
-    write(file, changed(FORKS, mutant="x';\n$(reboot):Grabs"))
+    write(file, edited_trace(STOLEN_FORK_TRACE, mutant="x';\n$(reboot):Grabs"))
     option = shlex.split(run("replay", file).err.partition("add ")[2].rpartition("); ")[0])
     assert option == ["--import", "x';\\n$(reboot)"]
 
@@ -269,9 +291,9 @@ def test_local_file_does_not_shadow_a_library(tmp_path: Path) -> None:
 
 def test_delivery_of_a_missing_message_is_rejected(run: Run, file: Path) -> None:
     """The error gives the step number and the message."""
-    first, _, *rest = VOTES["actions"]
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[first, *rest]))),
+    first, _, *rest = VOTE_TWICE_TRACE["actions"]
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[first, *rest]))),
         ": step 2 is not enabled (deliver): its message is not in flight: "
         '{"destination":"n1","payload":{"term":1,"type":"RequestVoteResponse","vote_granted":true},"source":"n2"',
     )
@@ -279,8 +301,8 @@ def test_delivery_of_a_missing_message_is_rejected(run: Run, file: Path) -> None
 
 def test_disabled_event_is_rejected(run: Run, file: Path) -> None:
     """The error describes the action and names the process that does not accept it."""
-    trace = changed(FORKS, mutant=None)
-    assert_refused(
+    trace = edited_trace(STOLEN_FORK_TRACE, mutant=None)
+    assert_usage_error(
         run("replay", write(file, trace)),
         f"{trace['id']}: step 2 is not enabled (p2 takes f1): "
         "f1 does not accept TakenBy in its current state",
@@ -289,28 +311,31 @@ def test_disabled_event_is_rejected(run: Run, file: Path) -> None:
 
 def test_unknown_action_kind_is_rejected(run: Run, file: Path) -> None:
     """The error lists the kinds that the scenario has with these parameters."""
-    crash = act("crash", ("environment", {"type": "Spend", "field": "crashes"}), ("n1", {"type": "Crash"}))
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[crash]))),
+    crash = action_json(
+        "crash", ("environment", {"type": "Spend", "field": "crashes"}), ("n1", {"type": "Crash"})
+    )
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[crash]))),
         ": step 1 has an unknown kind: 'crash'; the model has deliver, send, request, time-out",
     )
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[{}]))), ": step 1 has an unknown kind: None"
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[{}]))),
+        ": step 1 has an unknown kind: None",
     )
 
 
 def test_action_of_an_unknown_process_is_rejected(run: Run, file: Path) -> None:
-    n9 = act("time-out", ("n9", {"type": "ElectionTimeout"}))
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[n9]))),
+    n9 = action_json("time-out", ("n9", {"type": "ElectionTimeout"}))
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[n9]))),
         ": step 1 is not enabled (time-out): there is no process n9 (did you mean n3?)",
     )
 
 
 def test_step_beyond_a_bound_is_rejected(run: Run, file: Path) -> None:
-    time_out = VOTES["actions"][0]
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[time_out, time_out]))),
+    time_out = VOTE_TWICE_TRACE["actions"][0]
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[time_out, time_out]))),
         ": step 2 is not enabled (n1 times out and becomes a candidate): it exceeds the bound on terms",
     )
 
@@ -318,23 +343,25 @@ def test_step_beyond_a_bound_is_rejected(run: Run, file: Path) -> None:
 @pytest.mark.parametrize("term", [1.0, True, "1"])
 def test_action_values_must_match_in_type(run: Run, file: Path, term: object) -> None:
     """1, 1.0 and True are equal in Python, but denote different actions."""
-    actions = json.loads(json.dumps(VOTES["actions"]))
+    actions = json.loads(json.dumps(VOTE_TWICE_TRACE["actions"]))
     assert actions[1]["message"]["payload"]["term"] == 1
     actions[1]["message"]["payload"]["term"] = term
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=actions))), ": step 2 is not enabled (deliver)"
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=actions))),
+        ": step 2 is not enabled (deliver)",
     )
 
 
 def test_action_with_an_extra_key_is_rejected(run: Run, file: Path) -> None:
-    action = {**VOTES["actions"][0], "comment": "here it begins"}
-    assert_refused(
-        run("replay", write(file, changed(VOTES, actions=[action]))), ": step 1 is not enabled (time-out)"
+    action = {**VOTE_TWICE_TRACE["actions"][0], "comment": "here it begins"}
+    assert_usage_error(
+        run("replay", write(file, edited_trace(VOTE_TWICE_TRACE, actions=[action]))),
+        ": step 1 is not enabled (time-out)",
     )
 
 
 def test_step_after_a_deadlock_is_rejected(run: Run, file: Path) -> None:
-    assert_refused(
-        run("replay", write(file, changed(STUCK, actions=STUCK["actions"] * 2))),
+    assert_usage_error(
+        run("replay", write(file, edited_trace(DEADLOCK_TRACE, actions=DEADLOCK_TRACE["actions"] * 2))),
         ": step 3 is not enabled (p1 takes f1)",
     )

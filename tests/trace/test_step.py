@@ -3,7 +3,7 @@
 import pytest
 from attrs import evolve, field, frozen
 
-from seatrial.checker.trace.step import Change, changes, steps_of
+from seatrial.checker.trace.step import FieldChange, changes, steps_of
 from seatrial.properties.raft.scenarios import RAFT
 
 
@@ -42,7 +42,7 @@ def diff(before: object, after: object) -> list[tuple[str, str, str]]:
 
 
 def test_change_records_process_field_and_values() -> None:
-    assert changes("n1", Disk(), Disk(term=1)) == (Change("n1", "term", "0", "1"),)
+    assert changes("n1", Disk(), Disk(term=1)) == (FieldChange("n1", "term", "0", "1"),)
 
 
 def test_equal_values_have_no_changes() -> None:

@@ -4,20 +4,20 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from console import HERE as SUPPORT
-from console import Ran
+from console import SUPPORT_DIR as SUPPORT
+from console import CliResult
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import search_case
+from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.trace.answer import Tally
 
-Run = Callable[..., Ran]
+Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 
 
-def output_of(result: Ran) -> str:
+def output_of(result: CliResult) -> str:
     """Return a command's stdout with whitespace collapsed."""
     return " ".join(result.out.split())
 
@@ -30,7 +30,7 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert result.code == 0
     assert (
         "the mutated rule vote_is_free was called with 3 different sets of arguments, and always agreed "
-        "with the correct rule larger bounds may show it (reached: --terms, --in-flight; at 0: "
+        "with the correct rule larger bounds may reach it (reached: --terms, --in-flight; at 0: "
         "--requests, --crashes, --losses, --duplicates, --cuts; larger sizes: --servers, --batch, --down) "
         "seatrial zoo vote-twice finds a mutant of the same rule with "
     ) in output_of(result)
@@ -92,7 +92,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
         ),
         (
             "kubernetes-partition --mutant read-without-quorum --cuts 0 --members 1 --give-ups 0",
-            "larger bounds may show it (at 0: --deaths, --cuts, --give-ups; larger sizes: --members)",
+            "larger bounds may reach it (at 0: --deaths, --cuts, --give-ups; larger sizes: --members)",
         ),
     ],
     ids=["size", "largest size", "bounds", "all in a set", "not all in a set", "hyphenated names"],
@@ -141,7 +141,7 @@ def test_deadlock_kills_the_mutant(run: Run, monkeypatch: pytest.MonkeyPatch) ->
         result
     )
     assert "no checked property" not in output_of(result)
-    assert "may show it" not in output_of(result)
+    assert "may reach it" not in output_of(result)
 
 
 def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
@@ -150,7 +150,7 @@ def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     assert result.code == 20
     assert (
         "free_addresses was never called in the visited states, so it did not cause the trace below larger "
-        "bounds may show it (reached: --revisions; larger sizes: --requests) "
+        "bounds may reach it (reached: --revisions; larger sizes: --requests) "
         "seatrial zoo reuse-address-early finds it with revisions 12"
     ) in output_of(result)
     report = run(*arguments, "--format", "json").json
@@ -163,13 +163,13 @@ def test_no_statistics_without_a_mutant(run: Run) -> None:
     assert "mutated rule" not in run("check", "raft-election").out
 
 
-def call_statistics(name: str, engine: Engine) -> Tally:
+def call_statistics(name: str, engine: Engine) -> RuleCalls:
     """Return the mutated rule's call statistics for a search of a small Raft cluster."""
     parameters = {"servers": 2, "terms": 2, "in-flight": 2, "crashes": 1, "requests": 1}
     case = make_case("raft", parameters, name, "term-never-goes-back")
     with case.confirming():
         result = search_case(case, Limits(), engine)
-    statistics = case.tally()
+    statistics = case.rule_calls()
     assert result.violation is None
     assert statistics is not None
     return statistics
@@ -180,13 +180,13 @@ def test_statistics_agree_between_engines(mutant: str) -> None:
     first, *others = (
         call_statistics(mutant, engine) for engine in (Engine(), Engine(workers=2), Engine("reference"))
     )
-    assert 0 < first.otherwise < first.asked
-    assert [(first.asked, first.otherwise)] * 2 == [(other.asked, other.otherwise) for other in others]
+    assert 0 < first.deviations < first.calls
+    assert [(first.calls, first.deviations)] * 2 == [(other.calls, other.deviations) for other in others]
 
 
 def test_monitoring_does_not_change_the_state_space() -> None:
     case = make_case("raft", {}, "match-index-regress")
-    mutation_test = next(entry for entry in case.scenario.hunts if entry.mutant.name == case.mutant)
+    mutation_test = next(entry for entry in case.scenario.mutation_tests if entry.mutant.name == case.mutant)
     unmonitored = case.scenario.build(case.parameters, mutation_test.mutant.protocol)
     monitored, plain = (Engine().search(system, case.checked) for system in (case.system, unmonitored))
     assert (monitored.states, monitored.transitions) == (plain.states, plain.transitions)

@@ -7,8 +7,8 @@ from pathlib import Path
 from types import ModuleType
 
 import pytest
-from console import ROOT, assert_refused
-from trace_files import VOTES, changed, write
+from console import ROOT, assert_usage_error
+from trace_files import VOTE_TWICE_TRACE, edited_trace, write
 
 from seatrial import replay
 from seatrial.checker.trace.library import SHIPPED
@@ -48,9 +48,9 @@ def marker(run):
 
 @pytest.mark.parametrize("fields", NAMES)
 def test_names_in_a_trace_run_nothing(run, marker, fields):
-    file = write(Path("traces/t.json"), changed(VOTES, **fields))
+    file = write(Path("traces/t.json"), edited_trace(VOTE_TWICE_TRACE, **fields))
     for command in READERS:
-        assert_refused(run(*command.format(file).split()))
+        assert_usage_error(run(*command.format(file).split()))
     with pytest.raises(WrongUsage):
         replay(file)
     assert not marker.exists()
@@ -62,14 +62,14 @@ def test_names_in_a_course_run_nothing(run, marker, scenario):
     course = (SHIPPED / "course.toml").read_text(encoding="utf-8")
     course = course.replace('scenario = "raft"', f"scenario = '''{scenario}'''")
     Path("traces/course.toml").write_text(course, encoding="utf-8")
-    assert_refused(run("gallery", "site"), "course.toml")
+    assert_usage_error(run("gallery", "site"), "course.toml")
     assert not marker.exists()
 
 
 def test_a_file_does_not_shadow_a_built_in_scenario(marker):
-    assert replay(VOTES).finding == VOTES["finding"]
-    example = changed(
-        VOTES, scenario="lease-lock", mutant=None, parameters={}, actions=[], property="deadlock"
+    assert replay(VOTE_TWICE_TRACE).finding == VOTE_TWICE_TRACE["finding"]
+    example = edited_trace(
+        VOTE_TWICE_TRACE, scenario="lease-lock", mutant=None, parameters={}, actions=[], property="deadlock"
     )
     assert replay(example).scenario.name == "lease-lock"
     assert not marker.exists()
@@ -80,15 +80,15 @@ def test_lazy_module_attributes_are_not_triggered(monkeypatch):
     module.__getattr__ = requested.append
     monkeypatch.setitem(sys.modules, "lazy", module)
     with pytest.raises(WrongUsage, match="has no 'plugin'"):
-        replay(changed(VOTES, scenario="lazy:plugin"))
+        replay(edited_trace(VOTE_TWICE_TRACE, scenario="lazy:plugin"))
     assert "plugin" not in requested
 
 
 def test_a_driver_runs_once_the_user_names_it(run):
     driver = shlex.join([sys.executable, str(ROOT / "examples/python/toy_raft.py")])
     result = run("check", "raft", "--real", driver, "--property", "leader-elected", "-o", "t.json")
-    assert_refused(run("show", "t.json"), f"add --driver {shlex.quote(driver)}")
-    assert_refused(run("show", "t.json", "--driver", "another command"))
+    assert_usage_error(run("show", "t.json"), f"add --driver {shlex.quote(driver)}")
+    assert_usage_error(run("show", "t.json", "--driver", "another command"))
     hint = shlex.split(result.out.rpartition("to replay its trace: seatrial ")[2])
     assert "still there" in run(*hint).out
     assert replay("t.json", driver=driver).finding
@@ -96,10 +96,10 @@ def test_a_driver_runs_once_the_user_names_it(run):
 
 
 def test_a_file_sends_no_terminal_commands(run):
-    result = run("show", write(Path("t.json"), changed(VOTES, scenario="raft@a \x1b[2K\rb")))
-    assert_refused(result, r"a \x1b[2K\rb")
+    result = run("show", write(Path("t.json"), edited_trace(VOTE_TWICE_TRACE, scenario="raft@a \x1b[2K\rb")))
+    assert_usage_error(result, r"a \x1b[2K\rb")
 
 
 def test_a_citation_quotes_the_run_and_not_the_file(run):
-    file = write(Path("t.json"), {**VOTES, "finding": "n1 and n3 were never elected in term 1"})
+    file = write(Path("t.json"), {**VOTE_TWICE_TRACE, "finding": "n1 and n3 were never elected in term 1"})
     assert "were both elected" in run("cite", file).out

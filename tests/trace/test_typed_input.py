@@ -6,8 +6,8 @@ import sys
 from pathlib import Path
 
 import pytest
-from console import assert_refused, started
-from trace_files import VOTES, changed, write
+from console import assert_usage_error, start_subprocess
+from trace_files import VOTE_TWICE_TRACE, edited_trace, write
 
 from seatrial import check, replay
 from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
@@ -98,18 +98,18 @@ def test_imports_by_path(run, save):
     run("check", save("a/light.py"), "-o", "t.json")
     assert "seatrial check a/light.py:lamp " in run("cite", "t.json", "--import", "a/light.py").out
     both = run("replay", "t.json", "--import", "a/light.py", "--import", save("b/light.py"))
-    assert_refused(both, "two modules called light")
+    assert_usage_error(both, "two modules called light")
     Path("wide.py").write_text(MODEL, encoding="utf-16")
-    assert_refused(run("check", "wide.py"), "save the file as UTF-8")
+    assert_usage_error(run("check", "wide.py"), "save the file as UTF-8")
 
 
 def test_ambiguous_or_missing_files_are_rejected(run, save):
     two = save("two.py", f"{MODEL}\n@scenario\ndef other(): return System(lamp=Lamp())")
-    assert_refused(run("check", two), "choose one of two.py:lamp, two.py:other")
-    assert_refused(run("check", save("empty.py", "")), "has no scenario")
-    assert_refused(run("check", "sub/missing.py"), "there is no Python file sub/missing.py")
+    assert_usage_error(run("check", two), "choose one of two.py:lamp, two.py:other")
+    assert_usage_error(run("check", save("empty.py", "")), "has no scenario")
+    assert_usage_error(run("check", "sub/missing.py"), "there is no Python file sub/missing.py")
     save("lease_lock.py")
-    assert_refused(run("check", "lease-lock"), "write lease_lock.py for your file")
+    assert_usage_error(run("check", "lease-lock"), "write lease_lock.py for your file")
 
 
 def test_a_drive_letter_is_part_of_the_path():
@@ -151,37 +151,37 @@ def test_switches(run, arguments, value):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
 def test_encodings_of_a_trace(run, encoding):
-    Path("t.json").write_text(json.dumps(VOTES, indent=1), encoding=encoding, newline="\r\n")
-    assert run("cite", "t.json").out.startswith(VOTES["id"])
+    Path("t.json").write_text(json.dumps(VOTE_TWICE_TRACE, indent=1), encoding=encoding, newline="\r\n")
+    assert run("cite", "t.json").out.startswith(VOTE_TWICE_TRACE["id"])
 
 
 @pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
 def test_legacy_code_pages(run, encoding):
-    usage = started("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
+    usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
     assert ">= 0" in usage.decode(encoding)
-    arguments = ("show", VOTES["id"], "--format", "html")
-    page = started(*arguments, PYTHONIOENCODING=encoding).communicate()[0]
+    arguments = ("show", VOTE_TWICE_TRACE["id"], "--format", "html")
+    page = start_subprocess(*arguments, PYTHONIOENCODING=encoding).communicate()[0]
     assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
 @pytest.mark.parametrize("command", ["show", "replay", "cite", "prove raft --trace"])
 def test_an_id_is_accepted_in_place_of_a_path(run, command):
-    by_file = run(*command.split(), write(Path("t.json"), VOTES))
+    by_file = run(*command.split(), write(Path("t.json"), VOTE_TWICE_TRACE))
     assert by_file.out
-    assert by_file == run(*command.split(), VOTES["id"].lower())
+    assert by_file == run(*command.split(), VOTE_TWICE_TRACE["id"].lower())
 
 
 def test_ids_of_fuzzed_and_unknown_traces(run):
-    trace = changed(VOTES, parameters={**VOTES["parameters"], "terms": 7})
-    assert_refused(run("replay", trace["id"]), "give the path of its file")
+    trace = edited_trace(VOTE_TWICE_TRACE, parameters={**VOTE_TWICE_TRACE["parameters"], "terms": 7})
+    assert_usage_error(run("replay", trace["id"]), "give the path of its file")
     Path("seatrial-traces").mkdir()
     write(Path("seatrial-traces", f"{trace['id']}.json"), trace)
     assert run("replay", trace["id"]).code == 12
-    assert_refused(run("show", VOTES["id"][:-1]), f"did you mean {VOTES['id']}?")
+    assert_usage_error(run("show", VOTE_TWICE_TRACE["id"][:-1]), f"did you mean {VOTE_TWICE_TRACE['id']}?")
 
 
 def test_a_newer_format_suggests_an_upgrade(run):
-    assert_refused(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
+    assert_usage_error(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
 
 
 @pytest.mark.parametrize("name", ["light", "queue"])

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from console import assert_refused, typed
+from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage, check
 
@@ -125,7 +125,7 @@ def fresh_cases(monkeypatch):
 @pytest.mark.parametrize("case", VERDICTS)
 def test_verdict(capsys, tmp_path, case, engine):
     path = tmp_path / "report.json"
-    result = typed(
+    result = run_in_process(
         capsys, "check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
     )
     assert path.exists(), result.err
@@ -140,9 +140,9 @@ def test_verdict(capsys, tmp_path, case, engine):
 @pytest.mark.parametrize("case", USAGE_ERRORS)
 def test_usage_error(capsys, case, engine):
     source, message = USAGE_ERRORS[case]
-    result = typed(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
+    result = run_in_process(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
     assert message in result.err, result
-    assert_refused(result)
+    assert_usage_error(result)
     path = CASES / f"{case.partition(':')[0]}.py"
     location = re.search(rf"{path.name}, line (\d+)", result.err)
     assert location, result.err
@@ -156,7 +156,7 @@ def test_every_case_has_a_result():
 
 
 def test_the_zoo_matches_whole_property_names(capsys):
-    result = typed(capsys, "zoo", "--scenario", "prefix_match:s")
+    result = run_in_process(capsys, "zoo", "--scenario", "prefix_match:s")
     assert result.code == 0
     assert "SURVIVED" not in result.out
 

@@ -4,8 +4,8 @@ from types import ModuleType
 
 from seatrial.article.claim import Claim, Search
 from seatrial.article.claims import control_plane, election, high_availability, pods_and_nodes, practice, replication, topologies
-from seatrial.core.errors import unknown
-from seatrial.core.property import stated_in
+from seatrial.core.errors import unknown_name
+from seatrial.core.property import instances_in
 from seatrial.core.scenario import Scenario
 
 _MODULES: dict[str, ModuleType] = {
@@ -18,7 +18,7 @@ _MODULES: dict[str, ModuleType] = {
     "In practice": practice,
 }
 
-SECTIONS: dict[str, tuple[Claim, ...]] = {title: stated_in((module,), Claim) for title, module in _MODULES.items()}
+SECTIONS: dict[str, tuple[Claim, ...]] = {title: instances_in((module,), Claim) for title, module in _MODULES.items()}
 """Claims by section title."""
 
 CLAIMS: tuple[Claim, ...] = tuple(claim for claims in SECTIONS.values() for claim in claims)
@@ -34,5 +34,5 @@ def find_claim(name: str) -> Claim:
     """Return the claim of that name. Raises WrongUsage if there is none."""
     by_id = {claim.id: claim for claim in CLAIMS}
     if name not in by_id:
-        raise unknown("claim", name, by_id, "seatrial claims")
+        raise unknown_name("claim", name, by_id, "seatrial claims")
     return by_id[name]

@@ -12,7 +12,7 @@ from seatrial.properties.kubernetes import access, liveness, pods, reachability,
 APISERVER_RELAYS_ALL = Claim(
     "apiserver-relays-all",
     "Every message in the cluster is relayed by the kube-apiserver.",
-    why=(
+    reason=(
         "It relays only the messages of users, schedulers, controllers, kubelets and kube-proxies. Pods stay reachable when no kube-apiserver is up, and etcd members "
         "communicate directly."
     ),
@@ -31,8 +31,8 @@ APISERVER_RELAYS_ALL = Claim(
 APISERVER_AUTHORISES = Claim(
     "apiserver-authorises",
     "The kube-apiserver authenticates and authorises every request.",
-    why="No request succeeds unless the kube-apiserver allows it.",
-    correct=(
+    reason="No request succeeds unless the kube-apiserver allows it.",
+    correction=(
         "A kubelet's request to modify another node is rejected. Only the kube-apiserver checks this: without its authoriser the request succeeds, and anyone who can reach "
         "an etcd that accepts all clients needs no permission. The model assumes that a certificate proves a client's identity."
     ),
@@ -50,7 +50,7 @@ APISERVER_AUTHORISES = Claim(
 APISERVER_DOWN_PARALYSES = Claim(
     "apiserver-down-paralyses",
     "When a kube-apiserver fails, communication in the whole cluster is paralysed.",
-    why="Only if it is the sole kube-apiserver, and even then pods keep running while management stops. With one of three down, a new pod still starts.",
+    reason="Only if it is the sole kube-apiserver, and even then pods keep running while management stops. With one of three down, a new pod still starts.",
     as_said=(never(TOPOLOGY, reachability.pod_runs, control_planes=3, dead=1),),
     under_condition=(
         never(LOST_POD, reachability.pod_bound, apiserver=0),
@@ -70,7 +70,7 @@ APISERVER_DOWN_PARALYSES = Claim(
 ETCD_HOLDS_STATE = Claim(
     "etcd-holds-state",
     "The state of the cluster is kept in etcd, as keys and values.",
-    why="After everything except etcd crashes and restarts with no state, the pod stored in etcd runs again. With an empty etcd, only static pods run.",
+    reason="After everything except etcd crashes and restarts with no state, the pod stored in etcd runs again. With an empty etcd, only static pods run.",
     as_said=(
         some_run(REBUILT, cluster.runs_again),
         always(REBUILT, cluster.what_the_store_has_runs_again),
@@ -84,8 +84,8 @@ ETCD_HOLDS_STATE = Claim(
 BACKUP_REBUILDS = Claim(
     "backup-rebuilds",
     "A broken cluster can be rebuilt by restoring an etcd backup.",
-    why="Only if you can accept losing the writes made after the backup, and you first stop the kube-apiservers and the kubelets that watch through them.",
-    correct=(
+    reason="Only if you can accept losing the writes made after the backup, and you first stop the kube-apiservers and the kubelets that watch through them.",
+    correction=(
         "A restore recovers exactly the saved data. Later writes can be lost even if they were acknowledged, and the revision can decrease. A watcher that keeps running has "
         "seen newer revisions than etcd now has and waits for later ones, so stop the kube-apiservers and kubelets first. Volumes and certificates are not in etcd and need "
         "separate backups."
@@ -108,7 +108,7 @@ BACKUP_REBUILDS = Claim(
 SCHEDULER_PLACES = Claim(
     "scheduler-places",
     "The kube-scheduler decides which node a pod runs on.",
-    why="Only if the node is not already specified. A pod with nodeName, or a static pod, runs without a scheduler.",
+    reason="Only if the node is not already specified. A pod with nodeName, or a static pod, runs without a scheduler.",
     as_said=(never(NODE, reachability.pod_runs, scheduler=0, node_name=1),),
     under_condition=(
         always(scenarios.ONE_SCHEDULER, pods.unbound_never_runs),
@@ -126,7 +126,7 @@ SCHEDULER_PLACES = Claim(
 CONTROLLER_RESTARTS = Claim(
     "controller-restarts",
     "The kube-controller-manager restarts a failed pod until it runs.",
-    why="Only if the pod is lost, and then a new pod replaces it. A failed container is restarted by its kubelet, even if there is no controller.",
+    reason="Only if the pod is lost, and then a new pod replaces it. A failed container is restarted by its kubelet, even if there is no controller.",
     as_said=(never(LOST_POD, reachability.container_restarted, controllers=0),),
     under_condition=(
         some_run(LOST_POD, reachability.pod_replaced),

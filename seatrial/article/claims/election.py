@@ -18,7 +18,7 @@ ONE_ENTRY = {"terms": 2, "entries": 1, "requests": 1}
 NO_LEADER_ALL_CANDIDATES = Claim(
     "no-leader-all-candidates",
     "While there is no leader, every etcd member is a candidate.",
-    why="A group starts with no leader, and all its members are followers. A member becomes a candidate only when its own timer expires.",
+    reason="A group starts with no leader, and all its members are followers. A member becomes a candidate only when its own timer expires.",
     as_said=(always(GROUP, group.without_a_leader_all_are_candidates, VOTES),),
     as_corrected=(
         always(GROUP, group.whoever_starts_follows, VOTES, crashes=1),
@@ -29,8 +29,10 @@ NO_LEADER_ALL_CANDIDATES = Claim(
 RANDOM_TIMERS = Claim(
     "random-timers",
     "An election requires every candidate to wait for a random time.",
-    why=("Only if nothing else staggers the timers. Equal timeouts cause repeated split votes. A few milliseconds of randomness prevent this, but so do distinct fixed timeouts."),
-    correct=(
+    reason=(
+        "Only if nothing else staggers the timers. Equal timeouts cause repeated split votes. A few milliseconds of randomness prevent this, but so do distinct fixed timeouts."
+    ),
+    correction=(
         "An election needs timers that do not all expire at once. Randomness achieves this without coordination. If all timers expire together, votes can be split forever, "
         "but no timing ever produces two leaders in one term."
     ),
@@ -66,8 +68,8 @@ RANDOM_TIMERS = Claim(
 VOTES_IF_NO_LEADER = Claim(
     "votes-if-no-leader",
     "A member grants a candidate's vote request if there is no leader yet.",
-    why="Only once per term, and only if the candidate's log is up to date. In plain Raft a member may also vote while the leader of an older term is still up.",
-    correct=(
+    reason="Only once per term, and only if the candidate's log is up to date. In plain Raft a member may also vote while the leader of an older term is still up.",
+    correction=(
         "A member votes once per term, and only for a candidate whose log is at least as up to date as its own. It refuses for three reasons: it has voted for another "
         "server, it is in a later term, or its own log is more up to date. CheckQuorum adds a fourth: it is the leader or has recently heard from the leader."
     ),
@@ -94,8 +96,8 @@ VOTES_IF_NO_LEADER = Claim(
 MAJORITY_LEADS = Claim(
     "majority-leads",
     "A candidate that wins more than half of the votes becomes the leader, and the others follow it.",
-    why="It needs votes from a majority of all members, including those that are down. No term has two leaders, but leaders of different terms can coexist.",
-    correct=(
+    reason="It needs votes from a majority of all members, including those that are down. No term has two leaders, but leaders of different terms can coexist.",
+    correction=(
         "A term has at most one leader. An old leader remains leader of its own term until it learns of the new one, but the new leader has every entry that the old one "
         "knows to be committed."
     ),
@@ -115,8 +117,8 @@ MAJORITY_LEADS = Claim(
 HEARTBEATS = Claim(
     "heartbeats",
     "The leader's heartbeats keep followers from becoming candidates.",
-    why="No follower becomes a candidate while heartbeats arrive on time. A single late heartbeat can trigger an election.",
-    correct=(
+    reason="No follower becomes a candidate while heartbeats arrive on time. A single late heartbeat can trigger an election.",
+    correction=(
         "If one heartbeat is late, a follower may become a candidate in a new term. In plain Raft a healthy leader steps down when it sees that term. With PreVote and "
         "CheckQuorum, a single partitioned follower cannot depose the leader."
     ),
@@ -136,8 +138,8 @@ HEARTBEATS = Claim(
 REELECTION = Claim(
     "reelection",
     "When the leader fails, the followers stop hearing from it and elect a new one.",
-    why="Only if a majority is up: with two of three members down, no leader is elected. A majority is sufficient if all live members can reach each other.",
-    correct=(
+    reason="Only if a majority is up: with two of three members down, no leader is elected. A majority is sufficient if all live members can reach each other.",
+    correction=(
         "A new leader is elected if a majority is up and all live members can reach each other. This is sufficient but not necessary: with PreVote and CheckQuorum, three "
         "members keep a leader even if two of them cannot reach each other. In plain Raft those two may depose each other forever."
     ),
@@ -157,8 +159,8 @@ REELECTION = Claim(
 FASTEST_TIMER_WINS = Claim(
     "fastest-timer-wins",
     "The member whose timer expires first is the most likely to become the leader.",
-    why="In simulated elections with timeouts of 150 to 300 ms, it wins more often than any other member, whether all logs are equal or two of four are behind.",
-    correct=(
+    reason="In simulated elections with timeouts of 150 to 300 ms, it wins more often than any other member, whether all logs are equal or two of four are behind.",
+    correction=(
         "This requires a wide timeout range, such as the paper's 150 to 300 ms. A member whose log is behind a majority's never wins, however early its timer expires. With "
         "timeouts of 150 to 151 ms and unequal logs, the member with the longest log wins more often."
     ),

@@ -13,7 +13,7 @@ from seatrial.properties.lemmas import topology as topology_lemmas
 SINGLE_MASTER_DOWN = Claim(
     "single-master-down",
     "When the only control-plane node fails, the pods on the workers keep running, but the cluster can no longer be managed.",
-    why="Running pods always keep running, but no pod is scheduled and no lost pod is replaced until the control-plane node recovers.",
+    reason="Running pods always keep running, but no pod is scheduled and no lost pod is replaced until the control-plane node recovers.",
     as_said=(
         always(NO_CONTROL_PLANE, pods.silence_stops_nothing),
         never(LOST_POD, reachability.pod_bound, host=0),
@@ -29,7 +29,7 @@ SINGLE_MASTER_DOWN = Claim(
 SINGLE_MASTER_NO_RESTART = Claim(
     "single-master-no-restart",
     "While the only control-plane node is down, a failed pod cannot be restarted.",
-    why="The kubelet restarts a failed container by itself. Only a lost pod is not replaced.",
+    reason="The kubelet restarts a failed container by itself. Only a lost pod is not replaced.",
     as_said=(never(NO_CONTROL_PLANE, reachability.container_restarted),),
     as_corrected=(never(NO_CONTROL_PLANE, reachability.pod_replaced),),
 )
@@ -37,7 +37,9 @@ SINGLE_MASTER_NO_RESTART = Claim(
 HA_NO_SINGLE_POINT = Claim(
     "ha-no-single-point",
     "With several control-plane nodes there is no single point of failure.",
-    why=("Only if etcd has at least three members and the load balancer is not itself a single point of failure. With two stacked nodes, losing either stops the control plane."),
+    reason=(
+        "Only if etcd has at least three members and the load balancer is not itself a single point of failure. With two stacked nodes, losing either stops the control plane."
+    ),
     as_said=(lemmas.several_stacked_bear_a_death,),
     under_condition=(
         lemmas.three_stacked_bear_a_death,
@@ -56,8 +58,8 @@ HA_NO_SINGLE_POINT = Claim(
 ETCD_COPIES = Claim(
     "etcd-copies",
     "When one etcd member fails, the others still have its data.",
-    why="Every acknowledged write survives the loss of one out of three members, or two out of five.",
-    correct=(
+    reason="Every acknowledged write survives the loss of one out of three members, or two out of five.",
+    correction=(
         "An acknowledged write is on the disks of a majority, and any two majorities intersect, so it survives the loss of any minority. An unacknowledged write may be lost "
         "with the members that stored it."
     ),
@@ -76,8 +78,8 @@ ETCD_COPIES = Claim(
 NEEDS_LOAD_BALANCER = Claim(
     "needs-load-balancer",
     "An HA cluster needs a load balancer in front of its kube-apiservers.",
-    why="Only if clients know a single address. A client that knows another kube-apiserver reaches it without a load balancer.",
-    correct=(
+    reason="Only if clients know a single address. A client that knows another kube-apiserver reaches it without a load balancer.",
+    correction=(
         "A client with a single address, as in a kubeconfig, needs that address to route to a live kube-apiserver. A load balancer without health checks is not enough, "
         "because it can keep sending requests to a dead one."
     ),

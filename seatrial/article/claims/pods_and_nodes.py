@@ -9,8 +9,8 @@ from seatrial.properties.kubernetes import pods, reachability
 POD_ADDRESS = Claim(
     "pod-address",
     "A pod gets its own IP address when it is created, and pods use these addresses to communicate.",
-    why=("Only pods without hostNetwork have their own address; the others share the node's. Also, a pod gets its address when it starts on a node, not when it is created."),
-    correct=(
+    reason=("Only pods without hostNetwork have their own address; the others share the node's. Also, a pod gets its address when it starts on a node, not when it is created."),
+    correction=(
         "Pods with hostNetwork share their node's address. All other running pods have distinct addresses. A pod has no address yet when it is created or bound to a node. "
         "After it terminates, its address may be reused, so an address does not identify a pod."
     ),
@@ -28,8 +28,8 @@ POD_ADDRESS = Claim(
 NODE_PARTS = Claim(
     "node-parts",
     "Every node needs a kubelet, a container runtime and a kube-proxy.",
-    why="Pods run without kube-proxy. Only Services need it, and some network plugins replace it.",
-    correct=(
+    reason="Pods run without kube-proxy. Only Services need it, and some network plugins replace it.",
+    correction=(
         "Without a kubelet or a container runtime, a pod can be bound to the node but never runs. Without kube-proxy it runs, but no Service routes to it. A network plugin "
         "such as Cilium can replace kube-proxy; the model does not include one."
     ),

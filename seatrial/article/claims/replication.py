@@ -15,8 +15,8 @@ from seatrial.properties.raft import reachability, safety, steps
 LEADER_LOGS_FIRST = Claim(
     "leader-logs-first",
     "The leader appends a command to its log and sends it to all followers, which store and acknowledge it. Only then is it executed.",
-    why="Every executed command is on the disks of a majority.",
-    correct=(
+    reason="Every executed command is on the disks of a majority.",
+    correction=(
         "The leader has every entry from its own term that a follower has. A follower may have entries from older terms that the leader lacks (Figure 7 of the Raft paper); "
         "these are overwritten. An entry must be on disk before it counts: if the leader counts its own copy or a follower acknowledges any earlier, one crash can lose a "
         "committed command."
@@ -38,7 +38,7 @@ LEADER_LOGS_FIRST = Claim(
 MAJORITY_OF_FOLLOWERS = Claim(
     "majority-of-followers",
     "A command is executed once (N/2) + 1 followers have confirmed it.",
-    why="The leader counts itself, so a group of three needs one follower to confirm, not two.",
+    reason="The leader counts itself, so a group of three needs one follower to confirm, not two.",
     as_said=(always(GROUP, group.committed_on_majority_of_followers, terms=1, requests=1),),
     as_corrected=(
         always(GROUP, safety.committed_on_majority, requests=1),
@@ -51,8 +51,8 @@ MAJORITY_OF_FOLLOWERS = Claim(
 BELOW_MAJORITY_IS_VOID = Claim(
     "below-majority-is-void",
     "A command with fewer than (N/2) + 1 confirmations is void.",
-    why="Its outcome is unknown, not void. Two of five members had the command when the leader crashed and the client gave up, yet the next leader committed it.",
-    correct="The command may be lost, or the next leader may commit it even after the client has given up. Only an acknowledged command has a known outcome.",
+    reason="Its outcome is unknown, not void. Two of five members had the command when the leader crashed and the client gave up, yet the next leader committed it.",
+    correction="The command may be lost, or the next leader may commit it even after the client has given up. Only an acknowledged command has a known outcome.",
     as_said=(always(CUT_SHORT, cluster.what_a_dead_leader_left_is_void),),
     as_corrected=(
         some_run(WRITES, store.unacknowledged_write_lost, revisions=1, give_ups=1),
@@ -64,7 +64,7 @@ BELOW_MAJORITY_IS_VOID = Claim(
 EVEN_STOPS_AT_ONE_LOSS = Claim(
     "even-stops-at-one-loss",
     "An etcd cluster with an even number of members cannot commit anything after losing one.",
-    why="If one of four members fails, the remaining three are still a majority. Only a group of two stops.",
+    reason="If one of four members fails, the remaining three are still a majority. Only a group of two stops.",
     as_said=(never(GROUP, reachability.entry_committed, servers=4, down=1, terms=1, requests=1),),
     as_corrected=(
         never(GROUP, reachability.entry_committed, servers=2, down=1, terms=2, requests=1),
@@ -77,7 +77,7 @@ EVEN_STOPS_AT_ONE_LOSS = Claim(
 MUST_BE_ODD = Claim(
     "must-be-odd",
     "The number of etcd members must be odd and greater than one.",
-    why="Four members work, and so does one. However, an even-sized group tolerates no more failures than a group with one member fewer.",
+    reason="Four members work, and so does one. However, an even-sized group tolerates no more failures than a group with one member fewer.",
     as_said=(
         never(GROUP, reachability.entry_committed, servers=4, terms=1, requests=1),
         never(GROUP, reachability.entry_committed, servers=1, terms=1, requests=1),

@@ -10,7 +10,7 @@ from seatrial.properties.lemmas import topology as topology_lemmas
 STACKED_THREE = Claim(
     "stacked-three",
     "A stacked etcd topology requires at least three control-plane nodes.",
-    why="Three is the minimum that tolerates one failure. One or two nodes also work, but tolerate none.",
+    reason="Three is the minimum that tolerates one failure. One or two nodes also work, but tolerate none.",
     as_said=(
         lemmas.stacked_takes_three,
         some_run(TOPOLOGY, reachability.pod_runs, control_planes=3, dead=1),
@@ -25,7 +25,7 @@ STACKED_THREE = Claim(
 STACKED_LOSES_BOTH = Claim(
     "stacked-loses-both",
     "In a stacked topology, losing a host loses both a control-plane node and an etcd member.",
-    why="By definition, both run on the same host and fail with it.",
+    reason="By definition, both run on the same host and fail with it.",
     as_said=(
         always(HOSTS, cluster.a_dead_host_takes_both),
         some_run(HOSTS, cluster.a_dead_host_takes_one),
@@ -36,11 +36,11 @@ STACKED_LOSES_BOTH = Claim(
 EXTERNAL_THREE_THREE = Claim(
     "external-three-three",
     "An external etcd topology requires at least three control-plane nodes and three etcd servers.",
-    why=(
+    reason=(
         "Two control-plane nodes and three etcd servers tolerate the loss of any one host. The Kubernetes documentation calls for three control-plane nodes, but one "
         "surviving kube-apiserver is enough."
     ),
-    correct=(
+    correction=(
         "etcd needs a majority, so three members is the minimum that tolerates a failure. The kube-apiservers need no majority, because each can serve every request. "
         "Schedulers and controllers elect their leader through a lease stored in etcd, not by voting. The third control-plane node in the documentation helps only when two "
         "fail at once."
@@ -60,8 +60,8 @@ EXTERNAL_THREE_THREE = Claim(
 EXTERNAL_DOUBLE_COST = Claim(
     "external-double-cost",
     "An external etcd topology requires twice as many servers as a stacked one.",
-    why="Only if you run as many control-plane nodes as etcd servers, such as 3 + 3. To tolerate one failure, 2 + 3 are enough, compared with 3 stacked hosts.",
-    correct=(
+    reason="Only if you run as many control-plane nodes as etcd servers, such as 3 + 3. To tolerate one failure, 2 + 3 are enough, compared with 3 stacked hosts.",
+    correction=(
         "Tolerating f failures requires 2f + 1 stacked hosts, or f + 1 control-plane nodes and 2f + 1 etcd servers: 3 versus 5 hosts for one failure, and 5 versus 8 for "
         "two. With 2f + 1 of each, the external topology uses twice as many hosts and tolerates no more failures."
     ),

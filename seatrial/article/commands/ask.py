@@ -4,17 +4,17 @@ from pathlib import Path
 
 import click
 
+from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.article.question import answer
 from seatrial.article.questions import QUESTIONS, find_question
-from seatrial.article.render.answer import answer_page, answered_json, asking, caption, questions_page
+from seatrial.article.render.answer import answer_page, answered_json, ask_command, caption, questions_page
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Court
 from seatrial.checker.cli.options import language_option, report_options
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import progress_of, words_of_search
-from seatrial.checker.render import FORMS
-from seatrial.checker.render.html.words import OPENS_IN
+from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.render import TRACE_FORMATS
+from seatrial.checker.render.html.bilingual import OPENS_IN
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.errors import WrongUsage
@@ -35,7 +35,7 @@ def ask(
 
     Exit codes: 0 answered; 20 incomplete evidence; 130 interrupted; 2 usage error.
     """
-    formatter = Speaker(language or "en")
+    formatter = Formatter(language or "en")
     if not words and form != "markdown":
         if form not in {None, "text", "json"}:
             raise WrongUsage(f"--format {form} shows a single trace. Name a question.")
@@ -45,17 +45,17 @@ def ask(
             for number, entry in enumerate(entries, start=1)
         ]
         hint = formatter(
-            "Select a question by name, number or keywords: {}", f"`{asking('NAME', formatter)}`"
+            "Select a question by name, number or keywords: {}", f"`{ask_command('NAME', formatter)}`"
         )
         page = "\n".join([*lines, "", hint])
         return publish({"questions": entries}, lambda _: on_screen(page), form, output)
     questions = (find_question(words, formatter.language),) if words else QUESTIONS
-    evaluator = Court(None if mutant is None else find_protocol(mutant))
+    evaluator = ClaimEvaluator(None if mutant is None else find_protocol(mutant))
     if mutant is not None and not any(evaluator.concerns(question.evidence) for question in questions):
         raise WrongUsage(
             f"{mutant} does not affect the evidence. Choose a mutant of a protocol that it uses."
         )
-    with progress_of(len(questions), words_of_search) as progress:
+    with progress_of(len(questions), format_search_progress) as progress:
         results = [
             answer(question, evaluator, progress(number, question.id))
             for number, question in enumerate(questions, start=1)
@@ -69,7 +69,7 @@ def ask(
     # Here --format markdown renders the whole answer, not just its trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
     output_format, page_language = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
-    if trace is None and output_format in FORMS:
+    if trace is None and output_format in TRACE_FORMATS:
         message = f"this answer has no trace to show as {form}. Use --format text, json or markdown."
         raise WrongUsage(message)
     heading = caption(results[0])

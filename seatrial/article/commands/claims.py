@@ -10,21 +10,22 @@ from attrs import asdict
 from seatrial.article.claim import Claim
 from seatrial.article.claims import CLAIMS, find_claim
 from seatrial.article.commands.options import plot_option
+from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, exit_code
 from seatrial.article.evidence.counts import UP
 from seatrial.article.render.charts import CLAIM_CHARTS
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claim_page, claims_page, on_screen, overview
 from seatrial.article.render.plot import draw
 from seatrial.article.render.report import claim_json, claims_json, correction_json
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Court, Settled, exit_code
 from seatrial.checker.cli.options import Output, language_option, report_options
 from seatrial.checker.cli.output import publish, write_text
-from seatrial.checker.cli.screen import complain, progress_of, words_of_search
-from seatrial.checker.render import FORMS
-from seatrial.checker.render.html.site import CAPTIONS
-from seatrial.checker.render.html.words import OPENS_IN, Caption, Said
+from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.cli.streams import print_error
+from seatrial.checker.render import TRACE_FORMATS
+from seatrial.checker.render.html.bilingual import OPENS_IN, Bilingual, Caption
 from seatrial.checker.search.verdict import INTERRUPTED
-from seatrial.checker.trace.file import written
+from seatrial.checker.teaching.gallery import CAPTIONS
+from seatrial.checker.trace.file import serialize
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import LANGUAGES
@@ -38,7 +39,7 @@ from seatrial.locale import LANGUAGES
 @plot_option
 @click.option(
     "--traces",
-    type=Output(is_folder=True),
+    type=Output(is_directory=True),
     metavar="DIR",
     help="Write each claim's trace to DIR for seatrial gallery, instead of a report.",
 )
@@ -66,11 +67,14 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     selected = CLAIMS if name is None else (find_claim(name),)
     if name is None and form not in {None, "text", "json", "markdown"}:
         raise WrongUsage(f"--format {form} shows a single trace. Name a claim.")
-    if language == "zh-TW" and form in FORMS and form not in {"markdown", "html"}:
+    if language == "zh-TW" and form in TRACE_FORMATS and form not in {"markdown", "html"}:
         raise WrongUsage(
             f"--format {form} is in English only. Use --lang en, or --format text, markdown, html or json."
         )
-    evaluator, formatter = Court(None if mutant is None else find_protocol(mutant)), Speaker(language or "en")
+    evaluator, formatter = (
+        ClaimEvaluator(None if mutant is None else find_protocol(mutant)),
+        Formatter(language or "en"),
+    )
     if mutant is not None and not any(evaluator.concerns(claim.evidence) for claim in selected):
         scope = name or "any claim"
         raise WrongUsage(f"{mutant} does not affect {scope}. Choose a mutant of a protocol that it uses.")
@@ -103,13 +107,13 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     return exit_code(results) if len(results) == len(selected) else INTERRUPTED
 
 
-def _evaluate(selected: Sequence[Claim], evaluator: Court) -> list[Settled]:
+def _evaluate(selected: Sequence[Claim], evaluator: ClaimEvaluator) -> list[ClaimResult]:
     """Evaluate claims in order, stopping at an interrupt."""
-    results = list[Settled]()
+    results = list[ClaimResult]()
     try:
-        with progress_of(len(selected), words_of_search) as progress:
+        with progress_of(len(selected), format_search_progress) as progress:
             for number, claim in enumerate(selected, start=1):
-                results.append(evaluator.settle(claim, progress(number, claim.id)))
+                results.append(evaluator.evaluate(claim, progress(number, claim.id)))
                 if results[-1].interrupted:
                     break
     except KeyboardInterrupt:  # raised between searches; keep the results so far
@@ -121,36 +125,36 @@ def _evaluate(selected: Sequence[Claim], evaluator: Court) -> list[Settled]:
 def _write_traces(directory: Path) -> int:
     """Write the claims' traces and their captions to a directory."""
     (directory / "claims").mkdir(parents=True, exist_ok=True)
-    for path, text in settled_files(Court()):
-        complain(f"writing {path}")
+    for path, text in claim_files(ClaimEvaluator()):
+        print_error(f"writing {path}")
         (directory / path).write_text(text, encoding="utf-8")
     return 0
 
 
-def settled_files(evaluator: Court) -> Iterator[tuple[str, str]]:
+def claim_files(evaluator: ClaimEvaluator) -> Iterator[tuple[str, str]]:
     """Yield the relative path and content of each claim's trace, then of the captions file."""
     captions = {}
     for claim in CLAIMS:
-        result = evaluator.settle(claim)
+        result = evaluator.evaluate(claim)
         if result.trace is not None:
             path = f"claims/{claim.id}.json"
             captions[path] = asdict(caption_of(result))
-            yield path, written(result.trace)
+            yield path, serialize(result.trace)
     yield CAPTIONS, json.dumps(captions, indent=1, ensure_ascii=False) + "\n"
 
 
-def caption_of(result: Settled) -> Caption:
+def caption_of(result: ClaimResult) -> Caption:
     """Return the caption for the HTML page of a claim's trace."""
-    english, chinese = map(Speaker, LANGUAGES)
+    english, chinese = map(Formatter, LANGUAGES)
     claim = result.claim
 
-    def bilingual(text: str) -> Said:
-        return Said(text, chinese(text))
+    def bilingual(text: str) -> Bilingual:
+        return Bilingual(text, chinese(text))
 
     return Caption(
         bilingual(claim.statement),
-        result.standing.value,
-        Said(english.verdict(result), chinese.verdict(result)),
-        Said(english.reason(result), chinese.reason(result)),
-        bilingual(claim.correct) if claim.correct else None,
+        result.verdict.value,
+        Bilingual(english.verdict(result), chinese.verdict(result)),
+        Bilingual(english.reason(result), chinese.reason(result)),
+        bilingual(claim.correction) if claim.correction else None,
     )

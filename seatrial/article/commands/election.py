@@ -8,15 +8,15 @@ import click
 
 from seatrial.article.commands.options import plot_option, seed_option, trials_option
 from seatrial.article.render.charts import election_chart
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.plot import draw
 from seatrial.article.render.studies import render_study
-from seatrial.article.render.words import Speaker
 from seatrial.article.studies import elections, heartbeats
 from seatrial.article.studies.clock import MS, Span
-from seatrial.article.studies.study import conduct
-from seatrial.checker.cli.options import FORMATS, Value, language_option, report_options
+from seatrial.article.studies.study import run_study
+from seatrial.checker.cli.options import FORMATS, ParsedType, language_option, report_options
 from seatrial.checker.cli.output import publish, write_text
-from seatrial.checker.cli.screen import progress_line, words_of_walks
+from seatrial.checker.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.errors import WrongUsage
 
@@ -43,22 +43,23 @@ def _variation(text: str) -> tuple[int, int] | None:
     return Fraction(text).as_integer_ratio() if 0 <= Fraction(text) <= 1 else None
 
 
-VARIATION = Value("PART", _variation, "a fraction from 0 to 1, such as 1/2")
-SPREAD = Value(
+VARIATION = ParsedType("PART", _variation, "a fraction from 0 to 1, such as 1/2")
+SPREAD = ParsedType(
     "MS", lambda text: _span(f"150-{150 + Fraction(text)}"), f"milliseconds from 0 to {MAX_MS - 150:,}"
 )
-TIME = Value("MS", _time, f"milliseconds, more than 0 and up to {MAX_MS:,}, such as 15")
-SPAN = Value(
+TIME = ParsedType("MS", _time, f"milliseconds, more than 0 and up to {MAX_MS:,}, such as 15")
+SPAN = ParsedType(
     "LOW-HIGH",
     _span,
     f"LOW-HIGH in milliseconds, from {MIN_MS} to {MAX_MS:,}, the lower one first, such as 150-300",
 )
-SERVERS = Value("N", int, "an integer from 3 to 7")
+SERVERS = ParsedType("N", int, "an integer from 3 to 7")
 
 
 @click.command()
 @click.option(
     "--what",
+    "study_name",
     type=click.Choice(list(STUDIES), case_sensitive=False),
     default="crash",
     help="Fault to simulate: a leader crash, or lost and late heartbeats. [default: crash]",
@@ -101,7 +102,7 @@ SERVERS = Value("N", int, "an integer from 3 to 7")
 @language_option
 @report_options(FORMATS)
 def election(  # noqa: PLR0917  # click passes every option by name
-    what: str,
+    study_name: str,
     mutant: str | None,
     trials: int,
     seed: int,
@@ -119,9 +120,9 @@ def election(  # noqa: PLR0917  # click passes every option by name
     settings = {name: value for name, value in options.items() if value not in {None, ()}}
     for study, names in STUDY_OPTIONS.items():
         for name in names:
-            if study != what and {**settings, "plot": plot}.get(name) is not None:
+            if study != study_name and {**settings, "plot": plot}.get(name) is not None:
                 raise WrongUsage(
-                    f"--{name} does not apply to --what {what}. Remove it, or use --what {study}."
+                    f"--{name} does not apply to --what {study_name}. Remove it, or use --what {study}."
                 )
     if "spread" in settings:
         settings["timeouts"] = (*settings.get("timeouts", ()), *settings.pop("spread"))
@@ -132,9 +133,9 @@ def election(  # noqa: PLR0917  # click passes every option by name
     if "broadcast" in settings:
         settings.setdefault("request", max(settings["broadcast"] // 6, 1))
     protocol = None if mutant is None else find_protocol(mutant)
-    with progress_line(words_of_walks) as on_progress:
-        result = conduct(STUDIES[what], settings, trials, seed, on_progress, mutant=protocol)
-    formatter = Speaker(language or "en")
+    with progress_line(format_simulation_progress) as on_progress:
+        result = run_study(STUDIES[study_name], settings, trials, seed, on_progress, mutant=protocol)
+    formatter = Formatter(language or "en")
     code = publish(result.as_json(), lambda _: render_study(result, formatter), form, output)
     if plot is not None:
         write_text(plot, draw(election_chart(result), formatter))

@@ -7,15 +7,15 @@ import click
 
 from seatrial.article.commands.options import plot_option, seed_option, trials_option
 from seatrial.article.render.charts import practice_chart
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.plot import draw
 from seatrial.article.render.studies import render_practice
-from seatrial.article.render.words import Speaker
 from seatrial.article.studies import writes
-from seatrial.article.studies.practice import LEDGERS
-from seatrial.article.studies.study import conduct
+from seatrial.article.studies.practice import EXACT_TABLES
+from seatrial.article.studies.study import run_study
 from seatrial.checker.cli.options import FORMATS, PROBABILITY, language_option, report_options
 from seatrial.checker.cli.output import publish, write_text
-from seatrial.checker.cli.screen import progress_line, words_of_walks
+from seatrial.checker.cli.screen import format_simulation_progress, progress_line
 from seatrial.core.encoding import with_fractions
 from seatrial.core.errors import WrongUsage
 
@@ -50,15 +50,15 @@ def practice(
     """
     if not 0 < up < 1:
         raise WrongUsage(f"invalid --host-availability: {up}. Use a value strictly between 0 and 1.")
-    with progress_line(words_of_walks) as on_progress:
-        measured = conduct(writes.STUDY, {}, trials, seed, on_progress)
+    with progress_line(format_simulation_progress) as on_progress:
+        measured = run_study(writes.STUDY, {}, trials, seed, on_progress)
     report = {
         "host_availability": str(up),
-        **{name: [*map(with_fractions, table.rows(up))] for name, table in LEDGERS.items()},
-        "assumptions": [table.assumption for table in LEDGERS.values()],
+        **{name: [*map(with_fractions, table.rows(up))] for name, table in EXACT_TABLES.items()},
+        "assumptions": [table.assumption for table in EXACT_TABLES.values()],
         "measured": measured.as_json(),
     }
-    formatter = Speaker(language or "en")
+    formatter = Formatter(language or "en")
     code = publish(report, lambda _: render_practice(up, measured, formatter), form, output)
     if plot is not None:
         write_text(plot, draw(practice_chart(up), formatter))

@@ -4,15 +4,15 @@ from collections.abc import Iterable
 from fractions import Fraction
 from itertools import product
 
-from seatrial.article.claim import Count, Figures
+from seatrial.article.claim import Count, ValueTable
 from seatrial.article.studies.practice import (
     DAYS,
+    EXACT_TABLES,
     LARGEST,
-    LEDGERS,
     cheapest,
     downtime,
     exponential_wait,
-    price_said,
+    format_price,
 )
 from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import stacked
@@ -21,10 +21,10 @@ UP = Fraction(99, 100)
 """The probability that a host is up. Hosts fail independently."""
 
 
-def figures_of(name: str) -> Figures:
+def figures_of(name: str) -> ValueTable:
     """Return a table of ``seatrial practice``."""
-    table = LEDGERS[name]
-    return Figures(table.sentence, table.columns, lambda _: table.rows(UP))
+    table = EXACT_TABLES[name]
+    return ValueTable(table.description, table.columns, lambda _: table.rows(UP))
 
 
 DAY = Fraction(1, DAYS)
@@ -45,7 +45,7 @@ def _unexpected_optimum(best: Iterable[int], prices: Iterable[Fraction]) -> str 
         size = cheapest(price, UP)
         if size not in best:
             template = "if an hour without a quorum costs {}, the best number of control-plane nodes is {}"
-            return say(template, price_said(price), size)
+            return say(template, format_price(price), size)
     return None
 
 

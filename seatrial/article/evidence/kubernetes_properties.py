@@ -9,9 +9,9 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.liveness import Lack, leads_to
+from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.process import Message
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -47,7 +47,7 @@ def _running(parts: tuple[Any, ...]) -> Iterator[tuple[Kubelet, Sandbox]]:
 
 
 @sometimes(Shape.ONE, Kubelet, cites="the article, Pod")
-def address_reused(kubelet: Kubelet) -> Finding:
+def address_reused(kubelet: Kubelet) -> PropertyResult:
     """A pod's address is later assigned to another pod."""
     for sandbox in in_order(kubelet.sandboxes):
         if sandbox.address == FIRST_ADDRESS and sandbox.uid != FIRST_UID:
@@ -58,7 +58,7 @@ def address_reused(kubelet: Kubelet) -> Finding:
 
 
 @sometimes(Shape.ALL, Part, cites="the article, Pod")
-def bound_without_address(parts: Parts) -> Finding:
+def bound_without_address(parts: Parts) -> PropertyResult:
     """A pod is bound to a node but has no address yet."""
     started = {sandbox.pod for part in parts if isinstance(part, Kubelet) for sandbox in part.sandboxes}
     for group in (part for part in parts if isinstance(part, Store)):
@@ -78,7 +78,7 @@ def _routed_pod(parts: Parts) -> tuple[str, Address] | None:
 
 
 @sometimes(Shape.ALL, Part, cites="the article, Node")
-def service_leads_to_pod(parts: Parts) -> Finding:
+def service_leads_to_pod(parts: Parts) -> PropertyResult:
     """A Service routes to a running pod."""
     pod = _routed_pod(parts)
     return say("the service leads to {} at {}, which runs", *pod) if pod else None
@@ -88,7 +88,7 @@ def service_leads_to_pod(parts: Parts) -> Finding:
 
 
 @sometimes(Shape.ALL, Part, cites="the article, apiserver")
-def reached_without_apiserver(parts: Parts) -> Finding:
+def reached_without_apiserver(parts: Parts) -> PropertyResult:
     """A Service routes to a running pod while no apiserver is up."""
     pod = _routed_pod(parts)
     if pod is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
@@ -97,7 +97,7 @@ def reached_without_apiserver(parts: Parts) -> Finding:
 
 
 @always(Shape.MESSAGE, object, cites="the article, apiserver")
-def every_message_passes_an_apiserver(message: Message) -> Finding:
+def every_message_passes_an_apiserver(message: Message) -> PropertyResult:
     """Every message goes to an apiserver or comes from one."""
     if APISERVER in {message.source, message.destination}:
         return None
@@ -106,7 +106,7 @@ def every_message_passes_an_apiserver(message: Message) -> Finding:
 
 
 @each_step(Part, cites="the article, etcd")
-def who_starts_again_knows_nothing(before: Part, after: Part) -> Finding:
+def who_starts_again_knows_nothing(before: Part, after: Part) -> PropertyResult:
     """Every component except etcd loses its state and workloads when its host crashes."""
     if not _is_down(before) or _is_down(after) or after == _fresh_state(after):
         return None
@@ -133,7 +133,7 @@ def _fresh_state(part: Part) -> Part:
     return Apiserver(part.id)
 
 
-def all_but_etcd_restarted(parts: Parts) -> Lack:
+def all_but_etcd_restarted(parts: Parts) -> GoalResult:
     """Return a message if everything except etcd has crashed and restarted."""
     restarted = all(part.session > 0 for part in parts if isinstance(part, Component | Kubelet))
     return say("all but the store has died and returned") if restarted else None
@@ -148,7 +148,7 @@ def _running_stored_pod(parts: Parts) -> tuple[Kubelet, Sandbox] | None:
 
 
 @sometimes(Shape.ALL, Part, cites="the article, etcd")
-def runs_again(parts: Parts) -> Finding:
+def runs_again(parts: Parts) -> PropertyResult:
     """A non-static pod runs after everything except etcd has crashed and restarted."""
     restarted, running = all_but_etcd_restarted(parts), _running_stored_pod(parts)
     if restarted is None or running is None:
@@ -157,13 +157,13 @@ def runs_again(parts: Parts) -> Finding:
 
 
 @leads_to(Part, all_but_etcd_restarted, fairness=BUSY, cites="the article, etcd")
-def what_the_store_has_runs_again(parts: Parts) -> Lack:
+def what_the_store_has_runs_again(parts: Parts) -> GoalResult:
     """After everything except etcd has crashed and restarted, the stored pod runs again."""
     return None if _running_stored_pod(parts) is not None else say("no pod runs that the store has")
 
 
 @always(Shape.ONE, Store, cites="the article, etcd; etcd documentation, Data model")
-def a_key_has_one_value(store: Store) -> Finding:
+def a_key_has_one_value(store: Store) -> PropertyResult:
     """No etcd member has two values for one key."""
     for member in store.members:
         for key, following in pairwise(sorted(item.key for item in member.data.items)):
@@ -180,14 +180,14 @@ def _dead_hosts(parts: tuple[Any, ...]) -> list[str]:
     return sorted(host for part in parts if isinstance(part, Faults) for host in part.dead)
 
 
-def control_plane_is_up(parts: tuple[Any, ...]) -> Lack:
+def control_plane_is_up(parts: tuple[Any, ...]) -> GoalResult:
     """Return a message if all hosts are up."""
     return None if _dead_hosts(parts) else say("the master lives")
 
 
 RECOVERY_FAIRNESS = evolve(
     BUSY,
-    words=(
+    description=(
         "strong for each message delivery; weak for each list request, container start and container "
         "restart; none for other actions"
     ),
@@ -201,7 +201,7 @@ RECOVERY_FAIRNESS = evolve(
     fairness=RECOVERY_FAIRNESS,
     cites="the article, controller and HA; Kubernetes documentation, ReplicaSet",
 )
-def a_replacement_runs(parts: tuple[Any, ...]) -> Lack:
+def a_replacement_runs(parts: tuple[Any, ...]) -> GoalResult:
     """Once the control-plane node is up, a replacement for the lost pod eventually runs."""
     is_replaced = any(sandbox.uid > FIRST_UID for _, sandbox in _running(parts))
     return None if is_replaced else say("no pod that was made in place of the lost one runs")
@@ -219,7 +219,7 @@ def _failed_components(parts: tuple[Any, ...], host: str) -> list[str]:
 
 
 @always(Shape.ALL, object, cites="the article, topologies")
-def a_dead_host_takes_both(parts: tuple[Any, ...]) -> Finding:
+def a_dead_host_takes_both(parts: tuple[Any, ...]) -> PropertyResult:
     """Every host failure takes down both an apiserver and an etcd member."""
     for host in _dead_hosts(parts):
         lost = _failed_components(parts, host)
@@ -229,7 +229,7 @@ def a_dead_host_takes_both(parts: tuple[Any, ...]) -> Finding:
 
 
 @always(Shape.ALL, object, cites="the article, topologies")
-def a_dead_host_takes_one(parts: tuple[Any, ...]) -> Finding:
+def a_dead_host_takes_one(parts: tuple[Any, ...]) -> PropertyResult:
     """No host failure takes down both an apiserver and an etcd member."""
     for host in _dead_hosts(parts):
         if len(_failed_components(parts, host)) > 1:
@@ -241,7 +241,7 @@ def a_dead_host_takes_one(parts: tuple[Any, ...]) -> Finding:
 
 
 @always(Shape.ALL, Part, cites="the article, replication 4")
-def what_a_dead_leader_left_is_void(parts: Parts) -> Finding:
+def what_a_dead_leader_left_is_void(parts: Parts) -> PropertyResult:
     """A write left uncommitted by a crashed leader and abandoned by its client is never committed."""
     for group, user in stores_and_users(parts):
         leader = group.leading

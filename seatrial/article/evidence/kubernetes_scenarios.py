@@ -36,7 +36,7 @@ def _extend(
         name=f"article-{scenario.name.removeprefix('kubernetes-')}",
         properties=(*scenario.properties, *properties),
         liveness=(*scenario.liveness, *liveness),
-        hunts=(),
+        mutation_tests=(),
     )
 
 
@@ -60,7 +60,7 @@ def scenario_of(
     """Return a Kubernetes scenario named ``article-<name>``."""
     return Scenario(
         name=f"article-{name}",
-        sentence=description,
+        summary=description,
         parameters=parameters,
         build=lambda values, protocol: build(values, protocol or Kubernetes),
         properties=properties,
@@ -72,7 +72,7 @@ def scenario_of(
 
 def switch(name: str, description: str, default: int = 1) -> Parameter:
     """Return a boolean parameter, with values 0 and 1."""
-    return Parameter(name, description, default, most=1)
+    return Parameter(name, description, default, maximum=1)
 
 
 def _node(values: Values, protocol: type[Kubernetes]) -> System:
@@ -126,8 +126,8 @@ HOSTS = scenario_of(
     "Hosts fail and take down the components that run on them.",
     _hosts,
     (
-        Parameter("control-planes", "control-plane hosts", 3, least=1),
-        Parameter("members", "etcd members on dedicated hosts; 0: stacked", 0, most=7),
+        Parameter("control-planes", "control-plane hosts", 3, minimum=1),
+        Parameter("members", "etcd members on dedicated hosts; 0: stacked", 0, maximum=7),
         Parameter("deaths", "number of host failures", 2),
     ),
     article_properties.a_dead_host_takes_both,
@@ -155,9 +155,9 @@ COPIES = scenario_of(
     "etcd members fail while a user writes.",
     _copies,
     (
-        Parameter("members", "etcd members", 3, least=1, most=7),
+        Parameter("members", "etcd members", 3, minimum=1, maximum=7),
         Parameter("deaths", "number of host failures", 1),
-        Parameter("revisions", "writes", 2, least=1, most=2),
+        Parameter("revisions", "writes", 2, minimum=1, maximum=2),
     ),
     store.acknowledged_on_majority,
     store.acknowledged_survives,
@@ -178,7 +178,7 @@ CUT_SHORT = scenario_of(
     "cut-short",
     "The etcd leader crashes with an uncommitted write.",
     _interrupted_write,
-    (Parameter("control-planes", "stacked hosts", 5, least=1, most=7),),
+    (Parameter("control-planes", "stacked hosts", 5, minimum=1, maximum=7),),
     article_properties.what_a_dead_leader_left_is_void,
 )
 

@@ -13,12 +13,12 @@ from seatrial.core.lemma import lemma
 from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Kind, tolerated_by
 from seatrial.model.raft import quorum
-from seatrial.properties.lemmas.symbolic import whole
-from seatrial.properties.lemmas.topology import external_bears, stacked_bears
+from seatrial.properties.lemmas.symbolic import symbolic_int
+from seatrial.properties.lemmas.topology import external_survives, stacked_survives
 
 Assignment = Mapping[str, Any]
 
-m, n, f, k = whole("m"), whole("n"), whole("f"), whole("k")
+m, n, f, k = symbolic_int("m"), symbolic_int("n"), symbolic_int("f"), symbolic_int("k")
 
 
 def _describe_stacked(values: Assignment) -> str:
@@ -38,19 +38,19 @@ def _describe_external(values: Assignment) -> str:
 @lemma(_describe_stacked, cites="the article, HA", expected="refuted")
 def several_stacked_bear_a_death() -> Any:
     """Two or more stacked hosts tolerate any one failure."""
-    return Implies(n >= 2, stacked_bears(n, 1))
+    return Implies(n >= 2, stacked_survives(n, 1))
 
 
 @lemma(_describe_stacked, cites="the article, HA; etcd FAQ, What is failure tolerance?")
 def three_stacked_bear_a_death() -> Any:
     """Three or more stacked hosts tolerate any one failure."""
-    return Implies(n >= 3, stacked_bears(n, 1))
+    return Implies(n >= 3, stacked_survives(n, 1))
 
 
 @lemma(_describe_stacked, cites="the article, topologies; Options for highly available topology")
 def stacked_takes_three() -> Any:
     """A stacked topology of n hosts tolerates any one failure if and only if n is at least 3."""
-    return Implies(n >= 1, stacked_bears(n, 1) == (n >= 3))
+    return Implies(n >= 1, stacked_survives(n, 1) == (n >= 3))
 
 
 @lemma(_describe_external, cites="the article, topologies", expected="refuted")
@@ -58,7 +58,7 @@ def external_takes_three_and_three() -> Any:
     """To tolerate any one failure, an external topology needs three control-plane nodes and three etcd
     members.
     """
-    return Implies(And(m >= 1, n >= 1, external_bears(m, n, 1)), And(m >= 3, n >= 3))
+    return Implies(And(m >= 1, n >= 1, external_survives(m, n, 1)), And(m >= 3, n >= 3))
 
 
 @lemma(_describe_external, cites="the article, topologies; Options for highly available topology")
@@ -66,14 +66,14 @@ def external_takes_two_and_three() -> Any:
     """An external topology of m control-plane nodes and n etcd members tolerates any one failure if and only
     if m is at least 2 and n is at least 3.
     """
-    return Implies(And(m >= 1, n >= 1), external_bears(m, n, 1) == And(m >= 2, n >= 3))
+    return Implies(And(m >= 1, n >= 1), external_survives(m, n, 1) == And(m >= 2, n >= 3))
 
 
 @lemma(_describe_external, cites="the article, topologies", expected="refuted")
 def external_costs_twice() -> Any:
     """Tolerating any f failures, for f of 1 or more, needs twice as many external as stacked hosts."""
     sizes = And(m >= 1, n >= 1, f >= 1, f <= m + n)
-    return Implies(And(sizes, external_bears(m, n, f)), m + n >= 2 * (2 * f + 1))
+    return Implies(And(sizes, external_survives(m, n, f)), m + n >= 2 * (2 * f + 1))
 
 
 @lemma(_describe_external, cites="the article, topologies")
@@ -82,8 +82,8 @@ def as_many_of_each_cost_twice() -> Any:
     Both tolerate f failures but not f + 1.
     """
     each = 2 * f + 1
-    tolerates = And(external_bears(each, each, f), stacked_bears(each, f))
-    no_more = And(Not(external_bears(each, each, f + 1)), Not(stacked_bears(each, f + 1)))
+    tolerates = And(external_survives(each, each, f), stacked_survives(each, f))
+    no_more = And(Not(external_survives(each, each, f + 1)), Not(stacked_survives(each, f + 1)))
     return Implies(And(f >= 0, m == each, n == each), And(tolerates, no_more, m + n == 2 * each))
 
 
@@ -93,7 +93,8 @@ def two_and_four_cost_twice() -> Any:
     many, also do; two do not.
     """
     return Implies(
-        And(m == 2, n == 4), And(external_bears(m, n, 1), stacked_bears(3, 1), Not(stacked_bears(2, 1)))
+        And(m == 2, n == 4),
+        And(external_survives(m, n, 1), stacked_survives(3, 1), Not(stacked_survives(2, 1))),
     )
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from functools import cache
 
-from seatrial.article.claim import Count, Figures
+from seatrial.article.claim import Count, ValueTable
 from seatrial.article.evidence.kubernetes_scenarios import NODE, STORE_ON_RAFT
 from seatrial.article.evidence.outages import DOOR
 from seatrial.core.process import Message, ProcessId
@@ -77,7 +77,7 @@ CHANNELS = Count(
     "every message in every state of article-node, of article-door without a load balancer, and of "
     "article-on-raft with one term and no crash",
     _apiserver_or_members,
-    Figures(
+    ValueTable(
         (
             "Message senders and receivers (a kube-apiserver request and its etcd access are modelled as "
             "one step)"
@@ -85,5 +85,5 @@ CHANNELS = Count(
         {"sender": lambda row: str(row["sender"]), "receiver": lambda row: str(row["receiver"])},
         lambda mutant: [{"sender": sender, "receiver": receiver} for sender, receiver in channels(mutant)],
     ),
-    rules=(Kubernetes, Raft),
+    protocols=(Kubernetes, Raft),
 )

@@ -19,7 +19,7 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.topology import external
 from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, traffic
 from seatrial.properties.kubernetes.clusters import W1, A, address
-from seatrial.properties.kubernetes.parameters import SAID
+from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
 
 # Missing control-plane components
 
@@ -61,9 +61,9 @@ LOST_POD = scenario_of(
         switch("host", "1: the control-plane host is up; 0: it is down with all its components"),
         switch("apiserver", "1: the apiserver is up"),
         switch("controllers", "1: there is a ReplicaSet controller"),
-        Parameter("revisions", SAID["revisions"], 6),
-        Parameter("failures", SAID["failures"], 1),
-        Parameter("containers", SAID["containers"], 1, least=1, most=3),
+        Parameter("revisions", DESCRIPTIONS["revisions"], 6),
+        Parameter("failures", DESCRIPTIONS["failures"], 1),
+        Parameter("containers", DESCRIPTIONS["containers"], 1, minimum=1, maximum=3),
     ),
     *scenarios.RUNNING,
     reachability.container_restarted,
@@ -177,7 +177,7 @@ def _failover(values: Values, protocol: type[Kubernetes]) -> System:
 def _delay_give_up(kind: ActionKind) -> ActionKind:
     """Let the user give up only when no request or response can be delivered."""
     urgent = kind.name in {"deliver", "admit", "turn-away"}
-    return evolve(kind, urgent=urgent, patient=kind.name == "give-up")
+    return evolve(kind, urgent=urgent, waits_for_urgent=kind.name == "give-up")
 
 
 def _submit_after_failure(kind: ActionKind, hosts: tuple[str, ...]) -> ActionKind:
@@ -203,7 +203,7 @@ DOOR = scenario_of(
         switch("checks", "1: the load balancer checks the apiservers' health"),
         switch("alive", "1: the load balancer is alive"),
         Parameter(
-            "addresses", "without a load balancer: how many addresses the user knows", 2, least=1, most=2
+            "addresses", "without a load balancer: how many addresses the user knows", 2, minimum=1, maximum=2
         ),
         switch("first", "1: the first apiserver is down; 0: either one may fail"),
     ),

@@ -6,8 +6,8 @@ Some are false on purpose: their counterexamples refute a claim. Traces store th
 
 from collections.abc import Iterator
 
-from seatrial.core.liveness import Lack, leads_to
-from seatrial.core.property import Finding, Shape, always, each_step
+from seatrial.core.liveness import GoalResult, leads_to
+from seatrial.core.property import PropertyResult, Shape, always, each_step
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Role, Server
@@ -28,7 +28,7 @@ def _leaders(servers: Servers) -> list[Server]:
 
 
 @always(Shape.ALL, Server, cites="the article, election 1")
-def without_a_leader_all_are_candidates(servers: Servers) -> Finding:
+def without_a_leader_all_are_candidates(servers: Servers) -> PropertyResult:
     """While there is no leader, every live server is a candidate."""
     followers = [server.id for server in servers if _role(server) is Role.FOLLOWER]
     if _leaders(servers) or not followers:
@@ -37,7 +37,7 @@ def without_a_leader_all_are_candidates(servers: Servers) -> Finding:
 
 
 @always(Shape.ONE, Server, cites="the article, election 1; §5.2")
-def a_candidate_stands_for_itself(server: Server) -> Finding:
+def a_candidate_stands_for_itself(server: Server) -> PropertyResult:
     """Every candidate has voted for itself."""
     if _role(server) is not Role.CANDIDATE or server.durable.voted_for == server.id:
         return None
@@ -46,7 +46,7 @@ def a_candidate_stands_for_itself(server: Server) -> Finding:
 
 
 @each_step(Server, cites="§5.2, Figure 2")
-def whoever_starts_follows(before: Server, after: Server) -> Finding:
+def whoever_starts_follows(before: Server, after: Server) -> PropertyResult:
     """A server starts as a follower, whether or not there is a leader."""
     if before.volatile is not None or after.volatile is None or _role(after) is Role.FOLLOWER:
         return None
@@ -54,7 +54,7 @@ def whoever_starts_follows(before: Server, after: Server) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 5; §5.2")
-def nobody_stands_beside_a_leader(servers: Servers) -> Finding:
+def nobody_stands_beside_a_leader(servers: Servers) -> PropertyResult:
     """While there is a leader, no other server is a candidate."""
     for leader in _leaders(servers)[:1]:
         for server in servers:
@@ -71,7 +71,7 @@ def nobody_stands_beside_a_leader(servers: Servers) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 4; §5.2")
-def nobody_stands_who_has_won(servers: Servers) -> Finding:
+def nobody_stands_who_has_won(servers: Servers) -> PropertyResult:
     """A candidate with the votes of a majority becomes the leader."""
     for server in servers:
         if _role(server) is Role.CANDIDATE and len(server.running().votes_granted) >= majority(len(servers)):
@@ -84,7 +84,7 @@ def nobody_stands_who_has_won(servers: Servers) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 3")
-def votes_are_given_without_a_leader(servers: Servers) -> Finding:
+def votes_are_given_without_a_leader(servers: Servers) -> PropertyResult:
     """While there is a leader, no server has voted for another server in a later term."""
     for leader in _leaders(servers):
         for voter in servers:
@@ -100,7 +100,7 @@ def votes_are_given_without_a_leader(servers: Servers) -> Finding:
 
 
 @each_step(Server, cites="the article, election 3; dissertation §4.2.3")
-def nobody_in_a_lease_votes(before: Server, after: Server) -> Finding:
+def nobody_in_a_lease_votes(before: Server, after: Server) -> PropertyResult:
     """A leader, or a server that recently heard from one, votes for no other server in a later term."""
     old_term, new_term, vote = (
         before.durable.current_term,
@@ -118,7 +118,7 @@ def nobody_in_a_lease_votes(before: Server, after: Server) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 3")
-def without_a_leader_nobody_is_refused(servers: Servers) -> Finding:
+def without_a_leader_nobody_is_refused(servers: Servers) -> PropertyResult:
     """While there is no leader, no vote request is rejected."""
     for server in () if _leaders(servers) else servers:
         if server.volatile is not None and server.volatile.votes_refused:
@@ -128,7 +128,7 @@ def without_a_leader_nobody_is_refused(servers: Servers) -> Finding:
 
 
 @always(Shape.ONE, Server, cites="the article, election 3")
-def nobody_votes_for_another(server: Server) -> Finding:
+def nobody_votes_for_another(server: Server) -> PropertyResult:
     """Servers vote only for themselves."""
     vote, term = server.durable.voted_for, server.durable.current_term
     return None if vote in {None, server.id} else say("{} votes for {} in term {}", server.id, vote, term)
@@ -154,7 +154,7 @@ def _open_elections(servers: Servers) -> Iterator[tuple[Server, int, Server]]:
 
 
 @always(Shape.ALL, Server, cites="the article, election 3; §5.4.1")
-def nobody_votes_for_less_than_it_has(servers: Servers) -> Finding:
+def nobody_votes_for_less_than_it_has(servers: Servers) -> PropertyResult:
     """No server votes for a candidate whose log is less up to date than its own."""
     for candidate, term, voter in _open_elections(servers):
         has_voted = (voter.durable.current_term, voter.durable.voted_for) == (term, candidate.id)
@@ -165,7 +165,7 @@ def nobody_votes_for_less_than_it_has(servers: Servers) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 3; Figure 2 (RequestVote)")
-def a_refusal_has_a_reason(servers: Servers) -> Finding:
+def a_refusal_has_a_reason(servers: Servers) -> PropertyResult:
     """A server rejects a candidate only if it has voted for another in that term, is in a later term, or has
     a more up-to-date log.
     """
@@ -182,7 +182,7 @@ def a_refusal_has_a_reason(servers: Servers) -> Finding:
 
 
 @always(Shape.PAIR, Server, cites="the article, election 4")
-def one_leader_at_a_time(a: Server, b: Server) -> Finding:
+def one_leader_at_a_time(a: Server, b: Server) -> PropertyResult:
     """No two servers lead at the same time."""
     if a.id == b.id or not a.leads() or not b.leads():
         return None
@@ -191,7 +191,7 @@ def one_leader_at_a_time(a: Server, b: Server) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, election 4; §5.2")
-def a_leader_had_a_majority(servers: Servers) -> Finding:
+def a_leader_had_a_majority(servers: Servers) -> PropertyResult:
     """For every leader, a majority has voted for it in its term or moved to a later term."""
     for leader in _leaders(servers):
         term = leader.durable.current_term
@@ -209,7 +209,7 @@ def a_leader_had_a_majority(servers: Servers) -> Finding:
 
 
 @each_step(Server, cites="§5.1, Figure 2 (all servers)")
-def a_leader_gives_way(before: Server, after: Server) -> Finding:
+def a_leader_gives_way(before: Server, after: Server) -> PropertyResult:
     """A leader that learns of a later term steps down."""
     old_term, new_term = before.durable.current_term, after.durable.current_term
     if not before.leads() or not after.leads() or new_term <= old_term:
@@ -223,7 +223,7 @@ def _elected_last(servers: Servers) -> Server | None:
     return max(elected, key=lambda server: server.history.elected[-1], default=None)
 
 
-def leader_has_failed(servers: Servers) -> Lack:
+def leader_has_failed(servers: Servers) -> GoalResult:
     """Return a message if the most recently elected leader is down."""
     latest = _elected_last(servers)
     if latest is None or latest.volatile is not None:
@@ -232,7 +232,7 @@ def leader_has_failed(servers: Servers) -> Lack:
 
 
 @leads_to(Server, leader_has_failed, fairness=RANDOM, cites="the article, election 6; §5.6")
-def a_failed_leader_is_replaced(servers: Servers) -> Lack:
+def a_failed_leader_is_replaced(servers: Servers) -> GoalResult:
     """After the leader fails, a server eventually becomes leader in a later term."""
     latest = _elected_last(servers)
     return None if latest is None or latest.leads() else say("no server leads a later term")
@@ -242,7 +242,7 @@ def a_failed_leader_is_replaced(servers: Servers) -> Lack:
 
 
 @always(Shape.ALL, Server, cites="the article, replication 1-3; §5.3")
-def a_leader_has_what_is_of_its_term(servers: Servers) -> Finding:
+def a_leader_has_what_is_of_its_term(servers: Servers) -> PropertyResult:
     """A leader has every entry of its own term that any server has, at the same index."""
     for leader in _leaders(servers):
         term, leader_log = leader.durable.current_term, leader.durable.log
@@ -255,7 +255,7 @@ def a_leader_has_what_is_of_its_term(servers: Servers) -> Finding:
 
 
 @always(Shape.ALL, Server, cites="the article, replication 4")
-def committed_on_majority_of_followers(servers: Servers) -> Finding:
+def committed_on_majority_of_followers(servers: Servers) -> PropertyResult:
     """Every entry that a leader commits is on (N/2) + 1 other servers."""
     needed = majority(len(servers))
     for leader in _leaders(servers):
@@ -276,7 +276,7 @@ def committed_on_majority_of_followers(servers: Servers) -> Finding:
 
 
 @always(Shape.ONE, Server, cites="the article, replication 4; §5.4.2")
-def only_its_own_leader_commits(server: Server) -> Finding:
+def only_its_own_leader_commits(server: Server) -> PropertyResult:
     """An entry that the leader of its term did not commit is never committed."""
     late = (committed for committed in server.history.committed if committed.term > committed.entry.term)
     return next((say("{} knows of {}", server.id, committed) for committed in late), None)

@@ -23,29 +23,29 @@ from seatrial.properties.raft.liveness_scenarios import PROGRESS
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
-    bounds_of,
-    building,
-    object_to_opening,
-    object_to_prevote,
+    make_bounds,
+    raft_builder,
+    validate_opening,
+    validate_prevote,
     with_defaults,
 )
 from seatrial.properties.raft.pre_vote import leader_unseated
-from seatrial.properties.raft.scenarios import PROPERTIES, RAFT, RETURN, returning
+from seatrial.properties.raft.scenarios import PROPERTIES, RAFT, RETURN, rejoin_builder
 
 ARTICLE_PROPERTIES: tuple[Property, ...] = properties_in(article_properties)
 
 GROUP = evolve(
     RAFT,
     name="article-group",
-    sentence="A Raft group checked against the article's statements.",
+    summary="A Raft group checked against the article's statements.",
     properties=(*PROPERTIES, *ARTICLE_PROPERTIES),
-    hunts=(),
+    mutation_tests=(),
 )
 
 CONNECTED = evolve(
     PROGRESS,
     name="article-connected",
-    sentence="A group in which all live servers can reach each other and messages arrive on time.",
+    summary="A group in which all live servers can reach each other and messages arrive on time.",
     parameters=with_defaults(PROGRESS.parameters, entries=0, requests=0),
     properties=(*PROGRESS.properties, *ARTICLE_PROPERTIES),
     liveness=(*PROGRESS.liveness, article_properties.a_failed_leader_is_replaced),
@@ -54,11 +54,11 @@ CONNECTED = evolve(
 CONNECTED_PREVOTE = evolve(
     CONNECTED,
     name="article-connected-prevote",
-    sentence=(
+    summary=(
         "A connected group with PreVote and CheckQuorum: a server that gets no response does not become a "
         "candidate."
     ),
-    build=building(PromptPreVote, timing=Timing.BROADCAST),
+    build=raft_builder(PromptPreVote, timing=Timing.BROADCAST),
     protocol=PromptPreVote,
 )
 
@@ -67,7 +67,7 @@ def _with_initial_leader(default_protocol: type[Raft]) -> Build:
     """Return a builder for a group whose initial leader is n1. Any timer may expire at any time."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        return with_leader(raft_group(bounds_of(parameters), protocol or default_protocol), ServerId("n1"))
+        return with_leader(raft_group(make_bounds(parameters), protocol or default_protocol), ServerId("n1"))
 
     return build
 
@@ -75,7 +75,7 @@ def _with_initial_leader(default_protocol: type[Raft]) -> Build:
 LED = evolve(
     GROUP,
     name="article-group-led",
-    sentence="A group that starts with a leader. Timers may expire at any time.",
+    summary="A group that starts with a leader. Timers may expire at any time.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=0, requests=0, losses=1, in_flight=2),
     build=_with_initial_leader(Raft),
     properties=(*GROUP.properties, leader_unseated),
@@ -84,7 +84,7 @@ LED = evolve(
 LED_IN_LEASE = evolve(
     LED,
     name="article-check-quorum-led",
-    sentence=(
+    summary=(
         "A group that starts with a leader, with CheckQuorum: a server that recently heard from the leader "
         "ignores vote requests."
     ),
@@ -95,22 +95,22 @@ LED_IN_LEASE = evolve(
 TIMELY = evolve(
     RETURN,
     name="article-heartbeats",
-    sentence="A group with a leader whose heartbeats arrive on time unless a link is cut.",
+    summary="A group with a leader whose heartbeats arrive on time unless a link is cut.",
     parameters=with_defaults(RETURN.parameters, cuts=0),
     properties=(*RETURN.properties, *ARTICLE_PROPERTIES),
-    hunts=(),
+    mutation_tests=(),
 )
 
 TIMELY_PREVOTE = evolve(
     TIMELY,
     name="article-heartbeats-prevote",
-    sentence=(
+    summary=(
         "Timely heartbeats with PreVote and CheckQuorum: a partitioned server requests pre-votes before it "
         "becomes a candidate."
     ),
-    build=returning(PreVote),
+    build=rejoin_builder(PreVote),
     protocol=PreVote,
-    objection=object_to_opening(returning(PreVote), object_to_prevote),
+    check_parameters=validate_opening(rejoin_builder(PreVote), validate_prevote),
 )
 
 
@@ -121,7 +121,7 @@ def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> Sys
     """
     values = dict(parameters)
     loses = {True: values.pop("leader-loses"), False: values.pop("follower-loses")}
-    bounds = bounds_of(values)
+    bounds = make_bounds(values)
     system, without_fsync = raft_group(bounds, protocol or Raft), raft_group(bounds, AckBeforeFsync)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
@@ -134,11 +134,11 @@ def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> Sys
 UNSYNCED = evolve(
     GROUP,
     name="article-unsynced",
-    sentence="Servers crash after counting or acknowledging entries that are not yet on disk.",
+    summary="Servers crash after counting or acknowledging entries that are not yet on disk.",
     parameters=(
         *with_defaults(RAFT_PARAMETERS, requests=1, crashes=1),
-        Parameter("leader-loses", "1: a leader loses its log when it crashes", 0, most=1),
-        Parameter("follower-loses", "1: a non-leader loses its log when it crashes", 0, most=1),
+        Parameter("leader-loses", "1: a leader loses its log when it crashes", 0, maximum=1),
+        Parameter("follower-loses", "1: a non-leader loses its log when it crashes", 0, maximum=1),
     ),
     build=unsynced,
 )

@@ -38,5 +38,7 @@ class WipedDisk(Raft):
 class NewClusterOfOne(Kubernetes):
     """A surviving member becomes leader on its own, with only its local data."""
 
-    def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:  # nothing is compared
+    def may_lead(
+        self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int
+    ) -> bool:  # nothing is compared
         return True

@@ -7,10 +7,10 @@ from difflib import get_close_matches
 from seatrial.article.question import Question
 from seatrial.article.questions import cluster, members, store
 from seatrial.core.errors import WrongUsage
-from seatrial.core.property import stated_in
+from seatrial.core.property import instances_in
 from seatrial.locale import translated
 
-QUESTIONS: tuple[Question, ...] = stated_in((store, members, cluster), Question)
+QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster), Question)
 
 STOP_WORDS = frozenset(
     {"a", "an", "and", "are", "at", "by", "can", "did", "do", "does", "for", "how", "i", "in", "is", "it"} | {"my", "of", "on", "or", "the", "to", "was", "what", "why", "with"}

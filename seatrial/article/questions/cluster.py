@@ -33,7 +33,7 @@ RESTORED_SNAPSHOT = Question(
             always(RESTORE, store.nobody_waits_for_the_past),
         ),
     ),
-    beyond=(
+    limitations=(
         "`etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted`, which advances the revision and forces watchers to list again. Use these options whenever "
         "etcd backs Kubernetes."
     ),
@@ -61,7 +61,7 @@ LEAKED_CERTIFICATE = Question(
         "the certificate also gives access to the secrets of that node's pods and to a token for each of their service accounts. If one account is cluster-admin, so is the "
         "attacker."
     ),
-    beyond=(
+    limitations=(
         "remediation. Kubernetes cannot revoke a certificate, so replace the CA that signed it. Delete that node's pods, which invalidates their tokens, and rotate all "
         "secrets that they used. Before Kubernetes 1.34 the attacker can also read other nodes' pods."
     ),
@@ -87,7 +87,7 @@ OLD_CACHE = Question(
             always(clusters.LEADERS, store.no_update_is_lost, nodes=1, pods=1, revisions=5),
         ),
     ),
-    beyond="writes without a resourceVersion. Such a patch, deletion or update is applied regardless of concurrent changes.",
+    limitations="writes without a resourceVersion. Such a patch, deletion or update is applied regardless of concurrent changes.",
     sources=("https://github.com/kubernetes/kubernetes/issues/59848",),
     pages=("https://kubernetes.io/docs/reference/using-api/api-concepts/",),
 )
@@ -116,7 +116,7 @@ NO_CONTROL_PLANE = Question(
             some_run(clusters.PROXY, traffic.dead_backend_kept),
         ),
     ),
-    beyond="time. Certificates and tokens expire without being renewed, which sets a limit even if nothing fails.",
+    limitations="time. Certificates and tokens expire without being renewed, which sets a limit even if nothing fails.",
 )
 
 STATEFUL_POD = Question(
@@ -171,7 +171,7 @@ DEAD_APISERVER = Question(
             always(clusters.BALANCER, traffic.forwards_to_the_living),
         ),
     ),
-    beyond="stale TCP connections. A client connected to the dead apiserver may wait about 15 minutes, until the operating system drops the connection.",
+    limitations="stale TCP connections. A client connected to the dead apiserver may wait about 15 minutes, until the operating system drops the connection.",
     sources=("https://github.com/kubernetes/kubernetes/issues/44557", "https://github.com/kubernetes/kubernetes/issues/48638"),
 )
 
@@ -217,7 +217,7 @@ SILENT_NODES = Question(
             some_run(clusters.SILENT_NODE, reachability.evicted_pod_runs_on),
         ),
     ),
-    beyond="readiness. Kubernetes marks the pods of silent nodes as not ready, so Services can lose all their endpoints even though no pod is evicted.",
+    limitations="readiness. Kubernetes marks the pods of silent nodes as not ready, so Services can lose all their endpoints even though no pod is evicted.",
     sources=(
         "https://github.com/kubernetes/kubernetes/issues/24597",
         "https://github.com/kubernetes/kubernetes/issues/105617",
@@ -239,7 +239,7 @@ DEAD_BACKEND = Question(
             always(clusters.PROXY, liveness.dead_backends_are_dropped, requests=1),
         ),
     ),
-    beyond=(
+    limitations=(
         "other causes. After a pod terminates, new rules take a few seconds to reach all nodes. A connection tracked by the kernel (conntrack) may also keep using the old address."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/67875",),

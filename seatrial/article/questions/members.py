@@ -1,6 +1,6 @@
 """Operators' questions about adding, removing and recovering etcd members."""
 
-from seatrial.article.claim import Figures, never, some_run
+from seatrial.article.claim import ValueTable, never, some_run
 from seatrial.article.evidence.readings import NewClusterOfOne, WipedDisk
 from seatrial.article.question import Question, line
 from seatrial.article.studies.study import Row
@@ -30,7 +30,7 @@ def _growth_rows(_: type | None) -> tuple[Row, ...]:
     return tuple({"step": step, "voters": voters, "needed": majority(voters), "spare": up - majority(voters)} for step, voters, up in STEPS)
 
 
-GROWTH_TABLE = Figures(
+GROWTH_TABLE = ValueTable(
     "From three members to five: how many may fail at each step",
     {
         "step": lambda row: row["step"],
@@ -71,8 +71,8 @@ THREE_TO_FIVE = Question(
             never(REPLACED, changed, target="n3,n4,n5", dead="n4,n5"),
         ),
     ),
-    beyond="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
-    figures=(GROWTH_TABLE,),
+    limitations="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
+    tables=(GROWTH_TABLE,),
 )
 
 SECOND_MEMBER = Question(
@@ -103,7 +103,7 @@ SECOND_MEMBER = Question(
             never(PROGRESS, committed, servers=2, down=1),
         ),
     ),
-    beyond="to recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
+    limitations="to recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
     pages=("https://etcd.io/docs/latest/op-guide/runtime-configuration/",),
     sources=("https://github.com/etcd-io/etcd/issues/7820", "https://github.com/etcd-io/etcd/issues/3505"),
 )

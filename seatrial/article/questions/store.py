@@ -17,7 +17,7 @@ from seatrial.properties.lemmas import quorum, topology
 from seatrial.properties.raft import liveness
 from seatrial.properties.raft import reachability as raft
 from seatrial.properties.raft.liveness_scenarios import PARTIAL, PARTIAL_PREVOTE
-from seatrial.properties.raft.operations import PARTED, PARTED_CHECK_QUORUM
+from seatrial.properties.raft.operations import PARTITIONED, PARTITIONED_CHECK_QUORUM
 
 committed, eventually_committed = raft.entry_committed, liveness.what_a_leader_takes_is_committed
 
@@ -28,30 +28,30 @@ TWO_DATACENTRES = Question(
         line(
             "The side with three can write, wherever the leader was.",
             "Not even the side with three can always write.",
-            some_run(PARTED, committed, split="3+2", clients=1),
-            always(PARTED, eventually_committed, split="3+2", clients=1),
-            some_run(PARTED, committed, split="2+3", clients=2),
-            always(PARTED, eventually_committed, split="2+3", clients=2),
+            some_run(PARTITIONED, committed, split="3+2", clients=1),
+            always(PARTITIONED, eventually_committed, split="3+2", clients=1),
+            some_run(PARTITIONED, committed, split="2+3", clients=2),
+            always(PARTITIONED, eventually_committed, split="2+3", clients=2),
         ),
         line(
             "The side with two cannot.",
             "The side with two can also write, so the two sides may diverge.",
-            never(PARTED, committed, split="3+2", clients=2),
-            never(PARTED, committed, split="2+3", clients=1),
+            never(PARTITIONED, committed, split="3+2", clients=2),
+            never(PARTITIONED, committed, split="2+3", clients=1),
         ),
         line(
             "If one of the three then fails, neither side can write until that member or the link recovers.",
             "If one of the three then fails, one side can still write.",
-            never(PARTED, committed, split="3+2", clients=1, dead="n3"),
-            never(PARTED, committed, split="3+2", clients=2, dead="n3"),
+            never(PARTITIONED, committed, split="3+2", clients=1, dead="n3"),
+            never(PARTITIONED, committed, split="3+2", clients=2, dead="n3"),
         ),
     ),
     more=(
         line(
             "An old leader on the side with two accepts writes for about one election timeout, acknowledges none, and steps down (CheckQuorum).",
             "An old leader on the side with two remains leader.",
-            some_run(PARTED_CHECK_QUORUM, raft.leader_gives_up, split="2+3", clients=1),
-            never(PARTED_CHECK_QUORUM, committed, split="2+3", clients=1),
+            some_run(PARTITIONED_CHECK_QUORUM, raft.leader_gives_up, split="2+3", clients=1),
+            never(PARTITIONED_CHECK_QUORUM, committed, split="2+3", clients=1),
         ),
     ),
     pages=("https://etcd.io/docs/latest/op-guide/failures/",),
@@ -64,7 +64,7 @@ THREE_DATACENTRES = Question(
         line(
             "With two datacentres, the loss of the larger one stops all writes, however many members there are.",
             "With two datacentres, writes continue even if the larger one is lost.",
-            never(PARTED, committed, split="3+2", dead="n1,n2,n3", clients=2),
+            never(PARTITIONED, committed, split="3+2", dead="n1,n2,n3", clients=2),
             quorum.majorities_intersect,
         ),
         line(
@@ -73,18 +73,18 @@ THREE_DATACENTRES = Question(
                 "for example 2+2+1, but not 3+1+1."
             ),
             "A member at a third site does not let writes continue after the loss of any one site, even with 2+2+1.",
-            some_run(PARTED, committed, split="2+3", dead="n1,n2", clients=2),
-            always(PARTED, eventually_committed, split="2+3", dead="n1,n2", clients=2),
-            some_run(PARTED, committed, split="4+1", dead="n5", clients=1),
-            never(PARTED, committed, split="3+2", dead="n1,n2,n3", clients=2),
-            never(PARTED, committed, servers=4, split="2+2", dead="n1,n2", clients=2),
+            some_run(PARTITIONED, committed, split="2+3", dead="n1,n2", clients=2),
+            always(PARTITIONED, eventually_committed, split="2+3", dead="n1,n2", clients=2),
+            some_run(PARTITIONED, committed, split="4+1", dead="n5", clients=1),
+            never(PARTITIONED, committed, split="3+2", dead="n1,n2,n3", clients=2),
+            never(PARTITIONED, committed, servers=4, split="2+2", dead="n1,n2", clients=2),
         ),
     ),
     more=(
         line(
             "If all links between the three sites are cut at once, no site can write.",
             "Even if all links between the three sites are cut, one site can write.",
-            *(never(PARTED, committed, split="2+2+1", clients=part) for part in (1, 2, 3)),
+            *(never(PARTITIONED, committed, split="2+2+1", clients=part) for part in (1, 2, 3)),
         ),
         line(
             "If only the link between the two large sites is cut, they can repeatedly depose each other's leader through the arbiter.",
@@ -97,7 +97,7 @@ THREE_DATACENTRES = Question(
             always(PARTIAL_PREVOTE, liveness.a_leader_stays),
         ),
     ),
-    beyond="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
+    limitations="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
 )
 
 TIMED_OUT_WRITE = Question(
@@ -123,7 +123,7 @@ TIMED_OUT_WRITE = Question(
             some_run(RETRY, store.retry_finds_it_done),
         ),
     ),
-    beyond=(
+    limitations=(
         "objects with `generateName`, for which a retry creates a second object under another name, and unconditional writes such as a plain etcd put. A late retry of those "
         "can overwrite other clients' changes, so make the write conditional on the revision that you read."
     ),
@@ -175,5 +175,5 @@ TWO_FAILURES = Question(
             filled=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
         ),
     ),
-    figures=(evolve(figures_of("placements"), title=PLACEMENTS),),
+    tables=(evolve(figures_of("placements"), title=PLACEMENTS),),
 )

@@ -3,16 +3,16 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from seatrial.article.claim import Search
-from seatrial.article.question import Answered, Told
+from seatrial.article.evaluation import EvidenceResult
+from seatrial.article.question import AnsweredQuestion, LineResult
+from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import run_lines, table_lines
 from seatrial.article.render.report import answer_json
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Answer
-from seatrial.checker.render.html.words import Caption, Said, both
+from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.checker.trace.citation import options_of, search_command
 from seatrial.core.encoding import Json
 from seatrial.core.lemma import Lemma
-from seatrial.core.rule import sentence_of
+from seatrial.core.rule import description_of
 from seatrial.locale import LANGUAGES
 
 INTRODUCTION = (
@@ -22,7 +22,7 @@ INTRODUCTION = (
 )
 
 
-def questions_page(results: Sequence[Answered], formatter: Speaker) -> str:
+def questions_page(results: Sequence[AnsweredQuestion], formatter: Formatter) -> str:
     """Return the page of all questions with their answers."""
     lines = [f"# {formatter('Questions from cluster operators')}\n\n{formatter(INTRODUCTION)}\n"]
     lines += [
@@ -31,16 +31,16 @@ def questions_page(results: Sequence[Answered], formatter: Speaker) -> str:
     ]
     for result in results:
         name, page = result.question.id, answer_page(result, formatter, is_long=False)
-        lines += [f"\n## {name}\n", page, f"`{asking(name, formatter)}`"]
+        lines += [f"\n## {name}\n", page, f"`{ask_command(name, formatter)}`"]
     return "\n".join([*lines, ""])
 
 
-def asking(name: str, formatter: Speaker) -> str:
+def ask_command(name: str, formatter: Formatter) -> str:
     """Return the command that asks a question."""
     return f"seatrial ask {name}{'' if formatter.language == 'en' else f' --lang {formatter.language}'}"
 
 
-def answer_page(result: Answered, formatter: Speaker, *, is_long: bool = True) -> str:
+def answer_page(result: AnsweredQuestion, formatter: Formatter, *, is_long: bool = True) -> str:
     """Return a question with its answer, its evidence and the commands that reproduce it.
 
     With `is_long`, also list the steps of the trace.
@@ -48,46 +48,46 @@ def answer_page(result: Answered, formatter: Speaker, *, is_long: bool = True) -
     return "\n".join(_answer_lines(result, formatter, is_long=is_long)).rstrip("\n") + "\n"
 
 
-def _answer_lines(result: Answered, formatter: Speaker, *, is_long: bool) -> Iterator[str]:
+def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bool) -> Iterator[str]:
     question = result.question
     yield f"> {formatter(question.question)}\n"
-    yield f"**{in_short(result, formatter)}**\n"
+    yield f"**{short_answer(result, formatter)}**\n"
     if result.more:
         yield f"{sentences(result.more, formatter)}\n"
-    if question.beyond:
-        yield formatter("Not in the model: {}", question.beyond) + "\n"
+    if question.limitations:
+        yield formatter("Not in the model: {}", question.limitations) + "\n"
     yield formatter("{}:", "Evidence") + "\n"
     for item in result.answers:
         command = command_of(item)
         text = formatter("{} ({})", _outcome(item, formatter), f"*{formatter.evidence(item)}*")
         yield f"- {text}\\\n  `{command}`" if command else f"- {text}"
     yield ""
-    for table in question.figures:
+    for table in question.tables:
         yield from table_lines(table, None, formatter)
     if result.trace is not None:
         yield from run_lines(result.trace, formatter) if is_long else ()
         yield (
             formatter(
-                "To view the trace: {}", f"`{asking(question.id, formatter)} --format html -o run.html`"
+                "To view the trace: {}", f"`{ask_command(question.id, formatter)} --format html -o run.html`"
             )
             + "\n"
         )
     for item in result.answers:
         if item.trace is not None and item.trace is result.trace:
-            yield formatter("To explore it interactively: {}", f"`{playing(item)}`") + "\n"
+            yield formatter("To explore it interactively: {}", f"`{play_command(item)}`") + "\n"
     for text, urls in (("Official documentation: {}", question.pages), ("Asked in {}", question.sources)):
         if urls:
             yield formatter(text, ", ".join(f"<{url}>" for url in urls)) + "\n"
 
 
-def _outcome(item: Answer, formatter: Speaker) -> str:
+def _outcome(item: EvidenceResult, formatter: Formatter) -> str:
     """Format a result, preceded by the description of the evidence's own mutant if it has one."""
     if not isinstance(item.evidence, Search) or item.evidence.protocol is None:
         return formatter.found(item)
-    return formatter("Assumption: {} {}", sentence_of(item.evidence.protocol), formatter.found(item))
+    return formatter("Assumption: {} {}", description_of(item.evidence.protocol), formatter.found(item))
 
 
-def in_short(result: Answered, formatter: Speaker) -> str:
+def short_answer(result: AnsweredQuestion, formatter: Formatter) -> str:
     """Return the short answer, including any facts taken from the documentation."""
     documented = result.question.documented
     text = sentences(result.short, formatter)
@@ -98,35 +98,35 @@ def in_short(result: Answered, formatter: Speaker) -> str:
     )
 
 
-def _join_sentences(texts: Iterable[str], formatter: Speaker) -> str:
+def _join_sentences(texts: Iterable[str], formatter: Formatter) -> str:
     """Join sentences, without spaces in Chinese."""
     return ("" if formatter.language.startswith("zh") else " ").join(texts)
 
 
-def sentences(lines: Sequence[Told], formatter: Speaker) -> str:
+def sentences(lines: Sequence[LineResult], formatter: Formatter) -> str:
     """Translate and join the sentences of an answer."""
-    return _join_sentences((formatter(line.sentence) for line in lines), formatter)
+    return _join_sentences((formatter(line.text) for line in lines), formatter)
 
 
-def caption(result: Answered) -> Caption:
+def caption(result: AnsweredQuestion) -> Caption:
     """Return the question and its short answer as the caption of a trace's HTML page."""
-    english, chinese = (in_short(result, Speaker(language)).replace("`", "") for language in LANGUAGES)
-    return Caption(both(result.question.question), answer=Said(english, chinese))
+    english, chinese = (short_answer(result, Formatter(language)).replace("`", "") for language in LANGUAGES)
+    return Caption(to_bilingual(result.question.question), answer=Bilingual(english, chinese))
 
 
-def command_of(item: Answer) -> str | None:
+def command_of(item: EvidenceResult) -> str | None:
     """Return the command that reproduces a search or lemma, or None for other evidence."""
     match item.evidence:
         case Search() as search:
             assert item.case is not None, "a search has a case"
             case = item.case
-            return search_command(case.scenario, case.name, case.parameters, case.mutant, search.stated.name)
+            return search_command(case.scenario, case.name, case.parameters, case.mutant, search.prop.name)
         case Lemma() as lemma:
             return f"seatrial prove {lemma.name}"
     return None
 
 
-def playing(item: Answer) -> str:
+def play_command(item: EvidenceResult) -> str:
     """Return the ``seatrial play`` command for a search's scenario."""
     assert item.case is not None, "a search has a case"
     case = item.case
@@ -136,13 +136,13 @@ def playing(item: Answer) -> str:
     )
 
 
-def answered_json(result: Answered, formatter: Speaker) -> Json:
+def answered_json(result: AnsweredQuestion, formatter: Formatter) -> Json:
     """Return a question with its answer and trace as a JSON object."""
     return {
         "id": result.question.id,
         "question": formatter(result.question.question),
         "verdict": "unsettled" if result.is_open else "answered",
-        "answer": in_short(result, formatter),
+        "answer": short_answer(result, formatter),
         "more": sentences(result.more, formatter),
         "evidence": [
             {**answer_json(item, formatter), "command": command_of(item)} for item in result.answers

@@ -6,7 +6,7 @@ from fractions import Fraction
 from seatrial.article.render.plot import Axis, Chart, Curve, Panel, fitted_panel
 from seatrial.article.studies import practice
 from seatrial.article.studies.clock import MS
-from seatrial.article.studies.study import Conducted, Measured, Row
+from seatrial.article.studies.study import Measured, Row, StudyResult
 from seatrial.core.text import say
 
 PANELS = {
@@ -22,7 +22,7 @@ DOWNTIME = Axis(
 SHARE = Axis("share of trials, %", range(0, 101, 20))
 
 
-def election_chart(result: Conducted) -> Chart:
+def election_chart(result: StudyResult) -> Chart:
     """Return the paper's Figure 16: the cumulative distribution of the time without a leader."""
     panels = []
     for name, title in PANELS.items():

@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 
 from rich.markdown import Markdown
 
-from seatrial.article.claim import Count, Figures
+from seatrial.article.claim import Count, ValueTable
 from seatrial.article.claims import SECTIONS
-from seatrial.article.render.words import GROUPS, MARKS, Speaker
-from seatrial.article.settle import Settled
-from seatrial.checker.render.text.lines import HAN, WIDTH, columns, drawn, folded
+from seatrial.article.evaluation import ClaimResult
+from seatrial.article.render.formatter import GROUPS, MARKS, Formatter
+from seatrial.checker.render.text.lines import HAN, WIDTH, columns, render_rich, wrap_chinese
 from seatrial.checker.trace.file import Trace
 
 LABEL = re.compile("^([^:：]+)([:：])")
@@ -23,7 +23,7 @@ INTRODUCTION = (
 )
 
 
-def claims_page(results: Sequence[Settled], formatter: Speaker) -> str:
+def claims_page(results: Sequence[ClaimResult], formatter: Formatter) -> str:
     """Return an overview of all claims, followed by their details grouped by section."""
     lines = [
         f"# {formatter('Fact-checking the article')}\n\n{formatter(INTRODUCTION)}\n",
@@ -42,7 +42,7 @@ def claims_page(results: Sequence[Settled], formatter: Speaker) -> str:
     return "\n".join(lines)
 
 
-def overview(results: Sequence[Settled], formatter: Speaker) -> str:
+def overview(results: Sequence[ClaimResult], formatter: Formatter) -> str:
     """Return each claim's statement, verdict and reason."""
     lines = [f"**{formatter.counts(results)}**\n"]
     for result in results:
@@ -54,7 +54,7 @@ def overview(results: Sequence[Settled], formatter: Speaker) -> str:
     return "\n".join([*lines, ""])
 
 
-def claim_page(result: Settled, formatter: Speaker) -> str:
+def claim_page(result: ClaimResult, formatter: Formatter) -> str:
     """Return one claim in detail, with its reason, correction, evidence and trace."""
     return "\n".join(_claim_lines(result, formatter)).rstrip("\n") + "\n"
 
@@ -63,7 +63,7 @@ def on_screen(page: str) -> str:
     """Render Markdown for a terminal."""
     width = min(columns() or WIDTH, WIDTH)
     return "\n".join(
-        drawn(Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
+        render_rich(Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
     )
 
 
@@ -75,10 +75,10 @@ def _wrap_chinese(line: str, width: int) -> str:
     assert prefix is not None, "the pattern matches the empty string"
     indent = prefix[0] if prefix[0] == "> " else " " * len(prefix[0])
     # Rich indents list items by up to four columns.
-    return prefix[0] + f"\\\n{indent}".join(folded(line[prefix.end() :], width - 4))
+    return prefix[0] + f"\\\n{indent}".join(wrap_chinese(line[prefix.end() :], width - 4))
 
 
-def _claim_lines(result: Settled, formatter: Speaker) -> Iterator[str]:
+def _claim_lines(result: ClaimResult, formatter: Formatter) -> Iterator[str]:
     claim, verdict = result.claim, formatter.verdict(result)
     if result.mutant is not None:
         verdict = formatter("{}, with the mutant {}", verdict, result.mutant.__qualname__)
@@ -94,7 +94,7 @@ def _claim_lines(result: Settled, formatter: Speaker) -> Iterator[str]:
             yield formatter("{}:", title) + "\n"
             for item in group:
                 text = formatter("{} ({})", formatter.found(item), f"*{formatter.evidence(item)}*")
-                yield f"- {MARKS[item.speaks]} {text}"
+                yield f"- {MARKS[item.supports_claim]} {text}"
             yield ""
     for item in result.answers:
         if isinstance(item.evidence, Count) and item.evidence.figures is not None:
@@ -103,7 +103,7 @@ def _claim_lines(result: Settled, formatter: Speaker) -> Iterator[str]:
         yield from run_lines(result.trace, formatter)
 
 
-def run_lines(trace: Trace, formatter: Speaker) -> Iterator[str]:
+def run_lines(trace: Trace, formatter: Formatter) -> Iterator[str]:
     """Yield a trace as a numbered Markdown list."""
     steps = formatter.steps(len(trace.steps)) if trace.steps else formatter("0 steps (the initial state)")
     yield formatter("Trace {}, {}: {}.", trace.id, steps, trace.finding) + "\n"
@@ -115,7 +115,7 @@ def run_lines(trace: Trace, formatter: Speaker) -> Iterator[str]:
         yield ""
 
 
-def table_lines(table: Figures, mutant: type | None, formatter: Speaker) -> Iterator[str]:
+def table_lines(table: ValueTable, mutant: type | None, formatter: Formatter) -> Iterator[str]:
     """Yield a Markdown table, computed with the mutant if one is given."""
     yield formatter("{}:", formatter(table.title).rstrip(".。")) + "\n"
     columns = formatter.columns(table.columns)

@@ -3,19 +3,19 @@
 from collections.abc import Sequence
 
 from seatrial.article.claim import Count, Search, Trials
-from seatrial.article.render.words import Speaker
-from seatrial.article.settle import Answer, Court, Settled, Standing
+from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, ClaimVerdict, EvidenceResult
+from seatrial.article.render.formatter import Formatter
 from seatrial.core.encoding import Json
 
 
-def claims_json(results: Sequence[Settled], formatter: Speaker) -> Json:
+def claims_json(results: Sequence[ClaimResult], formatter: Formatter) -> Json:
     """Return claims as one JSON object."""
     return {
         "claims": [
             {
                 "id": result.claim.id,
                 "statement": formatter(result.claim.statement),
-                "verdict": result.standing.value,
+                "verdict": result.verdict.value,
                 "reason": formatter.reason(result),
                 "evidence": {
                     "as_said": [answer_json(item, formatter) for item in result.as_said],
@@ -28,49 +28,49 @@ def claims_json(results: Sequence[Settled], formatter: Speaker) -> Json:
     }
 
 
-def claim_json(result: Settled, formatter: Speaker) -> Json:
+def claim_json(result: ClaimResult, formatter: Formatter) -> Json:
     """Return one claim as a JSON object, with its trace and correction.
 
     The correction always describes the unmutated protocol. It is null if the claim is unsettled without a
     mutant.
     """
-    is_unsettled = result.mutant is None and result.standing is Standing.UNSETTLED
+    is_unsettled = result.mutant is None and result.verdict is ClaimVerdict.UNSETTLED
     return {
         **claims_json([result], formatter),
-        "verdict": result.standing.value,
-        "correct": None if is_unsettled else formatter(result.claim.correct or result.claim.why),
+        "verdict": result.verdict.value,
+        "correct": None if is_unsettled else formatter(result.claim.correction or result.claim.reason),
         "trace": result.trace and result.trace.as_json(),
     }
 
 
-def correction_json(result: Settled) -> Json:
+def correction_json(result: ClaimResult) -> Json:
     """Return whether the claim's correction holds, and whether for the mutated or unmutated rules.
 
     ``correct_holds`` is null if the evidence is inconclusive, or the mutant was not applied to all of it.
     """
     holds, rules = None, None
     if not result.interrupted:
-        baseline = result if result.mutant is None else Court().settle(result.claim)
-        is_true = baseline.standing is Standing.TRUE
+        baseline = result if result.mutant is None else ClaimEvaluator().evaluate(result.claim)
+        is_true = baseline.verdict is ClaimVerdict.TRUE
         support = (*result.as_corrected, *(result.as_said if is_true else result.under_condition))
-        if any(item.speaks is False for item in support):
+        if any(item.supports_claim is False for item in support):
             holds = False
-        elif all(item.speaks is not None for item in (*support, *result.as_said)):
-            holds = is_true or not all(item.speaks for item in result.as_said)
+        elif all(item.supports_claim is not None for item in (*support, *result.as_said)):
+            holds = is_true or not all(item.supports_claim for item in result.as_said)
         if holds:
-            is_partial = any(item.unmoved for item in support)
+            is_partial = any(item.mutant_skipped for item in support)
             holds, rules = (None, "the right rules") if is_partial else (True, "these rules")
     return {"correct_holds": holds, "correct_by": rules}
 
 
-def answer_json(item: Answer, formatter: Speaker) -> Json:
-    subject = item.evidence.stated if isinstance(item.evidence, Search) else item.evidence
+def answer_json(item: EvidenceResult, formatter: Formatter) -> Json:
+    subject = item.evidence.prop if isinstance(item.evidence, Search) else item.evidence
     common: dict[str, Json] = {
-        "asked": formatter(subject.sentence),
-        "finding": item.finding and formatter(item.finding),
+        "asked": formatter(subject.description),
+        "finding": item.message and formatter(item.message),
         "found": formatter.found(item),
-        "speaks": {True: "for", False: "against", None: "open"}[item.speaks],
-        "unmoved": item.unmoved,
+        "speaks": {True: "for", False: "against", None: "open"}[item.supports_claim],
+        "unmoved": item.mutant_skipped,
     }
     evidence, mutant = item.evidence, item.mutant
     mutant_path = mutant and f"{mutant.__module__}:{mutant.__qualname__}"
@@ -81,9 +81,9 @@ def answer_json(item: Answer, formatter: Speaker) -> Json:
             return {
                 "kind": "search",
                 **common,
-                "property": evidence.stated.name,
+                "property": evidence.prop.name,
                 "scenario": item.case.name,
-                "parameters": item.case.scenario.shown(item.case.parameters),
+                "parameters": item.case.scenario.display_values(item.case.parameters),
                 "mutant": mutant_path,
                 "verdict": item.result.verdict.value,
                 "states": item.result.states,

@@ -17,7 +17,7 @@ from typing import Any, TypeAlias
 from attrs import field, frozen
 
 from seatrial.core.process import Event, Local, Outcome, ProcessId
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import Action, GlobalState, System
 
 MS = 1_000
 """Microseconds in a millisecond."""
@@ -40,14 +40,14 @@ class Due:
     action: Action
     wait: Span | None
     name: Hashable = None
-    otherwise: Action | None = None
+    fallback: Action | None = None
     failure_rate: float = 0
 
 
 Clock: TypeAlias = Callable[[ProcessId, Local, Event, Outcome], Iterable[Due]]
 """Returns the actions to schedule after a process in a given local state handles an event."""
 
-Moments: TypeAlias = Sequence[tuple[int, Action, World]]
+Moments: TypeAlias = Sequence[tuple[int, Action, GlobalState]]
 """The (time, action, resulting global state) of each step of a trial."""
 
 
@@ -63,11 +63,11 @@ class Experiment:
     system: System
     clock: Clock = field(eq=False)
     opening: tuple[Due, ...]
-    is_over: Callable[[World], bool] = field(eq=False)
+    is_over: Callable[[GlobalState], bool] = field(eq=False)
     until: int
     observe: Callable[[Moments], Any] = field(eq=False)
     trials: int | None = None
-    facts: Mapping[str, Any] = field(factory=dict)
+    metadata: Mapping[str, Any] = field(factory=dict)
 
 
 class Scheduler:
@@ -84,7 +84,7 @@ class Scheduler:
         queue: list[tuple[int, int, Due]] = []
         timers: dict[Hashable, int] = {}
         numbers = count()
-        trace: list[tuple[int, Action, World]] = []
+        trace: list[tuple[int, Action, GlobalState]] = []
         state, now, random = self._system.initial(), 0, rng.random
         scheduled: Iterable[Due] = self.experiment.opening
         while True:
@@ -113,9 +113,11 @@ class Scheduler:
                 if self.experiment.is_over(state):
                     return trace
 
-    def _execute(self, state: World, scheduled: Due, *, fails: bool) -> tuple[Action, World] | None:
+    def _execute(
+        self, state: GlobalState, scheduled: Due, *, fails: bool
+    ) -> tuple[Action, GlobalState] | None:
         """Return the action or its fallback with the successor state, or None if neither is enabled."""
-        for action in (scheduled.otherwise,) if fails else (scheduled.action, scheduled.otherwise):
+        for action in (scheduled.fallback,) if fails else (scheduled.action, scheduled.fallback):
             result = action and self._system.step(state, action)
             if action and result:
                 successor, exceeded_bounds = result
@@ -125,7 +127,7 @@ class Scheduler:
                 return action, successor
         return None
 
-    def _schedule_after(self, state: World, action: Action) -> Iterable[Due]:
+    def _schedule_after(self, state: GlobalState, action: Action) -> Iterable[Due]:
         """Yield the actions that the clock schedules in response to an action."""
         local_states = list(state.locals)
         for process, event in action.parts:
@@ -142,7 +144,7 @@ class Scheduler:
             yield from scheduled
 
 
-def chance_of(seed: int, experiment: Experiment, trial: int) -> Random:
+def trial_random(seed: int, experiment: Experiment, trial: int) -> Random:
     """Return a generator for one trial, independent of which other trials run.
 
     Callers use only `Random.random`, whose sequence is stable across Python versions.

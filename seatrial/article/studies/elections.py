@@ -16,7 +16,7 @@ from seatrial.article.studies.clock import MS, SECOND, Due, Experiment, Moments,
 from seatrial.article.studies.led_group import LedGroup, led_group
 from seatrial.article.studies.raft_time import THIRD, RaftClock, around, slowest, spans_of
 from seatrial.article.studies.study import Row, Study
-from seatrial.core.system import World
+from seatrial.core.system import GlobalState
 from seatrial.model.raft.events import Crash, ElectionTimeout
 from seatrial.model.raft.state import Server, ServerId
 
@@ -37,7 +37,7 @@ PAPER = tuple(dict.fromkeys((*PANELS["randomness"][:-1], *PANELS["scale"])))
 
 
 @frozen
-class Election:
+class ElectionTrial:
     """The measurements of one trial. `downtime` is None if no leader was elected in time.
 
     `first` is the first server to time out, and `first_can_win` is whether its log is up to date enough for a
@@ -91,7 +91,7 @@ def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) ->
         until=CAP + low // 2,
         observe=lambda trace: observe(group, trace),
         trials=FEW if low == high and not apart else None,
-        facts={
+        metadata={
             "timeouts": label,
             "panels": tuple(
                 name for name, panel in PANELS.items() if (low / MS, high / MS) in panel and not apart
@@ -100,7 +100,7 @@ def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) ->
     )
 
 
-def observe(group: LedGroup, trace: Moments) -> Election:
+def observe(group: LedGroup, trace: Moments) -> ElectionTrial:
     """Extract a trial's measurements from its trace."""
     crash_time, first, first_can_win = 0, None, False
     by_term: dict[int, list[ServerId]] = {}
@@ -116,7 +116,7 @@ def observe(group: LedGroup, trace: Moments) -> Election:
     end_time, _, last = trace[-1]
     winner = next((local for local in last.locals if isinstance(local, Server) and local.leads()), None)
     winning_term = None if winner is None else winner.durable.current_term
-    return Election(
+    return ElectionTrial(
         downtime=None if winner is None or end_time - crash_time > CAP else end_time - crash_time,
         first=first,
         first_can_win=first_can_win,
@@ -126,7 +126,7 @@ def observe(group: LedGroup, trace: Moments) -> Election:
     )
 
 
-def summary(experiment: Experiment, trials: Sequence[Election]) -> Row:
+def summary(experiment: Experiment, trials: Sequence[ElectionTrial]) -> Row:
     """Summarize the trials of one row. Times above the limit are None."""
     downtimes = sorted(CAP + 1 if trial.downtime is None else trial.downtime for trial in trials)
     leaderless = sum(trial.downtime is None for trial in trials)
@@ -134,7 +134,7 @@ def summary(experiment: Experiment, trials: Sequence[Election]) -> Row:
     behind = [trial for trial in trials if trial.first is not None and not trial.first_can_win]
     others = [trial for trial in trials if trial.winner is not None and trial.winner != trial.first]
     return {
-        **experiment.facts,
+        **experiment.metadata,
         "trials": len(trials),
         "mean_ms": None if leaderless else round(sum(downtimes) / len(downtimes)) / MS,
         "median_ms": quantile(downtimes, Fraction(1, 2)),
@@ -160,7 +160,7 @@ def quantile(downtimes: Sequence[int], share: Fraction) -> float | None:
     return value / MS if value <= CAP else None
 
 
-def _has_new_leader(state: World) -> bool:
+def _has_new_leader(state: GlobalState) -> bool:
     """Return whether the initial leader has crashed and another server has been elected."""
     first, *others = state.locals[:-1]  # the last process is not a server
     return first.volatile is None and any(server.leads() for server in others)
@@ -178,7 +178,7 @@ def _ratio(name: str, total: str) -> Callable[[Row], str]:
 
 STUDY = Study(
     name="election",
-    sentence="Time without a leader after the leader crashes (§9.3, Figure 16).",
+    description="Time without a leader after the leader crashes (§9.3, Figure 16).",
     defaults={
         "servers": 5,
         "timeouts": tuple((low * MS, high * MS) for low, high in PAPER),

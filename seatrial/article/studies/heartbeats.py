@@ -15,7 +15,7 @@ from seatrial.article.studies.led_group import LedGroup, led_group
 from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
 from seatrial.core.process import Message
-from seatrial.core.system import World
+from seatrial.core.system import GlobalState
 from seatrial.core.text import say
 from seatrial.model.raft.events import ElectionTimeout, SendHeartbeat
 from seatrial.model.raft.state import Role, ServerId
@@ -42,12 +42,14 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     group = led_group(settings["servers"], protocol, logs_differ=False)
     clock = RaftClock(group.system, timeouts, (transit, transit), (transit, transit))
     return tuple(
-        row for interval in settings["every"] for row in Faults(group, clock, interval).experiments()
+        row
+        for interval in settings["every"]
+        for row in FaultExperiments(group, clock, interval).experiments()
     )
 
 
 @frozen
-class Faults:
+class FaultExperiments:
     """Builds the experiments for one heartbeat interval."""
 
     group: LedGroup
@@ -124,7 +126,7 @@ class Faults:
             is_over=_has_candidate,
             until=duration + transit,
             observe=_timed_out,
-            facts={
+            metadata={
                 "every_ms": self.interval / MS,
                 "wrong": fault,
                 "for_ms": duration / MS,
@@ -146,19 +148,24 @@ def _timed_out(trace: Moments) -> bool:
     return any(isinstance(action.parts[-1][1], ElectionTimeout) for _, action, _ in trace)
 
 
-def _has_candidate(state: World) -> bool:
+def _has_candidate(state: GlobalState) -> bool:
     return any(server.volatile.role is Role.CANDIDATE for server in state.locals[:-1])
 
 
 def summary(experiment: Experiment, trials: Sequence[bool]) -> Row:
     """Count the trials in which a follower started an election."""
     elections = sum(trials)
-    return {**experiment.facts, "trials": len(trials), "stood": elections, "share": elections / len(trials)}
+    return {
+        **experiment.metadata,
+        "trials": len(trials),
+        "stood": elections,
+        "share": elections / len(trials),
+    }
 
 
 STUDY = Study(
     name="heartbeats",
-    sentence="How often a follower starts an election although the leader is alive (§5.2).",
+    description="How often a follower starts an election although the leader is alive (§5.2).",
     defaults={
         "servers": 5,
         "timeouts": ((150 * MS, 300 * MS),),

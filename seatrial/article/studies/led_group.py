@@ -9,7 +9,7 @@ from functools import cache
 from attrs import evolve, frozen
 
 from seatrial.core.process import Event
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.core.text import say
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
 from seatrial.model.raft.group import RaftBounds, group_under, servers_of
@@ -41,12 +41,12 @@ class LedGroup:
         """The other servers, longest log first."""
         return self.rules.servers[1:]
 
-    def server(self, state: World, server: ServerId) -> Server:
+    def server(self, state: GlobalState, server: ServerId) -> Server:
         """Return a server's local state."""
         local: Server = state.locals[self.rules.servers.index(server)]
         return local
 
-    def can_win(self, state: World, candidate: ServerId) -> bool:
+    def can_win(self, state: GlobalState, candidate: ServerId) -> bool:
         """Return whether a candidate's log is up to date enough for a quorum of live servers (§5.4.1).
 
         This uses the correct Raft rules even if the group runs a mutant.
@@ -101,8 +101,12 @@ def _elect(system: System, leader: ServerId) -> System:
 
 
 def _apply(
-    system: System, state: World, event_type: type[Event], server: ServerId, peer: ServerId | None = None
-) -> World:
+    system: System,
+    state: GlobalState,
+    event_type: type[Event],
+    server: ServerId,
+    peer: ServerId | None = None,
+) -> GlobalState:
     """Apply the first enabled action that matches the event type, server and peer."""
     for action, successor, _ in system.actions(state):
         process, event = action.parts[-1]
@@ -111,7 +115,7 @@ def _apply(
     raise ValueError(say("this protocol does not let {} handle {} during setup", server, event_type.__name__))
 
 
-def _deliver_all(system: System, state: World) -> World:
+def _deliver_all(system: System, state: GlobalState) -> GlobalState:
     """Deliver messages, including responses, until none is in flight."""
     while state.messages:
         state = next(successor for action, successor, _ in system.actions(state) if action.kind == "deliver")

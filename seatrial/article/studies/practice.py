@@ -155,7 +155,7 @@ def _hours(hours: Fraction) -> str:
     return f"{_format_number(hours * 3600 * 1000)} ms"
 
 
-def price_said(years: Fraction) -> str:
+def format_price(years: Fraction) -> str:
     """Format a price in host-years, or in host-days if it is less than one host-year."""
     if years >= 1:
         return say("{} host-years", _format_number(years))
@@ -182,17 +182,17 @@ def _saved(row: Row) -> str:
 
 
 @frozen
-class Ledger:
+class ExactTable:
     """A table of exact values, computed from the probability that a host is up."""
 
-    sentence: str
+    description: str
     assumption: str
     rows: Callable[[Fraction], tuple[Row, ...]] = field(eq=False)
     columns: Columns = field(eq=False)
 
 
-LEDGERS = {
-    "groups": Ledger(
+EXACT_TABLES = {
+    "groups": ExactTable(
         "Annual time without a quorum, and the downtime saved by each additional host.",
         "Hosts fail independently of each other; a year has 365 days.",
         groups,
@@ -205,7 +205,7 @@ LEDGERS = {
             "saved per extra host": _saved,
         },
     ),
-    "placements": Ledger(
+    "placements": ExactTable(
         "Hosts that stacked and external topologies need for equal fault tolerance (last row: 3 + 3).",
         "All hosts cost the same.",
         placements,
@@ -219,7 +219,7 @@ LEDGERS = {
             "external, downtime/year": _time("external_downtime_hours"),
         },
     ),
-    "prices": Ledger(
+    "prices": ExactTable(
         "The cheapest number of control-plane nodes, by the cost of an hour without a quorum.",
         (
             "Total cost is host cost plus downtime cost. A host-day is the cost of one host for a day, and "
@@ -228,11 +228,11 @@ LEDGERS = {
         prices,
         {
             "control-plane nodes": _column("masters"),
-            "cheapest from": lambda row: price_said(row["from_host_years"]),
-            "up to": lambda row: price_said(row["to_host_years"]) if row["to_host_years"] else "any price",
+            "cheapest from": lambda row: format_price(row["from_host_years"]),
+            "up to": lambda row: format_price(row["to_host_years"]) if row["to_host_years"] else "any price",
         },
     ),
-    "waits": Ledger(
+    "waits": ExactTable(
         "Mean wait for a write quorum, in units of a follower's mean response time.",
         (
             "Response times are independent, and either exponential or uniform from 0 to twice the mean. "

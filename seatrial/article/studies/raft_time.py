@@ -37,7 +37,7 @@ class RaftClock:
     system: System
     timeouts: Span
     request: Span
-    answer: Span
+    response: Span
     apart: int = 0
     heartbeat: int | None = None
     loss_rate: Fraction = Fraction(0)
@@ -49,7 +49,9 @@ class RaftClock:
         """Index the non-message actions by their last event, which is the server's."""
         return {action.parts[-1]: action for kind in self.system.kinds for action in kind.static}
 
-    def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:  # a clock's signature
+    def __call__(
+        self, process: ProcessId, before: object, event: Event, outcome: Outcome
+    ) -> Iterator[Due]:  # a clock's signature
         """Yield the actions to schedule after a server handles an event."""
         if not isinstance(before, Server):
             return
@@ -64,8 +66,8 @@ class RaftClock:
         is_request = isinstance(message.payload, RequestVote | AppendEntries)
         return Due(
             self.about("deliver", message),
-            self.request if is_request else self.answer,
-            otherwise=self.about("lose", message),
+            self.request if is_request else self.response,
+            fallback=self.about("lose", message),
             failure_rate=float(self.loss_rate),
         )
 
@@ -79,7 +81,7 @@ class RaftClock:
 
     def about(self, kind: str, message: Message) -> Action:
         """Return the action of the given kind, such as "deliver" or "lose", for a message."""
-        make_action = next(candidate.about for candidate in self.system.kinds if candidate.name == kind)
+        make_action = next(candidate.for_message for candidate in self.system.kinds if candidate.name == kind)
         action = make_action and make_action(message)
         assert action is not None, f"{kind} applies to every message"
         return action

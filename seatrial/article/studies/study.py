@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.article.studies.clock import Experiment, Scheduler, chance_of
+from seatrial.article.studies.clock import Experiment, Scheduler, trial_random
 from seatrial.checker.search.verdict import Progress
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -39,7 +39,7 @@ class Study:
     defaults: Mapping[str, Any]
     rows: Callable[[Mapping[str, Any], type], tuple[Experiment, ...]] = field(eq=False)
     summary: Callable[[Experiment, Sequence[Any]], Row] = field(eq=False)
-    sentence: str = ""
+    description: str = ""
     columns: Columns = field(eq=False, factory=dict)
     assumptions: tuple[str, ...] = ()
     departures: tuple[str, ...] = ()
@@ -56,7 +56,7 @@ class Measured:
 
 
 @frozen
-class Conducted:
+class StudyResult:
     """The results of a study and the inputs that produced them."""
 
     study: Study
@@ -84,7 +84,7 @@ class Conducted:
         }
 
 
-def conduct(
+def run_study(
     study: Study,
     settings: Mapping[str, Any],
     trials: int,
@@ -92,7 +92,7 @@ def conduct(
     on_progress: Callable[[Progress], None] = lambda _: None,
     *,
     mutant: type | None = None,
-) -> Conducted:
+) -> StudyResult:
     """Run every experiment of a study, using its defaults for missing settings.
 
     Raises WrongUsage if the settings are invalid, or if the mutant is not a Raft subclass, prevents setup or
@@ -109,11 +109,11 @@ def conduct(
         for experiment, count in zip(experiments, counts, strict=True):
             scheduler, observations = Scheduler(experiment), list[Any]()
             for trial in range(count):
-                trace = scheduler.run(chance_of(seed, experiment, trial))
+                trace = scheduler.run(trial_random(seed, experiment, trial))
                 observations.append(experiment.observe(trace))
                 done, steps = done + 1, steps + len(trace)
                 on_progress(Progress(done, steps, 0, sum(counts), monotonic() - start))
             rows.append(Measured(experiment, tuple(observations), study.summary(experiment, observations)))
     except ValueError as error:
         raise WrongUsage(str(error)) from error
-    return Conducted(study, settings, trials, seed, tuple(rows), mutant)
+    return StudyResult(study, settings, trials, seed, tuple(rows), mutant)

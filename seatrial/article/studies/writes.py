@@ -22,7 +22,7 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 
 def _experiment(servers: int, round_trip: Span, protocol: type) -> Experiment:
     group = led_group(servers, protocol, logs_differ=False)
-    clock = RaftClock(group.system, (SECOND, SECOND), request=(0, 0), answer=round_trip)
+    clock = RaftClock(group.system, (SECOND, SECOND), request=(0, 0), response=round_trip)
     events = (ClientRequest(Value("v1")), *map(SendAppendEntries, group.followers))
     expected = _mean_order_statistic(majority(servers) - 1, servers - 1, round_trip)
     return Experiment(
@@ -33,7 +33,7 @@ def _experiment(servers: int, round_trip: Span, protocol: type) -> Experiment:
         is_over=lambda state: bool(state.locals[0].volatile.commit_index),
         until=round_trip[1],
         observe=lambda trace: trace[-1][0],
-        facts={"masters": servers, "expected_ms": float(expected / MS)},
+        metadata={"masters": servers, "expected_ms": float(expected / MS)},
     )
 
 
@@ -51,7 +51,7 @@ def _mean_order_statistic(k: int, n: int, span: Span) -> Fraction:
 def summary(experiment: Experiment, latencies: Sequence[int]) -> Row:
     """Return the mean latency and its standard error."""
     return {
-        **experiment.facts,
+        **experiment.metadata,
         "trials": len(latencies),
         "mean_ms": fmean(latencies) / MS,
         "error_ms": pstdev(latencies) / sqrt(len(latencies)) / MS,
@@ -60,7 +60,7 @@ def summary(experiment: Experiment, latencies: Sequence[int]) -> Row:
 
 STUDY = Study(
     name="writes",
-    sentence="How long a write takes to commit, measured on the model (§5.3).",
+    description="How long a write takes to commit, measured on the model (§5.3).",
     defaults={"servers": (3, 4, 5, 6, 7), "answer": (0, 20 * MS)},
     assumptions=("A follower's response arrives 0 to 20 ms after the write is sent, uniformly distributed.",),
     notes=("measured: the mean of the trials and its standard error, in ms.",),

@@ -7,8 +7,8 @@ from pathlib import Path
 import click
 
 from seatrial.checker.check import check as run_check
-from seatrial.checker.cli.errors import suspecting
-from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.checkpoint import checkpoint_options
+from seatrial.checker.cli.errors import mentioning_mutant
 from seatrial.checker.cli.limits import LimitedCommand
 from seatrial.checker.cli.options import (
     COUNT,
@@ -20,13 +20,14 @@ from seatrial.checker.cli.options import (
     report_options,
 )
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import complain, progress_line
-from seatrial.checker.render import FORMS
+from seatrial.checker.cli.screen import progress_line
+from seatrial.checker.cli.streams import print_error
+from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.render.text.report import render_report
 from seatrial.checker.report import Report
+from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.folder import OpenFolder
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 
@@ -43,7 +44,7 @@ from seatrial.core.errors import WrongUsage
     help="Stop at this memory use, such as 4G. With --checkpoint, spill to disk instead. "
     "[default: up to 75% of usable memory]",
 )
-@folder_options
+@checkpoint_options
 @click.option(
     "--engine",
     type=click.Choice(ENGINES, case_sensitive=False),
@@ -80,7 +81,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     time_limit: float | None,
     max_depth: int | None,
     max_memory: int | None,
-    open_checkpoint: OpenFolder | None,
+    open_checkpoint: CheckpointOpener | None,
     engine: str,
     workers: int,
     cluster: str | None,
@@ -121,7 +122,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
     if deepens is None:
         deepens = open_checkpoint is None and mutant is not None and ":" in mutant and not given
-    with progress_line() as on_progress, suspecting(scenario, mutant):
+    with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
 
         def search(parameters: Mapping[str, object], limits: Limits) -> Report:
             return run_check(
@@ -132,10 +133,10 @@ def check(  # noqa: PLR0917  # click passes every option by name
                 limits=limits,
                 engine=search_engine,
                 fair=not no_fairness,
-                tell=on_progress,
+                on_progress=on_progress,
                 never=never,
                 coverage=coverage,
-                folder=open_checkpoint,
+                open_checkpoint=open_checkpoint,
             )
 
         if deepens:
@@ -145,10 +146,12 @@ def check(  # noqa: PLR0917  # click passes every option by name
         else:
             report = search(given, limits)
     publish(report.as_json(), partial(render_report, report), form, output, report.trace)
-    if form in FORMS and output is None and report.violated_without_mutant:
-        complain(f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace")
+    if form in TRACE_FORMATS and output is None and report.violated_without_mutant:
+        print_error(
+            f"the mutant {mutant} always agreed with the correct rule, so it did not cause this trace"
+        )
     if open_checkpoint is not None and report.result.stopped_by:
-        complain(
+        print_error(
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
             "a --time-limit must also cover re-verifying the checkpoint"
         )

@@ -23,7 +23,7 @@ LIBRARIES = frozenset({"attr", "attrs", "cattr", "cattrs", "click", "hypothesis"
 """The checker's dependencies. An exception from a direct call to one of these is a bug in seatrial."""
 
 
-def refusal(error: click.ClickException) -> str:
+def format_click_error(error: click.ClickException) -> str:
     """Format a Click error in the style of seatrial's other usage errors."""
     context = error.ctx if isinstance(error, click.UsageError) else None
     scenario = context.obj if context else None
@@ -44,7 +44,7 @@ def refusal(error: click.ClickException) -> str:
     return f"{message[0].lower()}{message[1:]}; see {path} --help"
 
 
-def blamed(error: BaseException) -> str | None:
+def describe_user_error(error: BaseException) -> str | None:
     """Describe an exception from user code and its location. Return None for a bug in seatrial."""
     frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _is_rule_wrapper(frame)]
     last = max(
@@ -62,7 +62,7 @@ def blamed(error: BaseException) -> str | None:
 
 
 @contextmanager
-def suspecting(scenario: str, mutant: str | None) -> Iterator[None]:
+def mentioning_mutant(scenario: str, mutant: str | None) -> Iterator[None]:
     """Add the active mutant to any exception, since a bad return value can cause a failure elsewhere."""
     try:
         yield
@@ -77,7 +77,7 @@ def suspecting(scenario: str, mutant: str | None) -> Iterator[None]:
 
 def _is_rule_wrapper(frame: FrameType) -> bool:
     """Return whether a frame belongs to the wrapper that records calls of a mutated rule."""
-    return frame.f_globals.get("__name__") == "seatrial.checker.trace.mutant"
+    return frame.f_globals.get("__name__") == "seatrial.checker.mutation.monitor"
 
 
 def _package(frame: FrameType) -> str:

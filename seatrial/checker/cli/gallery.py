@@ -6,13 +6,20 @@ import click
 
 from seatrial.checker.cli.options import Output, trace_drivers, trace_modules
 from seatrial.checker.cli.output import write_text
-from seatrial.checker.cli.screen import complain, progress_line, say
-from seatrial.checker.render.html.course import course_in
-from seatrial.checker.render.html.site import INDEX, files_in, players_of, site_of, to_play
+from seatrial.checker.cli.screen import print_result, progress_line
+from seatrial.checker.cli.streams import print_error
+from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
 from seatrial.checker.render.text.lines import counted
-from seatrial.checker.trace.file import written
+from seatrial.checker.teaching.course import load_course
+from seatrial.checker.teaching.gallery import (
+    INDEX,
+    build_gallery,
+    build_play_pages,
+    exercise_html,
+    trace_files,
+)
+from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.library import SHIPPED
-from seatrial.checker.zoo import exhibits, hunt
 from seatrial.core.errors import WrongUsage
 
 ZOO = "zoo"
@@ -20,7 +27,7 @@ ZOO = "zoo"
 
 
 @click.command()
-@click.argument("directory", type=Output(is_folder=True))
+@click.argument("directory", type=Output(is_directory=True))
 @click.option(
     "--traces",
     type=click.Path(path_type=Path),
@@ -44,26 +51,28 @@ def gallery(
     if traces is None:
         traces = Path("traces") if regenerate or Path("traces").is_dir() else SHIPPED
     if regenerate:
-        Output(is_folder=True).check(traces, "--traces")
+        Output(is_directory=True).check(traces, "--traces")
         _write_counterexamples(traces / ZOO)
-    count = len(files_in(traces))
+    count = len(trace_files(traces))
     with progress_line() as on_progress:
-        pages, players = players_of(traces, on_progress, drivers) if play else ({}, {})
-        site = pages | site_of(traces, players, drivers)
-        site |= {lesson.to_play: to_play(lesson, on_progress) for lesson in course_in(traces, drivers)}
+        pages, players = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
+        site = pages | build_gallery(traces, players, drivers)
+        site |= {
+            lesson.to_play: exercise_html(lesson, on_progress) for lesson in load_course(traces, drivers)
+        }
     directory.mkdir(exist_ok=True)
     for name, page in site.items():
         write_text(directory / name, f"{page}\n")
-    say(f"{counted(count, 'trace')}: {directory / INDEX}")
+    print_result(f"{counted(count, 'trace')}: {directory / INDEX}")
     return 0
 
 
 def _write_counterexamples(directory: Path) -> None:
     """Run every mutation test and save each counterexample under its mutant's name."""
     directory.mkdir(parents=True, exist_ok=True)
-    for test in exhibits():
-        complain(f"checking mutant {test.name}")
-        result = hunt(test)
+    for test in zoo_entries():
+        print_error(f"checking mutant {test.name}")
+        result = run_mutation_test(test)
         if result.trace is None:
             raise WrongUsage(f"mutant {test.name} has no counterexample to save: {result.verdict}")
-        write_text(directory / f"{test.name}.json", written(result.trace))
+        write_text(directory / f"{test.name}.json", serialize(result.trace))

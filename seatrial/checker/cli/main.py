@@ -12,8 +12,8 @@ from importlib import import_module
 import click
 
 from seatrial.checker.cli.help import ExamplesContext, write_sections
-from seatrial.checker.cli.streams import brief_warnings, complain, configure_streams
-from seatrial.core.errors import WrongUsage, unknown
+from seatrial.checker.cli.streams import brief_warnings, configure_streams, print_error
+from seatrial.core.errors import WrongUsage, unknown_name
 
 WRONG_USAGE, INCOMPLETE, INTERRUPTED = 2, 20, 130
 
@@ -22,7 +22,7 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     "check": (".check:check", "Search every reachable state for a property violation."),
     "simulate": (".simulate:simulate", "Look for violations with long random runs."),
     "play": (".play:play", "Step through a scenario interactively in a browser."),
-    "status": (".folder:status", "Show the progress of a checkpointed run."),
+    "status": (".checkpoint:status", "Show the progress of a checkpointed run."),
     "zoo": (".zoo:zoo", "Run the mutation tests, or explain one mutant."),
     "replay": (".replay:replay_command", "Check whether a trace still reproduces its violation."),
     "show": (".replay:show", "Print a trace, or convert it to another format."),
@@ -57,7 +57,7 @@ class Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command:  # noqa: ARG002  # as above
         known = COMMANDS if cmd_name in COMMANDS else _commands()
         if cmd_name not in known:
-            raise unknown("command", cmd_name, known, "seatrial --help")
+            raise unknown_name("command", cmd_name, known, "seatrial --help")
         module, _, name = known[cmd_name][0].partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
         command.context_class = ExamplesContext
@@ -70,7 +70,7 @@ class Commands(click.Group):
 
 def _print_version(ctx: click.Context, _: click.Parameter, requested: bool) -> None:  # noqa: FBT001  # click's signature
     if requested and not ctx.resilient_parsing:
-        from seatrial.checker.search.folder import version  # noqa: PLC0415  # slow to import
+        from seatrial.checker.search.checkpoint import version  # noqa: PLC0415  # slow to import
 
         click.echo(f"seatrial, version {version()}")
         ctx.exit()
@@ -102,18 +102,22 @@ def main(arguments: Sequence[str] | None = None) -> None:
     except click.exceptions.NoArgsIsHelpError as error:
         sys.stderr.write(f"{error.format_message()}\n")
     except (click.exceptions.Abort, KeyboardInterrupt):
-        complain("interrupted")
+        print_error("interrupted")
         code = INTERRUPTED
     except WrongUsage as error:
-        complain(str(error))
+        print_error(str(error))
     except MemoryError:
-        complain("INCOMPLETE: out of memory; use smaller bounds")
+        print_error("INCOMPLETE: out of memory; use smaller bounds")
         code = INCOMPLETE
     except BaseException as error:  # a model must not choose the exit code with SystemExit
-        from seatrial.checker.cli.errors import blamed, refusal  # noqa: PLC0415  # slow to import
+        from seatrial.checker.cli.errors import describe_user_error, format_click_error  # noqa: PLC0415  # slow to import
 
-        message = refusal(error) if isinstance(error, click.ClickException) else blamed(error)
+        message = (
+            format_click_error(error)
+            if isinstance(error, click.ClickException)
+            else describe_user_error(error)
+        )
         if message is None:  # a bug in seatrial: keep the traceback
             raise
-        complain(message)
+        print_error(message)
     sys.exit(code)

@@ -12,9 +12,9 @@ import click
 
 import seatrial
 from seatrial.checker.cli.output import write_text
-from seatrial.checker.cli.screen import say
+from seatrial.checker.cli.screen import print_result
 from seatrial.core.catalogue import examples
-from seatrial.core.errors import WrongUsage, unknown
+from seatrial.core.errors import WrongUsage, unknown_name
 
 TEST = '''"""Check that {name} is correct, and that each mutant violates its target property."""
 
@@ -42,7 +42,7 @@ class _Command(click.Command):
     """A command whose help lists the examples."""
 
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # click's own signature
-        with formatter.section("Systems to start from"):
+        with formatter.section("Available examples"):
             formatter.write_dl([(name, str(_module(name).__doc__).splitlines()[0]) for name in examples()])
 
 
@@ -52,7 +52,7 @@ class _Command(click.Command):
 def new(name: str, like: str) -> int:
     """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
     if like not in examples():
-        raise unknown("system to start from", like, examples(), "seatrial new --help")
+        raise unknown_name("example", like, examples(), "seatrial new --help")
     name, old = name.replace("-", "_"), like.replace("-", "_")
     module = _module(like)
     _check_name(name, {*vars(module), *seatrial.__all__} - {old})
@@ -67,7 +67,7 @@ def new(name: str, like: str) -> int:
             raise WrongUsage(f"{file} already exists, so nothing was written; choose another name")
     for file, text in files.items():
         write_text(file, text)
-    say(
+    print_result(
         f"Created {' and '.join(map(str, files))}. Next, run:\n"
         f"  seatrial check {name}:{name}\n  pytest test_{name}.py"
     )

@@ -12,7 +12,7 @@ import click
 from attrs import evolve
 
 from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
-from seatrial.checker.render import FORMS
+from seatrial.checker.render import TRACE_FORMATS
 from seatrial.core.catalogue import (
     find_scenario,
     is_command,
@@ -22,7 +22,7 @@ from seatrial.core.catalogue import (
     scenario_name,
 )
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import TAKEN, Parameter
+from seatrial.core.parameter import RESERVED_NAMES, Parameter
 from seatrial.core.platform import cpu_count
 from seatrial.locale import LANGUAGES
 
@@ -30,7 +30,7 @@ T = TypeVar("T")
 Command = Callable[..., Any]
 
 
-class Value(click.ParamType[T]):
+class ParsedType(click.ParamType[T]):
     """An option type parsed by `read`, which returns None or raises if the text is invalid."""
 
     def __init__(self, name: str, read: Callable[[str], T | None], expected: str) -> None:
@@ -76,19 +76,19 @@ def _probability(text: str) -> Fraction | None:
 MAX_WEIGHT = 1_000_000
 """Large enough to dominate the other weights, and small enough that their sum cannot overflow."""
 
-COUNT = Value("N", _number(parse_integer), "an integer ≥ 1")
-RUNS = Value("N", _number(parse_integer, 100_000_000), "an integer from 1 to 100,000,000")
-TRIALS = Value("N", _number(parse_integer, 100_000), "an integer from 1 to 100,000")
-STEPS = Value("N", _number(parse_integer, 10_000_000), "an integer from 1 to 10,000,000")
-SECONDS = Value("SECONDS", _number(parse_seconds), "a number of seconds > 0, or a duration such as 10m")
-MEMORY = Value("SIZE", _number(parse_mebibytes), "a number of MiB > 0, or a size such as 4G")
-WORKERS = Value("N|auto", _workers, "an integer from 1 to 64, or auto")
-WEIGHT = Value("KIND=X", _weight, f"KIND=X, with X from 0 to {MAX_WEIGHT:,}")
-PROBABILITY = Value("P", _probability, "a number from 0 to 1, such as 0.99 or 99/100")
+COUNT = ParsedType("N", _number(parse_integer), "an integer ≥ 1")
+RUNS = ParsedType("N", _number(parse_integer, 100_000_000), "an integer from 1 to 100,000,000")
+TRIALS = ParsedType("N", _number(parse_integer, 100_000), "an integer from 1 to 100,000")
+STEPS = ParsedType("N", _number(parse_integer, 10_000_000), "an integer from 1 to 10,000,000")
+SECONDS = ParsedType("SECONDS", _number(parse_seconds), "a number of seconds > 0, or a duration such as 10m")
+MEMORY = ParsedType("SIZE", _number(parse_mebibytes), "a number of MiB > 0, or a size such as 4G")
+WORKERS = ParsedType("N|auto", _workers, "an integer from 1 to 64, or auto")
+WEIGHT = ParsedType("KIND=X", _weight, f"KIND=X, with X from 0 to {MAX_WEIGHT:,}")
+PROBABILITY = ParsedType("P", _probability, "a number from 0 to 1, such as 0.99 or 99/100")
 LATE = click.IntRange(min=0, max=8)
 SEED = click.IntRange(min=0, max=2**63 - 1)
 FORMATS = click.Choice(["text", "json"], case_sensitive=False)
-TRACE_FORMATS = click.Choice(["text", "json", *FORMS], case_sensitive=False)
+ALL_FORMATS = click.Choice(["text", "json", *TRACE_FORMATS], case_sensitive=False)
 """The formats of commands that can produce a trace."""
 
 
@@ -97,8 +97,8 @@ class Output(click.ParamType[Path]):
 
     name = "FILE"
 
-    def __init__(self, suffix: str = "", *, is_folder: bool = False) -> None:
-        self.suffix, self.is_folder = suffix, is_folder
+    def __init__(self, suffix: str = "", *, is_directory: bool = False) -> None:
+        self.suffix, self.is_directory = suffix, is_directory
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Path:  # noqa: ARG002  # click's signature
         return self.check(Path(value), param.opts[-1] if param else self.name)
@@ -108,8 +108,8 @@ class Output(click.ParamType[Path]):
         parent = path.absolute().parent
         is_device = path.exists() and not path.is_file() and not path.is_dir()
         problem = None
-        if path.exists() and path.is_dir() is not self.is_folder:
-            problem = "it is not a directory" if self.is_folder else "it is a directory; give a file name"
+        if path.exists() and path.is_dir() is not self.is_directory:
+            problem = "it is not a directory" if self.is_directory else "it is a directory; give a file name"
         elif path.suffix.lower() != self.suffix and self.suffix and not is_device:
             problem = f"the file name must end in {self.suffix}"
         elif not parent.is_dir():
@@ -151,9 +151,9 @@ trace_drivers = click.option(
 )
 
 
-def report_options(forms: click.Choice[str] = TRACE_FORMATS) -> Callable[[Command], Command]:
+def report_options(forms: click.Choice[str] = ALL_FORMATS) -> Callable[[Command], Command]:
     """Return a decorator that adds ``--format`` and ``--output``."""
-    note = " Formats other than text and json contain only the trace." if forms is TRACE_FORMATS else ""
+    note = " Formats other than text and json contain only the trace." if forms is ALL_FORMATS else ""
     format_option = click.option("--format", "form", type=forms, help=f"Output format.{note} [default: text]")
     output_option = click.option(
         "-o",
@@ -216,7 +216,7 @@ def _setting(text: str) -> tuple[str, str] | None:
 SCENARIO = click.Argument(["scenario"])
 SET = click.Option(
     ["--set", "settings"],
-    type=Value("NAME=N", _setting, "NAME=N"),
+    type=ParsedType("NAME=N", _setting, "NAME=N"),
     multiple=True,
     help="Set a scenario parameter, even one whose name clashes with an option.",
 )
@@ -296,7 +296,7 @@ class ScenarioCommand(click.Command):
             formatter.write_paragraph()
             formatter.write_text(f"Run `{ctx.command_path} SCENARIO --help` for the scenario's parameters.")
         elif ctx.obj.parameters:
-            defaults = ctx.obj.shown(ctx.obj.complete({}))
+            defaults = ctx.obj.display_values(ctx.obj.complete({}))
             with formatter.section(f"Parameters of {ctx.obj.name}"):
                 formatter.write_dl(
                     [_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters]
@@ -321,7 +321,7 @@ def _scenario_word(words: list[str]) -> str | None:
 def _expand_switches(args: list[str], parameters: tuple[Parameter, ...], scenario: str | None) -> list[str]:
     """Rewrite a bare ``--restarts`` as ``--restarts=1``, and ``--no-restarts`` as ``--restarts=0``."""
     switches = {parameter.option for parameter in parameters if parameter.is_switch}
-    taken = {parameter.option for parameter in parameters} | {f"--{name}" for name in TAKEN}
+    taken = {parameter.option for parameter in parameters} | {f"--{name}" for name in RESERVED_NAMES}
     negations = {f"--no-{option[2:]}": f"{option}=0" for option in switches}
     expanded = []
     for word, following in pairwise([*args, "--"]):
@@ -344,7 +344,7 @@ def _key(parameter: Parameter) -> str:
 def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str]:
     """Return the usage and the description of a parameter, for ``--help``."""
     separator = "=" if parameter.option.startswith("--set ") else " "
-    description = f"{parameter.sentence}; {parameter.range} [{'none' if default is None else default}]"
+    description = f"{parameter.description}; {parameter.range} [{'none' if default is None else default}]"
     if parameter.is_switch and separator == " ":
         return f"{parameter.option} [N] / --no-{parameter.name}", description
     return f"{parameter.option}{separator}{parameter.metavar}", description

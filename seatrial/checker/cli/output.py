@@ -7,10 +7,11 @@ from pathlib import Path
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from seatrial.checker.cli.errors import blamed
+from seatrial.checker.cli.errors import describe_user_error
 from seatrial.checker.cli.main import WRONG_USAGE
-from seatrial.checker.cli.screen import complain, dump, say
-from seatrial.checker.render import FORMS
+from seatrial.checker.cli.screen import dump, print_result
+from seatrial.checker.cli.streams import print_error
+from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
 from seatrial.core.atomic import write_atomically
@@ -18,7 +19,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 
 if TYPE_CHECKING:
-    from seatrial.checker.render.html.words import Caption
+    from seatrial.checker.render.html.bilingual import Caption
     from seatrial.checker.trace.narrative import Narrative
 
 
@@ -40,7 +41,7 @@ def publish(
         text: Renders the report as text, given the annotations of its trace.
         form: The ``--format`` value. Defaults to text on the screen and JSON in a file.
         output: The ``--output`` path.
-        trace: The report's trace. The formats in `FORMS` contain nothing else.
+        trace: The report's trace. The formats in `TRACE_FORMATS` contain nothing else.
         language: The initial language of an HTML page.
         claim: The claim that the trace supports or refutes, shown at the top of an HTML page.
         is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
@@ -52,27 +53,29 @@ def publish(
     def render(form: str, *, is_file: bool) -> str | None:
         if form == "json":
             return json.dumps(report, indent=2, ensure_ascii=False) if is_file else dump(report)
-        if form not in FORMS:
+        if form not in TRACE_FORMATS:
             return text(None if trace is None else _narrative(trace))
         if trace is None:
             return None
         # Imported late to keep start-up fast.
-        from seatrial.checker.render.formats import shown  # noqa: PLC0415
+        from seatrial.checker.render.formats import render_in_format  # noqa: PLC0415
         from seatrial.checker.trace.replay import replay  # noqa: PLC0415
 
-        return shown(replay(trace), form, language, claim)
+        return render_in_format(replay(trace), form, language, claim)
 
     on_screen = render("text" if output else form or "text", is_file=False)
-    is_written = on_screen is None or say(
-        on_screen, is_document=output is None and (is_document or form in FORMS)
+    is_written = on_screen is None or print_result(
+        on_screen, is_document=output is None and (is_document or form in TRACE_FORMATS)
     )
     in_file = render(form or "json", is_file=True) if output else on_screen
     if in_file is None:
-        complain(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
+        print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
     elif output:
         is_written &= save(output, f"{in_file}\n")
         if is_written:
-            say(f"\nThe report is in {output}{_replay_hint(output, trace) if form in {None, 'json'} else ''}")
+            print_result(
+                f"\nThe report is in {output}{_replay_hint(output, trace) if form in {None, 'json'} else ''}"
+            )
     return 0 if is_written else WRONG_USAGE
 
 
@@ -92,10 +95,10 @@ def _narrative(trace: Trace) -> "Narrative | None":
     try:
         return narrate(replay(trace))
     except Exception as error:
-        message = str(error) if isinstance(error, WrongUsage) else blamed(error)
+        message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
         if message is None:  # a bug in seatrial
             raise
-        complain(f"the trace is shown without explanations: {message}")
+        print_error(f"the trace is shown without explanations: {message}")
         return None
 
 
@@ -104,7 +107,7 @@ def save(path: Path, text: str) -> bool:
     try:
         write_text(path, text)
     except WrongUsage as error:
-        complain(str(error))
+        print_error(str(error))
         return False
     return True
 

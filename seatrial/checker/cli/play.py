@@ -10,16 +10,16 @@ from threading import Thread
 import click
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.cli.errors import suspecting
+from seatrial.checker.cli.errors import mentioning_mutant
 from seatrial.checker.cli.options import Output, ScenarioCommand, language_option, mutant_option
 from seatrial.checker.cli.output import write_text
-from seatrial.checker.cli.screen import progress_line, say
-from seatrial.checker.cli.server import PageServer
-from seatrial.checker.render.html.play import LivePage, play_html
-from seatrial.checker.render.html.words import OPENS_IN
+from seatrial.checker.cli.screen import print_result, progress_line
+from seatrial.checker.render.html.bilingual import OPENS_IN
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.trace.file import Trace, make_trace, written
+from seatrial.checker.teaching.play import LivePage, play_html
+from seatrial.checker.teaching.server import PageServer
+from seatrial.checker.trace.file import Trace, make_trace, serialize
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 
@@ -48,8 +48,8 @@ def play(  # noqa: PLR0917  # click passes every option by name
     """
     html_language = OPENS_IN.get(language or "")
     if not given and mutant is None:
-        given = find_scenario(scenario).playing
-    with suspecting(scenario, mutant):
+        given = find_scenario(scenario).play_parameters
+    with mentioning_mutant(scenario, mutant):
         case = make_case(scenario, given, mutant)
         if run is None and output is None:
             with case.confirming():
@@ -57,13 +57,13 @@ def play(  # noqa: PLR0917  # click passes every option by name
             return 0
         with progress_line() as on_progress:
             document = (
-                play_html(case, html_language, on_progress) if run is None else written(trace_at(run, case))
+                play_html(case, html_language, on_progress) if run is None else serialize(trace_at(run, case))
             )
     if output is None:
-        say(document.rstrip(), is_document=True)
+        print_result(document.rstrip(), is_document=True)
         return 0
     write_text(output, document)
-    say(f"Wrote the {'page' if run is None else 'trace'} to {output}")
+    print_result(f"Wrote the {'page' if run is None else 'trace'} to {output}")
     return 0
 
 
@@ -74,8 +74,8 @@ def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
         serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
         opened = webbrowser.open(address)
-        say(f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}")
-        say("Press Ctrl-C to stop.")
+        print_result(f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}")
+        print_result("Press Ctrl-C to stop.")
         with suppress(KeyboardInterrupt):
             serving.join()
         server.shutdown()
@@ -106,10 +106,10 @@ def trace_at(link: str, case: Case) -> Trace:
             )
         actions.append(action)
     inspector = Inspector(case.checked)
-    results = (*inspector.of_step(before, state), *inspector.of_world(state))
+    results = (*inspector.of_step(before, state), *inspector.of_state(state))
     if not results:
         hint = " Was the page made with --mutant?" if case.mutant is None and found[1] == "0" else ""
         raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
     reported = max(results, key=lambda result: result.is_violation)
-    violation = Violation(reported.stated.name, reported.finding, tuple(actions))
+    violation = Violation(reported.prop.name, reported.message, tuple(actions))
     return make_trace(case.name, case.parameters, case.mutant, case.system, violation)

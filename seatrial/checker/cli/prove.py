@@ -7,16 +7,16 @@ import click
 
 from seatrial.checker.cli.options import FORMATS, PROBABILITY, report_options, trace_drivers, trace_modules
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import progress_of, words_of_search
-from seatrial.checker.proof.induction import Answer, prove_induction
-from seatrial.checker.proof.lemmas import Outcome
+from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.proof.induction import ObligationResult, prove_induction
+from seatrial.checker.proof.lemmas import ProofOutcome
 from seatrial.checker.proof.lemmas import prove as run_proof
-from seatrial.checker.proof.mutant import judge_mutant, judge_run
+from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
 from seatrial.checker.render.text.induction import (
+    analysis_json,
     induction_json,
-    judged_json,
+    render_analysis,
     render_induction,
-    render_judged,
 )
 from seatrial.checker.render.text.tables import (
     proofs_json,
@@ -78,12 +78,12 @@ def prove(
     if mutant or trace:
         induction = _induction(name)
         comparison = (
-            judge_run(induction, replay(trace, driver=drivers))
+            analyze_run(induction, replay(trace, driver=drivers))
             if trace
-            else judge_mutant(induction, str(mutant))
+            else analyze_mutant(induction, str(mutant))
         )
-        publish(judged_json(comparison), lambda _: render_judged(comparison), form, output)
-        return exit_code(is_wrong=comparison.departure is not None, is_open=True)
+        publish(analysis_json(comparison), lambda _: render_analysis(comparison), form, output)
+        return exit_code(is_wrong=comparison.deviation is not None, is_open=True)
     goals = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)
     proofs = [run_proof(goal) for goal in goals if isinstance(goal, Lemma)]
     results = [prove_induction(goal) for goal in goals if isinstance(goal, Induction)]
@@ -92,10 +92,10 @@ def prove(
     report = {**proofs_json(proofs), "inductions": list(map(induction_json, results))}
     publish(report, lambda _: text, form, output)
     return exit_code(
-        is_wrong=any(not proof.as_expected and proof.outcome is not Outcome.UNKNOWN for proof in proofs)
-        or any(Answer.REFUTED in result.left for result in results),
-        is_open=any(proof.outcome is Outcome.UNKNOWN for proof in proofs)
-        or any(Answer.UNKNOWN in result.left for result in results),
+        is_wrong=any(not proof.as_expected and proof.outcome is not ProofOutcome.UNKNOWN for proof in proofs)
+        or any(ObligationResult.REFUTED in result.left for result in results),
+        is_open=any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
+        or any(ObligationResult.UNKNOWN in result.left for result in results),
     )
 
 
@@ -115,12 +115,12 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     Some rows are also confirmed by a search, which can take a minute or more.
     """
     table = find_table(name)
-    with progress_of(len(table.rows), words_of_search) as on_row:
-        rows = list(confirm(table, about=on_row))
+    with progress_of(len(table.rows), format_search_progress) as on_row:
+        rows = list(confirm(table, on_row=on_row))
     publish(table_json(table, rows), lambda _: render_table(table, rows), form, output)
     return exit_code(
-        is_wrong=any(len(row.mismatches) > row.unsettled for row in rows),
-        is_open=any(row.unsettled for row in rows),
+        is_wrong=any(len(row.mismatches) > row.undecided for row in rows),
+        is_open=any(row.undecided for row in rows),
     )
 
 

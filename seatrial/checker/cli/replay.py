@@ -10,10 +10,10 @@ from seatrial.checker.cli.options import FORMATS, report_options, trace_drivers,
 from seatrial.checker.cli.output import publish
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
-from seatrial.checker.trace.citation import citation_of
+from seatrial.checker.trace.citation import make_citation
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.replay import Replay, holds, replay, try_on
+from seatrial.checker.trace.replay import Replay, holds, replay, replay_on
 from seatrial.core.encoding import Json
 from seatrial.core.plural import plural
 
@@ -67,16 +67,16 @@ def _exit_code(replayed: Replay) -> int:
 def _play(replayed: Replay) -> int:
     """Serve the interactive page, positioned at the end of the trace, until Ctrl-C."""
     from seatrial.checker.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
-    from seatrial.checker.render.html.play import LivePage, run_in_address  # noqa: PLC0415
+    from seatrial.checker.teaching.play import LivePage, parse_run_url  # noqa: PLC0415
 
     case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
-    serve(LivePage(case), f"#0/{run_in_address(replayed)}")
+    serve(LivePage(case), f"#0/{parse_run_url(replayed)}")
     return 0
 
 
 def _on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
     """Replay a model's trace on a real implementation, and report whether it behaves the same."""
-    rejected_step, message = try_on(name, replayed.trace)
+    rejected_step, message = replay_on(name, replayed.trace)
     if rejected_step is not None:
         outcome = f"differs: step {rejected_step} is not possible there ({replayed.run[rejected_step - 1]})"
     else:
@@ -127,9 +127,9 @@ def show(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path |
 
     def text(narrative: Narrative | None) -> str:
         if narrative is not None and replayed.trace.mutant is not None:
-            from seatrial.checker.proof.mutant import with_departure  # noqa: PLC0415  # loads Z3
+            from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415  # loads Z3
 
-            narrative = with_departure(narrative, replayed)
+            narrative = with_nonconformance(narrative, replayed)
         return render_trace(replayed.trace, replayed.scenario, narrative)
 
     return publish(replayed.trace.as_json(), text, form, output, replayed.trace)
@@ -145,6 +145,6 @@ def cite(trace: Path, drivers: tuple[str, ...], form: str | None, output: Path |
 
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
     """
-    citation = citation_of(load(trace, drivers), trace)
+    citation = make_citation(load(trace, drivers), trace)
     text = f"{citation.id}\n\n  {citation.command}\n\n{citation.text}\n\n{citation.bibtex}"
     return publish(asdict(citation), lambda _: text, form, output)

@@ -9,17 +9,16 @@ from contextlib import contextmanager
 from io import TextIOWrapper
 from time import monotonic
 
-from seatrial.checker.cli.streams import complain as complain  # noqa: PLC0414  # re-exported
-from seatrial.checker.cli.streams import printable
+from seatrial.checker.cli.streams import print_error, printable
 from seatrial.checker.search.verdict import Progress
 from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
-NARROW_EVERY = 10.0
+PLAIN_UPDATE_INTERVAL = 10.0
 """Seconds between progress lines when standard error is not a terminal."""
 
 
-def say(text: str, *, is_document: bool = False) -> bool:
+def print_result(text: str, *, is_document: bool = False) -> bool:
     """Print a result. If that fails, report the error and return False.
 
     A redirected document (HTML, Markdown, Python source) is UTF-8 in every locale.
@@ -35,7 +34,7 @@ def say(text: str, *, is_document: bool = False) -> bool:
         # Python flushes again at exit. A second failure would print an error and change the exit code.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         if not isinstance(error, BrokenPipeError):  # a closed pipe, as with ``| head``, is not a failure
-            complain(f"standard output cannot be written: {error.strerror}")
+            print_error(f"standard output cannot be written: {error.strerror}")
             return False
     return True
 
@@ -49,13 +48,13 @@ class _Notices(logging.Handler):
     """Prints the engines' log messages to standard error."""
 
     def emit(self, record: logging.LogRecord) -> None:
-        complain(record.getMessage())
+        print_error(record.getMessage())
 
 
 logging.getLogger("seatrial").addHandler(_Notices())
 
 
-def words_of_search(progress: Progress) -> str:
+def format_search_progress(progress: Progress) -> str:
     """Format the progress line of a search."""
     rate = progress.states / progress.seconds if progress.seconds else 0
     return (
@@ -65,7 +64,7 @@ def words_of_search(progress: Progress) -> str:
     )
 
 
-def words_of_walks(progress: Progress) -> str:
+def format_simulation_progress(progress: Progress) -> str:
     """Format the progress line of a simulation, where `states` counts runs and `transitions` steps."""
     if not progress.frontier:
         return f"macro-step search: {progress.states:,} states, depth {progress.depth}"
@@ -77,7 +76,7 @@ def words_of_walks(progress: Progress) -> str:
 
 @contextmanager
 def progress_line(
-    formatter: Callable[[Progress], str] = words_of_search,
+    formatter: Callable[[Progress], str] = format_search_progress,
 ) -> Iterator[Callable[[Progress], None]]:
     """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
     if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
@@ -90,18 +89,18 @@ def progress_line(
 
     def on_progress(progress: Progress) -> None:
         nonlocal last
-        if monotonic() - last >= NARROW_EVERY:
+        if monotonic() - last >= PLAIN_UPDATE_INTERVAL:
             last = monotonic()
             sys.stderr.write(f"{formatter(progress)}\n")
 
     yield on_progress
 
 
-About = Callable[[int, str], Callable[[Progress], None]]
+TaskProgress = Callable[[int, str], Callable[[Progress], None]]
 
 
 @contextmanager
-def progress_of(total: int, formatter: Callable[[Progress], str]) -> Iterator[About]:
+def progress_of(total: int, formatter: Callable[[Progress], str]) -> Iterator[TaskProgress]:
     """Show progress over several tasks. Yields a function from a task's number and name to its callback."""
     label = ""
     with progress_line(lambda progress: f"{label}: {formatter(progress)}") as on_progress:

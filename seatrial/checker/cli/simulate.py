@@ -6,8 +6,8 @@ from pathlib import Path
 
 import click
 
-from seatrial.checker.cli.errors import suspecting
-from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.checkpoint import checkpoint_options
+from seatrial.checker.cli.errors import mentioning_mutant
 from seatrial.checker.cli.limits import LimitedCommand
 from seatrial.checker.cli.options import (
     LATE,
@@ -22,8 +22,8 @@ from seatrial.checker.cli.options import (
     report_options,
 )
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import progress_line, words_of_walks
-from seatrial.checker.search.folder import OpenFolder
+from seatrial.checker.cli.screen import format_simulation_progress, progress_line
+from seatrial.checker.search.checkpoint import CheckpointOpener
 
 STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
 
@@ -56,7 +56,7 @@ STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
     type=MEMORY,
     help="Stop at this memory use, such as 4G. [default: up to 75% of usable memory]",
 )
-@folder_options
+@checkpoint_options
 @never_option
 @case_options
 @report_options()
@@ -76,7 +76,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     property_name: str | None,
     form: str | None,
     output: Path | None,
-    open_checkpoint: OpenFolder | None,
+    open_checkpoint: CheckpointOpener | None,
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
@@ -87,23 +87,23 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     violation was found; 130 interrupted; 2 invalid usage.
     """
     # Imported late to keep --help fast.
+    from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
+    from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.checker.render.text.simulation import render_simulation  # noqa: PLC0415
-    from seatrial.checker.search.simulation import Plan, Strategy  # noqa: PLC0415
-    from seatrial.checker.simulate import simulate as run_simulation  # noqa: PLC0415
 
     search_only = strategy == "calm"
     sampling = Strategy.KINDS if search_only else Strategy(strategy)
     plan = Plan(0 if search_only else runs, steps, seed, sampling, dict(weights), time_limit, late)
-    with progress_line(words_of_walks) as on_progress, suspecting(scenario, mutant):
+    with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):
         report = run_simulation(
             scenario,
             given,
             plan,
             mutant=mutant,
             property=property_name,
-            tell=on_progress,
+            on_progress=on_progress,
             never=never,
-            folder=open_checkpoint,
+            open_checkpoint=open_checkpoint,
             memory=max_memory and max_memory * 2**20,
         )
     publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)

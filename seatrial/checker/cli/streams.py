@@ -45,7 +45,7 @@ def brief_warnings() -> Iterator[None]:
 
     def show(message: Warning | str, *args: Any, **kwargs: Any) -> None:
         if isinstance(message, ModelWarning):
-            complain(f"warning: {message}")
+            print_error(f"warning: {message}")
         else:
             default(message, *args, **kwargs)
 
@@ -54,7 +54,7 @@ def brief_warnings() -> Iterator[None]:
         yield
 
 
-def complain(message: str) -> None:
+def print_error(message: str) -> None:
     """Print an error or a warning, as one line on standard error."""
     line = printable(message).replace("\n", "\\n")
     sys.stderr.write(f"seatrial: {line}\n")

@@ -8,30 +8,41 @@ from pathlib import Path
 import click
 from attrs import evolve
 
-from seatrial.checker.cli.folder import folder_options
+from seatrial.checker.cli.checkpoint import checkpoint_options
 from seatrial.checker.cli.help import GroupedCommand
 from seatrial.checker.cli.options import MEMORY, RUNS, SECONDS, SEED, report_options
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import progress_of, words_of_search, words_of_walks
-from seatrial.checker.render import FORMS
-from seatrial.checker.render.text.simulation import Walked, render_walks, walked_json, walks_json
-from seatrial.checker.render.text.zoo import explained_json, render_exhibit, render_walk, render_zoo, zoo_json
-from seatrial.checker.search.folder import Folder, OpenFolder
-from seatrial.checker.search.simulation import Plan
-from seatrial.checker.search.verdict import INTERRUPTED, Limits
-from seatrial.checker.search.verdict import exit_code as code_of
-from seatrial.checker.zoo import (
+from seatrial.checker.cli.screen import format_search_progress, format_simulation_progress, progress_of
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.mutation.checkpoint import ZooCheckpoint
+from seatrial.checker.mutation.zoo import (
     LIMITS,
     Controls,
-    Exhibit,
-    Hunted,
-    exhibits,
+    MutationResult,
+    ZooEntry,
     exit_code,
-    find_exhibit,
-    hunt,
-    walk,
+    find_entry,
+    run_mutation_test,
+    simulate_mutant,
+    zoo_entries,
 )
-from seatrial.checker.zoo_checkpoint import ZooCheckpoint
+from seatrial.checker.render import TRACE_FORMATS
+from seatrial.checker.render.text.simulation import (
+    SimulatedMutant,
+    render_simulations,
+    simulation_json,
+    simulations_json,
+)
+from seatrial.checker.render.text.zoo import (
+    explained_json,
+    render_mutant,
+    render_simulated_mutant,
+    render_zoo,
+    zoo_json,
+)
+from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
+from seatrial.checker.search.verdict import INTERRUPTED, Limits
+from seatrial.checker.search.verdict import exit_code as code_of
 from seatrial.core.catalogue import scenario_name
 from seatrial.core.errors import WrongUsage
 
@@ -59,7 +70,7 @@ MIB = 2**20
     default=(LIMITS.memory or 0) // MIB,
     help="Stop a search at this memory use. [default: 6G]",
 )
-@folder_options
+@checkpoint_options
 @report_options()
 def zoo(  # noqa: PLR0917  # click passes every option by name
     mutant: str | None,
@@ -71,7 +82,7 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     max_memory: int,
     form: str | None,
     output: Path | None,
-    open_checkpoint: OpenFolder | None,
+    open_checkpoint: CheckpointOpener | None,
     *,
     with_controls: bool,
 ) -> int:
@@ -85,7 +96,7 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     """
     if mutant is not None and with_controls:
         raise WrongUsage(f"--all tests every mutant; remove either --all or {mutant}")
-    if mutant is None and form in FORMS:
+    if mutant is None and form in TRACE_FORMATS:
         raise WrongUsage(f"--format {form} shows a single trace; add the name of a mutant")
     if by == "search" and (seed is not None or runs is not None):
         raise WrongUsage("--seed and --runs require --by simulation")
@@ -94,7 +105,7 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
     if open_checkpoint is not None and (mutant is not None or by == "simulation"):
         raise WrongUsage("checkpoints require a search of all mutants; remove --checkpoint or --resume")
     scenario = scenario and scenario_name(scenario)
-    entries = exhibits(scenario) if mutant is None else (find_exhibit(mutant, scenario),)
+    entries = zoo_entries(scenario) if mutant is None else (find_entry(mutant, scenario),)
     if not entries:
         raise WrongUsage(f"the zoo has no mutant of {scenario} (see seatrial zoo)")
     if by == "simulation":
@@ -109,22 +120,22 @@ def zoo(  # noqa: PLR0917  # click passes every option by name
 
 
 def _search(
-    entries: Sequence[Exhibit],
+    entries: Sequence[ZooEntry],
     limits: Limits,
     form: str | None,
     output: Path | None,
     mutant: str | None,
     *,
-    directory: Folder | None,
+    directory: Checkpoint | None,
     with_controls: bool,
 ) -> int:
-    controls, results = Controls(limits), list[Hunted]()
+    controls, results = Controls(limits), list[MutationResult]()
     checkpoint = None if directory is None else ZooCheckpoint(directory, entries)
-    with progress_of(len(entries), words_of_search) as progress:
+    with progress_of(len(entries), format_search_progress) as progress:
         for number, entry in enumerate(entries, start=1):
             name = entry.name if entry.is_exhausted else f"{entry.name}, which may take minutes"
             stored = None if checkpoint is None else checkpoint.restore(entry, controls)
-            result = stored or hunt(entry, limits, progress(number, name))
+            result = stored or run_mutation_test(entry, limits, progress(number, name))
             if with_controls and not result.interrupted:
                 on_progress = progress(number, f"{entry.name}, control")
                 result = evolve(result, control=controls.of(entry, on_progress))
@@ -137,12 +148,12 @@ def _search(
         publish(zoo_json(results), lambda _: render_zoo(results), form, output)
     else:
         first = results[0]
-        publish(explained_json(first), partial(render_exhibit, first), form, output, first.trace)
+        publish(explained_json(first), partial(render_mutant, first), form, output, first.trace)
     return exit_code(results)
 
 
 def _simulate(
-    entries: Sequence[Exhibit],
+    entries: Sequence[ZooEntry],
     plan: Plan,
     form: str | None,
     output: Path | None,
@@ -151,23 +162,27 @@ def _simulate(
     memory: int,
 ) -> int:
     """Test mutants by simulation, skipping those that violate only a liveness property."""
-    results, skipped = list[Walked](), [entry for entry in entries if entry.liveness is not None]
+    results, skipped = list[SimulatedMutant](), [entry for entry in entries if entry.liveness is not None]
     if mutant is not None and skipped:
         raise WrongUsage(
-            f"{mutant} violates the liveness property {skipped[0].hunt.killed_by}, which finite runs cannot "
+            f"{mutant} violates the liveness property {skipped[0].test.killed_by}, which finite runs cannot "
             "show; remove --by simulation"
         )
-    with progress_of(len(entries), words_of_walks) as progress:
+    with progress_of(len(entries), format_simulation_progress) as progress:
         for number, entry in enumerate(entries, start=1):
             if entry not in skipped:
-                results.append((entry, walk(entry, plan, progress(number, entry.name), memory)))
+                results.append((entry, simulate_mutant(entry, plan, progress(number, entry.name), memory)))
                 if results[-1][1].simulation.interrupted:
                     break
     if mutant is None:
-        publish(walks_json(results, skipped), lambda _: render_walks(results, skipped), form, output)
+        publish(
+            simulations_json(results, skipped), lambda _: render_simulations(results, skipped), form, output
+        )
     else:
         (first,) = results
-        publish(walked_json(*first), partial(render_walk, *first), form, output, first[1].trace)
+        publish(
+            simulation_json(*first), partial(render_simulated_mutant, *first), form, output, first[1].trace
+        )
     if any(report.simulation.interrupted for _, report in results):
         return INTERRUPTED
     return code_of(is_wrong=False, is_open=any(report.trace is None for _, report in results))

@@ -12,11 +12,11 @@ import z3
 
 from seatrial.core.lemma import Formula, Induction
 
-WORK = 2_000_000
+RESOURCES_PER_SECOND = 2_000_000
 """About one second in Z3 resource units. Unlike a timeout, this limit is independent of machine load."""
 
 
-class Thing(z3.ExprRef):  # type: ignore[misc]  # z3 ships no types
+class Term(z3.ExprRef):  # type: ignore[misc]  # z3 ships no types
     """A term of an uninterpreted sort. Terms of ordered sorts support ``<`` and ``<=``."""
 
     def __le__(self, other: Any) -> Formula:
@@ -30,7 +30,7 @@ def _order(sort: Any) -> Any:
     return z3.Function(f"{sort.name()} order", sort, sort, z3.BoolSort(sort.ctx))
 
 
-class Unknown:
+class SymbolicState:
     """An arbitrary state, with each of the proof's relations and constants as an attribute."""
 
     false: Formula = z3.BoolVal(False)  # noqa: FBT003  # Z3's signature
@@ -53,10 +53,10 @@ class Unknown:
         """Return the sort indicated by the first letter of `name`."""
         return self._sorts[self._induction.sorts[name[0]]]
 
-    def constant(self, letter: str, name: str) -> Thing:
+    def constant(self, letter: str, name: str) -> Term:
         return _term(z3.Const(name, self.sort(letter)))
 
-    def of(self, letter: str, value: object) -> Thing:
+    def of(self, letter: str, value: object) -> Term:
         """Return the constant that represents a concrete model value, such as a name or a number."""
         return self.constant(letter, f"{self._induction.sorts[letter]} {value}")
 
@@ -81,7 +81,7 @@ class Unknown:
     def first(self) -> Self:
         """Return the initial state. Relations without an initial definition are empty."""
         empty = {name: lambda *_: self.false for name in self._induction.relations}
-        return self.after({**empty, **self._induction.first(self)})
+        return self.after({**empty, **self._induction.initial(self)})
 
     def forall(self, body: Callable[..., Formula]) -> Formula:
         return self._quantify(body, z3.ForAll)
@@ -112,5 +112,5 @@ class Unknown:
         ]
 
 
-def _term(expression: Any) -> Thing:
-    return Thing(expression.as_ast(), expression.ctx)
+def _term(expression: Any) -> Term:
+    return Term(expression.as_ast(), expression.ctx)

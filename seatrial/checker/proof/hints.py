@@ -12,8 +12,8 @@ from collections.abc import Sequence
 import z3
 
 from seatrial.checker.proof.conformance import READING
-from seatrial.checker.proof.formula import WORK, Unknown
-from seatrial.checker.proof.induction import FIRST, Question, hints_path, load_hints, questions
+from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
+from seatrial.checker.proof.induction import FIRST, Obligation, hints_path, load_hints, proof_obligations
 from seatrial.core.catalogue import find_induction, inductions
 from seatrial.core.lemma import Formula, Induction
 
@@ -25,14 +25,14 @@ HINTED_SECONDS = 0.3
 
 def compute_hints(induction: Induction) -> dict[str, tuple[str, ...]]:
     """Return, for each goal, the conjuncts that suffice to prove it after every step."""
-    state = Unknown(induction)
+    state = SymbolicState(induction)
     conjuncts = (*induction.invariant, *induction.conclusions)
     formulas = {conjunct.name: conjunct.holds(state) for conjunct in conjuncts}
     cores: dict[str, set[str]] = {}
-    unhinted = questions(induction, state, use_hints=False)
-    for hinted, obligation in zip(questions(induction, state), unhinted, strict=True):
+    unhinted = proof_obligations(induction, state, use_hints=False)
+    for hinted, obligation in zip(proof_obligations(induction, state), unhinted, strict=True):
         if obligation.after != FIRST:
-            cores.setdefault(obligation.what, set()).update(_minimize(hinted, obligation, formulas))
+            cores.setdefault(obligation.name, set()).update(_minimize(hinted, obligation, formulas))
     # The refinement hint belongs to no obligation, so it is carried over.
     preserved = {name: used for name, used in load_hints(induction).items() if name == READING}
     return preserved | {
@@ -41,13 +41,15 @@ def compute_hints(induction: Induction) -> dict[str, tuple[str, ...]]:
     }
 
 
-def _minimize(hinted: Question, obligation: Question, formulas: dict[str, Formula]) -> Sequence[str]:
+def _minimize(hinted: Obligation, obligation: Obligation, formulas: dict[str, Formula]) -> Sequence[str]:
     """Return a minimal set of conjuncts that proves the obligation within the solver budget."""
-    names = [conjunct.name for conjunct in obligation.parts]
-    needed = _unsat_core(obligation, formulas, [conjunct.name for conjunct in hinted.parts], HINTED_SECONDS)
+    names = [conjunct.name for conjunct in obligation.conjuncts]
+    needed = _unsat_core(
+        obligation, formulas, [conjunct.name for conjunct in hinted.conjuncts], HINTED_SECONDS
+    )
     needed = _unsat_core(obligation, formulas, names, FULL_SECONDS) if needed is None else needed
     if needed is None:
-        sys.stderr.write(f"not proved: {obligation.what} ({obligation.after})\n")
+        sys.stderr.write(f"not proved: {obligation.name} ({obligation.after})\n")
         return names
     for name in tuple(needed):
         if name in needed:
@@ -59,12 +61,12 @@ def _minimize(hinted: Question, obligation: Question, formulas: dict[str, Formul
 
 
 def _unsat_core(
-    obligation: Question, formulas: dict[str, Formula], names: Sequence[str], seconds: float
+    obligation: Obligation, formulas: dict[str, Formula], names: Sequence[str], seconds: float
 ) -> list[str] | None:
     """Return the unsat core among the named conjuncts, or None if no proof is found in time."""
     solver = z3.SolverFor("UF")
-    solver.set("rlimit", round(seconds * WORK))
-    solver.add(*obligation.known, z3.Not(obligation.goal))
+    solver.set("rlimit", round(seconds * RESOURCES_PER_SECOND))
+    solver.add(*obligation.assumptions, z3.Not(obligation.goal))
     for name in names:
         solver.assert_and_track(formulas[name], name)
     if solver.check() != z3.unsat:

@@ -14,8 +14,9 @@ from time import monotonic
 import z3
 from attrs import frozen
 
-from seatrial.checker.proof.formula import WORK, Unknown
-from seatrial.core.lemma import Change, Formula, Induction, Part, Step
+from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
+from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
+from seatrial.core.renamed import renamed
 
 FIRST, ALWAYS = "first", "always"
 """Used instead of a step name for obligations about the initial state and about every state."""
@@ -24,20 +25,20 @@ HINTS_DIRECTORY = Path(__file__).with_name("hint_data")
 
 
 @frozen
-class Question:
+class Obligation:
     """A `goal` to prove from `assumptions` and some `conjuncts` of the invariant.
 
     `after` is the name of a step, `FIRST` or `ALWAYS`.
     """
 
     after: str
-    what: str
-    known: tuple[Formula, ...]
-    parts: tuple[Part, ...]
+    name: str
+    assumptions: tuple[Formula, ...]
+    conjuncts: tuple[Conjunct, ...]
     goal: Formula
 
 
-class Answer(Enum):
+class ObligationResult(Enum):
     """The result of checking a proof obligation."""
 
     PROVED = "proved"
@@ -46,33 +47,34 @@ class Answer(Enum):
     UNKNOWN = "unknown"
 
 
+@renamed(questions="obligations")
 @frozen
-class Proved:
+class InductionResult:
     """The result of an inductive proof: the number of obligations, and those left unproved."""
 
     induction: Induction
-    questions: int
+    obligations: int
     seconds: float
-    open: tuple[tuple[Question, Answer], ...] = ()
+    open: tuple[tuple[Obligation, ObligationResult], ...] = ()
 
     @property
-    def left(self) -> frozenset[Answer]:
+    def left(self) -> frozenset[ObligationResult]:
         """The distinct results of the unproved obligations. Empty if the proof succeeded."""
         return frozenset(answer for _, answer in self.open)
 
 
-def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> Proved:
+def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> InductionResult:
     """Check every proof obligation, allowing about `seconds` for each."""
-    start, state, count, unproved = monotonic(), Unknown(induction), 0, []
+    start, state, count, unproved = monotonic(), SymbolicState(induction), 0, []
     formulas = {
         conjunct.name: conjunct.holds(state) for conjunct in (*induction.invariant, *induction.conclusions)
     }
-    for obligation in questions(induction, state):
-        result = ask(obligation, formulas, seconds, seed)
+    for obligation in proof_obligations(induction, state):
+        result = check_obligation(obligation, formulas, seconds, seed)
         count += 1
-        if result is not Answer.PROVED:
+        if result is not ObligationResult.PROVED:
             unproved.append((obligation, result))
-    return Proved(induction, count, monotonic() - start, tuple(unproved))
+    return InductionResult(induction, count, monotonic() - start, tuple(unproved))
 
 
 def hints_path(induction: Induction) -> Path:
@@ -87,32 +89,34 @@ def load_hints(induction: Induction) -> Mapping[str, tuple[str, ...]]:
     return {**{goal: tuple(names) for goal, names in stored.items()}, **induction.hints}
 
 
-def questions(induction: Induction, state: Unknown, *, use_hints: bool = True) -> Iterator[Question]:
+def proof_obligations(
+    induction: Induction, state: SymbolicState, *, use_hints: bool = True
+) -> Iterator[Obligation]:
     """Yield every proof obligation. A goal without a hint assumes the whole invariant."""
     hints = load_hints(induction) if use_hints else {}
 
-    def using(goal: str, available: tuple[Part, ...]) -> tuple[Part, ...]:
+    def using(goal: str, available: tuple[Conjunct, ...]) -> tuple[Conjunct, ...]:
         return tuple(conjunct for conjunct in available if goal not in hints or conjunct.name in hints[goal])
 
     axioms = (*state.orders(), *(axiom.holds(state) for axiom in induction.axioms))
     initial, assumed = state.first(), induction.invariant
     for conjunct in induction.invariant:
-        yield Question(FIRST, conjunct.name, axioms, (), conjunct.holds(initial))
+        yield Obligation(FIRST, conjunct.name, axioms, (), conjunct.holds(initial))
     for conjunct in induction.conclusions:
-        yield Question(ALWAYS, conjunct.name, axioms, using(conjunct.name, assumed), conjunct.holds(state))
+        yield Obligation(ALWAYS, conjunct.name, axioms, using(conjunct.name, assumed), conjunct.holds(state))
         assumed = (*assumed, conjunct)
     for step in induction.steps:
-        transition = changed_by(step, state)
+        transition = symbolic_transition(step, state)
         after, premises = state.after(transition.updates), (*axioms, *transition.conditions.values())
-        for label, formula in transition.follows.items():
-            yield Question(step.name, label, premises, using(label, assumed), formula)
+        for label, formula in transition.consequences.items():
+            yield Obligation(step.name, label, premises, using(label, assumed), formula)
             premises = (*premises, formula)
         for conjunct in induction.invariant:
-            yield Question(
+            yield Obligation(
                 step.name, conjunct.name, premises, using(conjunct.name, assumed), conjunct.holds(after)
             )
         for conjunct in induction.preserved:
-            yield Question(
+            yield Obligation(
                 step.name,
                 conjunct.name,
                 premises,
@@ -121,22 +125,28 @@ def questions(induction: Induction, state: Unknown, *, use_hints: bool = True) -
             )
 
 
-def changed_by(step: Step, state: Unknown) -> Change:
+def symbolic_transition(step: AbstractStep, state: SymbolicState) -> Transition:
     """Return a step's transition with uninterpreted constants as its arguments."""
-    return step.change(state, *(state.constant(name, f"{step.name} {name}") for name in step.parameters))
+    return step.transition(state, *(state.constant(name, f"{step.name} {name}") for name in step.parameters))
 
 
-def ask(obligation: Question, formulas: Mapping[str, Formula], seconds: float, seed: int = 0) -> Answer:
+def check_obligation(
+    obligation: Obligation, formulas: Mapping[str, Formula], seconds: float, seed: int = 0
+) -> ObligationResult:
     """Check one obligation with Z3. `formulas` maps conjunct names to their formulas."""
     solver = z3.SolverFor("UF")
-    solver.set("rlimit", max(1, round(seconds * WORK)))
+    solver.set("rlimit", max(1, round(seconds * RESOURCES_PER_SECOND)))
     solver.set("random_seed", seed)
     solver.add(
-        *obligation.known,
-        *(formulas[conjunct.name] for conjunct in obligation.parts),
+        *obligation.assumptions,
+        *(formulas[conjunct.name] for conjunct in obligation.conjuncts),
         z3.Not(obligation.goal),
     )
     return _RESULTS[str(solver.check())]
 
 
-_RESULTS = {"unsat": Answer.PROVED, "sat": Answer.REFUTED, "unknown": Answer.UNKNOWN}
+_RESULTS = {
+    "unsat": ObligationResult.PROVED,
+    "sat": ObligationResult.REFUTED,
+    "unknown": ObligationResult.UNKNOWN,
+}

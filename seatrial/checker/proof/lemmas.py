@@ -14,6 +14,7 @@ import z3
 from attrs import Factory, frozen
 
 from seatrial.core.lemma import Lemma
+from seatrial.core.renamed import renamed
 
 SEED = 0
 
@@ -23,7 +24,7 @@ IRRATIONAL_DIGITS = 12
 Value = bool | int | Fraction
 
 
-class Outcome(Enum):
+class ProofOutcome(Enum):
     """The verdict on a lemma."""
 
     PROVED = "proved"
@@ -36,6 +37,7 @@ class Outcome(Enum):
     """Z3 gave up or timed out."""
 
 
+@renamed(told="explanation")
 @frozen
 class Proof:
     """The result of checking a lemma.
@@ -45,10 +47,10 @@ class Proof:
     """
 
     lemma: Lemma
-    outcome: Outcome
+    outcome: ProofOutcome
     seconds: float
     counterexample: Mapping[str, Value] = Factory(dict)
-    told: str | None = None
+    explanation: str | None = None
     reason: str | None = None
 
     @property
@@ -57,7 +59,7 @@ class Proof:
         return self.outcome.value == self.lemma.expected
 
     def __str__(self) -> str:
-        detail = self.told or self.reason
+        detail = self.explanation or self.reason
         return f"{self.lemma.name} is {self.outcome.value}" + (f": {detail}" if detail else "")
 
 
@@ -73,7 +75,7 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     """
     start = monotonic()
 
-    def finish(outcome: Outcome, reason: str | None = None, **details: Any) -> Proof:
+    def finish(outcome: ProofOutcome, reason: str | None = None, **details: Any) -> Proof:
         return Proof(lemma, outcome, monotonic() - start, reason=reason, **details)
 
     def solve(solver: Any, formula: Any) -> tuple[Any, Any]:
@@ -83,21 +85,27 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     negation = z3.Not(claim)
     result, details = solve(z3.Solver(ctx=claim.ctx), negation)
     if result == z3.unknown:
-        return finish(Outcome.UNKNOWN, f"Z3 gave up: {details}")
+        return finish(ProofOutcome.UNKNOWN, f"Z3 gave up: {details}")
     if result == z3.sat:
         smallest, model = solve(_minimizer(negation), negation)
         model = model if smallest == z3.sat else details
         counterexample = {str(name): _value(model, name) for name in _variables(claim)}
-        return finish(Outcome.REFUTED, counterexample=counterexample, told=lemma.told(counterexample))
+        return finish(
+            ProofOutcome.REFUTED,
+            counterexample=counterexample,
+            explanation=lemma.format_counterexample(counterexample),
+        )
     for premise in _premises(claim):
         satisfiable, detail = solve(z3.Solver(ctx=claim.ctx), premise)
         if satisfiable == z3.unsat:
-            return finish(Outcome.VACUOUS, f"its premise is unsatisfiable: {' '.join(str(premise).split())}")
+            return finish(
+                ProofOutcome.VACUOUS, f"its premise is unsatisfiable: {' '.join(str(premise).split())}"
+            )
         if satisfiable == z3.unknown:
             return finish(
-                Outcome.UNKNOWN, f"Z3 could not decide whether its premise is satisfiable: {detail}"
+                ProofOutcome.UNKNOWN, f"Z3 could not decide whether its premise is satisfiable: {detail}"
             )
-    return finish(Outcome.PROVED)
+    return finish(ProofOutcome.PROVED)
 
 
 def _formula(lemma: Lemma) -> Any:

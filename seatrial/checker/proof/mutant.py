@@ -12,19 +12,25 @@ from attrs import evolve, frozen
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.proof.conformance import Conformance, Departure, does_too, first_departure, reactions
-from seatrial.checker.proof.smallest import Broken, broken_without
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.mutation.monitor import build_system
+from seatrial.checker.mutation.zoo import ZooEntry, zoo_entries
+from seatrial.checker.proof.conformance import (
+    Conformance,
+    Nonconformance,
+    first_nonconformance,
+    reactions,
+    reacts_identically,
+)
+from seatrial.checker.proof.counterexample import InductionCounterexample, counterexample_without
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     LimitReached,
 )
-from seatrial.checker.search.shrink import shrink
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, make_trace
-from seatrial.checker.trace.mutant import built
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, replay
-from seatrial.checker.zoo import Exhibit, exhibits
 from seatrial.core.catalogue import find_mutant, find_scenario, inductions
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Induction
@@ -32,12 +38,12 @@ from seatrial.core.rule import Mutant
 from seatrial.core.system import System
 from seatrial.core.text import say
 
-CALM = Limits(states=2_000_000)
+MACRO_STEP_LIMITS = Limits(states=2_000_000)
 """Limits for mutants too large to search exhaustively. A state count is the same on every machine."""
 
 
 @frozen
-class Judged:
+class MutantAnalysis:
     """The result of comparing a mutant with a proof.
 
     Attributes:
@@ -53,17 +59,17 @@ class Judged:
     mutant: Mutant
     parameters: Mapping[str, int | None]
     run: Replay | None = None
-    at: int | None = None
-    departure: Departure | None = None
-    broken: Broken | None = None
+    step_number: int | None = None
+    deviation: Nonconformance | None = None
+    counterexample: InductionCounterexample | None = None
     reactions: int = 0
     report: Report | None = None
     stopped_by: str | None = None
 
 
-def judge_mutant(induction: Induction, name: str) -> Judged:
+def analyze_mutant(induction: Induction, name: str) -> MutantAnalysis:
     """Compare a built-in mutant or ``my_module:Class`` with the proof of its protocol."""
-    entry = {candidate.name: candidate for candidate in exhibits(induction.scenario)}.get(name)
+    entry = {candidate.name: candidate for candidate in zoo_entries(induction.scenario)}.get(name)
     if entry is None or entry.is_exhausted:
         report = check(induction.scenario, mutant=name)
         if report.result.interrupted:
@@ -71,39 +77,44 @@ def judge_mutant(induction: Induction, name: str) -> Judged:
         trace, stopped_by = report.trace, report.result.stopped_by
     else:
         report, (trace, stopped_by) = None, _macro_step_search(entry)
-    comparison = None if trace is None else judge_run(induction, replay(trace))
-    if comparison is not None and comparison.departure is not None:
+    comparison = None if trace is None else analyze_run(induction, replay(trace))
+    if comparison is not None and comparison.deviation is not None:
         return comparison
     scenario = find_scenario(induction.scenario)
     mutant, overrides = find_mutant(scenario, name)
     parameters = scenario.complete(overrides)
     if stopped_by:
-        return Judged(mutant, parameters, stopped_by=stopped_by)
-    system, correct = built(scenario, parameters, mutant)[0], built(scenario, parameters, None)[0]
+        return MutantAnalysis(mutant, parameters, stopped_by=stopped_by)
+    system, correct = (
+        build_system(scenario, parameters, mutant)[0],
+        build_system(scenario, parameters, None)[0],
+    )
     checker, count = Conformance(induction, system), 0
     # A mutated rule may depend on process names, so symmetry is disabled.
     try:
         occurring = reactions(evolve(system, symmetries=()))
     except LimitReached as error:
-        return Judged(mutant, parameters, stopped_by=str(error))
+        return MutantAnalysis(mutant, parameters, stopped_by=str(error))
     for reaction in occurring:
-        if not does_too(correct, reaction):
+        if not reacts_identically(correct, reaction):
             count += 1
-            deviation = checker.departure(reaction)
+            deviation = checker.check_reaction(reaction)
             if deviation is not None:
-                return Judged(
+                return MutantAnalysis(
                     mutant, parameters, None, None, deviation, _counterexample(induction, deviation), count
                 )
-    return Judged(mutant, parameters, reactions=count, report=report)
+    return MutantAnalysis(mutant, parameters, reactions=count, report=report)
 
 
-def _macro_step_search(entry: Exhibit) -> tuple[Trace | None, str]:
+def _macro_step_search(entry: ZooEntry) -> tuple[Trace | None, str]:
     """Run a macro-step search. Return its counterexample, if any, and why it is not exhaustive."""
-    from seatrial.checker.search.compiled.calm import search_calmly  # noqa: PLC0415  # it loads NumPy
+    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415  # it loads NumPy
 
-    case = make_case(entry.found_as, {}, entry.name, entry.hunt.killed_by)
-    projection = case.scenario.description.look
-    result = search_calmly(case.system, case.checked, entry.hunt.late or 0, CALM, look=projection)
+    case = make_case(entry.found_as, {}, entry.name, entry.test.killed_by)
+    projection = case.scenario.description.projection
+    result = search_macro_steps(
+        case.system, case.checked, entry.test.late or 0, MACRO_STEP_LIMITS, look=projection
+    )
     if result.interrupted:
         raise KeyboardInterrupt
     trace = None
@@ -114,7 +125,7 @@ def _macro_step_search(entry: Exhibit) -> tuple[Trace | None, str]:
     return trace, result.stopped_by or "the end of the macro-step search"
 
 
-def judge_run(induction: Induction, run: Replay) -> Judged:
+def analyze_run(induction: Induction, run: Replay) -> MutantAnalysis:
     """Find the first step of a mutant's run that the proof does not allow."""
     if run.trace.mutant is None or run.trace.scenario != induction.scenario:
         raise WrongUsage(
@@ -124,11 +135,11 @@ def judge_run(induction: Induction, run: Replay) -> Judged:
     mutant = find_mutant(run.scenario, run.trace.mutant)[0]
     parameters = run.scenario.complete(run.trace.parameters)
     located = _locate_deviation(induction, run)
-    comparison = partial(Judged, mutant, parameters, run)
+    comparison = partial(MutantAnalysis, mutant, parameters, run)
     return comparison() if located is None else comparison(*located, _counterexample(induction, located[1]))
 
 
-def with_departure(narrative: Narrative, replayed: Replay) -> Narrative:
+def with_nonconformance(narrative: Narrative, replayed: Replay) -> Narrative:
     """Annotate the first step of a narrative that the proof does not allow, if any."""
     proof = next(
         (candidate for candidate in inductions() if candidate.scenario == replayed.trace.scenario), None
@@ -141,19 +152,20 @@ def with_departure(narrative: Narrative, replayed: Replay) -> Narrative:
     number, deviation = located
     moments = list(narrative.moments)
     moments[number] = evolve(
-        moments[number], departure=say("the proof does not cover this run from here on: {}", deviation.told)
+        moments[number],
+        nonconformance=say("the proof does not cover this run from here on: {}", deviation.description),
     )
     return evolve(narrative, moments=tuple(moments))
 
 
-def _locate_deviation(induction: Induction, run: Replay) -> tuple[int, Departure] | None:
+def _locate_deviation(induction: Induction, run: Replay) -> tuple[int, Nonconformance] | None:
     """Return the number and the deviation of the first step that the proof does not allow."""
-    correct: System = built(run.scenario, run.scenario.complete(run.trace.parameters), None)[0]
-    return first_departure(Conformance(induction, run.system), run.system, run.run, correct)
+    correct: System = build_system(run.scenario, run.scenario.complete(run.trace.parameters), None)[0]
+    return first_nonconformance(Conformance(induction, run.system), run.system, run.run, correct)
 
 
-def _counterexample(induction: Induction, deviation: Departure) -> Broken | None:
+def _counterexample(induction: Induction, deviation: Nonconformance) -> InductionCounterexample | None:
     """Return a counterexample to induction for the step without its violated precondition."""
     if deviation.step is None:
         return None
-    return broken_without(induction, deviation.step, deviation.what)
+    return counterexample_without(induction, deviation.step, deviation.condition)

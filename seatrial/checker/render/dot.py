@@ -8,18 +8,18 @@ from collections.abc import Iterator
 from seatrial.checker.render import phrases
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage
-from seatrial.core.property import Kind
+from seatrial.core.property import PropertyKind
 
-MOST = 300
+MAX_STATES = 300
 """Larger graphs are unreadable and slow to lay out."""
 
 
 def trace_dot(narrative: Narrative) -> str:
     """Return a trace in the DOT language. Raises WrongUsage if it has more than `MAX_STATES` states."""
     count = len(narrative.moments) + (len(narrative.divergence.moments) if narrative.divergence else 0)
-    if count > MOST:
+    if count > MAX_STATES:
         raise WrongUsage(
-            f"{narrative.id} has {count:,} states, but a graph can show at most {MOST}. Use "
+            f"{narrative.id} has {count:,} states, but a graph can show at most {MAX_STATES}. Use "
             "a shorter trace, or another format (shiviz and itf have no limit)"
         )
     return "\n".join(_lines(narrative))
@@ -27,7 +27,7 @@ def trace_dot(narrative: Narrative) -> str:
 
 def _lines(narrative: Narrative) -> Iterator[str]:
     yield f"digraph {quoted(narrative.id)} {{"
-    title, notice = phrases.title(narrative), phrases.gone(narrative)
+    title, notice = phrases.title(narrative), phrases.stale_notice(narrative)
     heading = title if notice is None else f"{title}.\n{notice}"
     yield f"    label={quoted(heading)};"
     yield "    labelloc=t;"
@@ -40,7 +40,7 @@ def _lines(narrative: Narrative) -> Iterator[str]:
             yield f"    {_node(moment)} [label={_state_label(narrative, moment)}{style}];"
     for moment in narrative.steps():
         before = narrative.moments[moment.number - 1]
-        color = ", color=red, fontcolor=red" if moment.wrong_answers else ""
+        color = ", color=red, fontcolor=red" if moment.deviations else ""
         yield f"    {_node(before)} -> {_node(moment)} [label={_step_label(moment)}{color}];"
     yield from _loop(narrative)
     yield from _correct_run(narrative)
@@ -52,7 +52,7 @@ def _loop(narrative: Narrative) -> Iterator[str]:
     if narrative.loop is None:
         return
     last, entry = narrative.moments[-1], narrative.moments[narrative.loop]
-    label = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns) or ""
+    label = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns) or ""
     if _node(last) != _node(entry) or last is entry:
         yield f"    {_node(last)} -> {_node(entry)} [label={quoted(label)}, style=dashed];"
 
@@ -93,15 +93,18 @@ def _node_style(narrative: Narrative, moment: Moment, last: int) -> str:
     if moment.number == 0:
         return ", penwidth=2"
     is_outcome = (
-        moment.number == last and narrative.loop is None and narrative.is_there and not narrative.undetermined
+        moment.number == last
+        and narrative.loop is None
+        and narrative.reproduces
+        and not narrative.undetermined
     )
-    if is_outcome and narrative.property_kind is Kind.SOMETIMES:
+    if is_outcome and narrative.property_kind is PropertyKind.SOMETIMES:
         return ", color=darkgreen, penwidth=2"
-    return ", color=red, penwidth=2" if is_outcome or any(phrases.breaks(moment)) else ""
+    return ", color=red, penwidth=2" if is_outcome or any(phrases.new_violations(moment)) else ""
 
 
 def _step_label(moment: Moment) -> str:
-    label = [f"{moment.number}. {moment.sentence}", *map(phrases.mistake, moment.wrong_answers)]
+    label = [f"{moment.number}. {moment.description}", *map(phrases.describe_deviation, moment.deviations)]
     return quoted("\n".join(label))
 
 

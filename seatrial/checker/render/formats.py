@@ -4,7 +4,7 @@ import json
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from seatrial.checker.render import FORMS
+from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.render.dot import trace_dot
 from seatrial.checker.render.itf import trace_itf
 from seatrial.checker.render.markdown import trace_markdown
@@ -16,10 +16,10 @@ from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 
 if TYPE_CHECKING:
-    from seatrial.checker.render.html.words import Caption
+    from seatrial.checker.render.html.bilingual import Caption
 
 
-def shown(
+def render_in_format(
     replayed: Replay, format_name: str, language: str | None = None, claim: "Caption | None" = None
 ) -> str:
     """Render a replayed trace in one of the `TRACE_FORMATS`.
@@ -28,10 +28,10 @@ def shown(
     """
     if format_name == "html":
         # Jinja and Z3 are slow to import.
-        from seatrial.checker.proof.mutant import with_departure  # noqa: PLC0415
+        from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415
         from seatrial.checker.render.html.page import trace_html  # noqa: PLC0415
 
-        return trace_html(with_departure(narrate(replayed), replayed), claim=claim, language=language)
+        return trace_html(with_nonconformance(narrate(replayed), replayed), claim=claim, language=language)
     return _RENDERERS[format_name](narrate(replayed), replayed)
 
 
@@ -43,4 +43,4 @@ _RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
     "dot": lambda narrative, _: trace_dot(narrative),
     "pytest": lambda _, replayed: trace_pytest(replayed),
 }
-assert {*_RENDERERS, "html"} == {*FORMS}
+assert {*_RENDERERS, "html"} == {*TRACE_FORMATS}

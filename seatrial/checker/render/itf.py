@@ -51,11 +51,11 @@ def trace_itf(replayed: Replay) -> Json:
 def _description(replayed: Replay) -> str:
     """Return the violation message, with a notice if it no longer reproduces."""
     trace, reproduces = replayed.trace, replayed.finding is not None
-    text = phrases.found(trace.finding, is_there=reproduces)
+    text = phrases.trace_message(trace.finding, reproduces=reproduces)
     return (
         text
         if reproduces
-        else f"{text}. {phrases.no_longer(trace.property, replayed.kind, replayed.why_gone)}"
+        else f"{text}. {phrases.current_outcome(trace.property, replayed.kind, replayed.why_gone)}"
     )
 
 

@@ -22,38 +22,38 @@ def _lines(narrative: Narrative, replayed: Replay) -> Iterator[str]:
     yield ""
     for text in _summary(narrative):
         yield f"- {escaped(phrases.sentence(text))}"
-    yield f"- Scenario `{narrative.scenario}`: {escaped(narrative.sentence)}"
+    yield f"- Scenario `{narrative.scenario}`: {escaped(narrative.scenario_summary)}"
     if narrative.parameters:
         yield f"- Parameters: {escaped(pairs(narrative.parameters))}."
     yield f"- To reproduce it: {code(narrative.command)}"
     yield ""
     yield from fenced(trace_mermaid(narrative), "mermaid")
-    if narrative.rule_wrong and narrative.rule_right:
+    if narrative.mutated_source and narrative.correct_source:
         yield ""
         yield f"## The rule {escaped(narrative.rule or '')}"
         yield ""
-        if narrative.rule_sentence:
-            text = phrases.sentence(narrative.rule_sentence) + phrases.cited(narrative.rule_cites)
+        if narrative.rule_description:
+            text = phrases.sentence(narrative.rule_description) + phrases.cited(narrative.rule_cites)
             yield f"{escaped(text)} Correct:"
         else:
             yield "Correct:"
         yield ""
-        yield from fenced("\n".join(narrative.rule_right), "python")
+        yield from fenced("\n".join(narrative.correct_source), "python")
         yield ""
         yield "Mutated:"
         yield ""
-        yield from fenced("\n".join(narrative.rule_wrong), "python")
+        yield from fenced("\n".join(narrative.mutated_source), "python")
     yield ""
     yield "## Steps"
     yield ""
     if not narrative.steps():
         yield "There are no steps: this occurs in the initial state."
-    for text in phrases.apart(narrative):
+    for text in phrases.initial_partitions(narrative):
         yield f"{escaped(text)}."
         yield ""
     for moment, step in zip(narrative.steps(), replayed.trace.steps, strict=True):
         number = f"{moment.number}. "
-        yield f"{number}{escaped(moment.sentence)}"
+        yield f"{number}{escaped(moment.description)}"
         # Nested items must be indented by the width of the list marker.
         yield from (f"{' ' * len(number)}- {escaped(line)}" for line in _step(narrative, moment, step))
     yield from _end(narrative)
@@ -61,22 +61,22 @@ def _lines(narrative: Narrative, replayed: Replay) -> Iterator[str]:
 
 def _summary(narrative: Narrative) -> Iterator[str]:
     """Yield the bullet points under the title."""
-    notice = phrases.gone(narrative)
+    notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield notice
-    if narrative.account:
-        yield narrative.account
-    yield phrases.about(
+    if narrative.explanation:
+        yield narrative.explanation
+    yield phrases.describe_property(
         narrative.property,
-        narrative.property_sentence,
+        narrative.property_description,
         narrative.property_cites,
         narrative.property_kind,
         narrative.loop,
-        is_there=narrative.is_there,
+        reproduces=narrative.reproduces,
     )
     if narrative.mutant is not None:
-        yield phrases.made(
-            narrative.mutant, narrative.rule or "", narrative.mistake or "", narrative.mistake_cites
+        yield phrases.describe_mutant(
+            narrative.mutant, narrative.rule or "", narrative.bug or "", narrative.bug_cites
         )
 
 
@@ -93,21 +93,21 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
             changed = [f"{field.name} {field.value}" for field in state.fields if field.changed]
             yield f"{state.process}: {', '.join(changed)}"
     yield from (f"sent: {message}" for message in step.sent)
-    yield from map(phrases.mistake, moment.wrong_answers)
-    yield from filter(None, [moment.departure])
-    yield from map(phrases.violated_here, phrases.breaks(moment))
+    yield from map(phrases.describe_deviation, moment.deviations)
+    yield from filter(None, [moment.nonconformance])
+    yield from map(phrases.violated_here, phrases.new_violations(moment))
     if narrative.loop == moment.number < len(narrative.steps()):
         yield "the following steps repeat forever"
 
 
 def _end(narrative: Narrative) -> Iterator[str]:
-    loop_text = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
+    loop_text = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns)
     if loop_text is not None:
         yield ""
         yield escaped(phrases.sentence(loop_text))
-        prevented = [f"- {escaped(text)}" for text in phrases.prevented(narrative)]
+        prevented = [f"- {escaped(text)}" for text in phrases.describe_prevented(narrative)]
         yield from ("", *prevented) if prevented else ()
-    divergence = phrases.diverges(narrative)
+    divergence = phrases.describe_divergence(narrative)
     if divergence is None or narrative.divergence is None:
         return
     yield ""
@@ -117,9 +117,10 @@ def _end(narrative: Narrative) -> Iterator[str]:
     if narrative.divergence.differences:
         yield ""
         yield from (
-            f"- {escaped(phrases.contrast(difference))}" for difference in narrative.divergence.differences
+            f"- {escaped(phrases.describe_difference(difference))}"
+            for difference in narrative.divergence.differences
         )
-    continuation = phrases.goes_on(narrative)
+    continuation = phrases.describe_correct_run(narrative)
     if continuation is not None:
         yield ""
         yield escaped(phrases.sentence(continuation))

@@ -30,10 +30,10 @@ def _lines(narrative: Narrative) -> Iterator[str]:
     for process, identifier in ids.items():
         yield f"    participant {identifier} as {escaped(narrative.name(process))}"
     indent, everyone = "    ", _span(list(ids.values()))
-    for ends, cut in zip(narrative.moments[0].cuts, phrases.apart(narrative), strict=True):
+    for ends, cut in zip(narrative.moments[0].cuts, phrases.initial_partitions(narrative), strict=True):
         over = _span([ids[process] for process in ids if process in ends]) or everyone
         yield f"{indent}Note over {over}: {escaped(cut)}"
-    notice = phrases.gone(narrative)
+    notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield f"    Note over {everyone}: {escaped(notice)}"
     if narrative.loop == 0 and narrative.steps():
@@ -46,7 +46,7 @@ def _lines(narrative: Narrative) -> Iterator[str]:
             indent = "        "
     if len(indent) > 4:
         yield "    end"
-    loop_text = phrases.returns(narrative.loop, len(narrative.steps()), narrative.returns)
+    loop_text = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns)
     if loop_text is not None:
         yield f"    Note over {everyone}: {escaped(loop_text)}"
 
@@ -58,15 +58,15 @@ def _step(narrative: Narrative, moment: Moment, ids: dict[str, str], everyone: s
     if arrow is not None:
         yield arrow
     else:
-        yield f"Note over {_span(actors) or everyone}: {escaped(f'{moment.number}. {moment.sentence}')}"
+        yield f"Note over {_span(actors) or everyone}: {escaped(f'{moment.number}. {moment.description}')}"
     before = narrative.moments[moment.number - 1]
     for state in moment.states:
         if state.process in ids and state.summary != before.state(state.process).summary:
             yield f"Note over {ids[state.process]}: {escaped(state.summary)}"
-    for deviation in moment.wrong_answers:
+    for deviation in moment.deviations:
         where = ids.get(deviation.process, everyone)
-        yield f"Note over {where}: {escaped(phrases.sentence(phrases.mistake(deviation)))}"
-    for status in phrases.breaks(moment):
+        yield f"Note over {where}: {escaped(phrases.sentence(phrases.describe_deviation(deviation)))}"
+    for status in phrases.new_violations(moment):
         yield f"Note over {everyone}: {escaped(phrases.sentence(phrases.violated_here(status)))}"
 
 

@@ -2,47 +2,47 @@
 
 from collections.abc import Iterator
 
+from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.search.verdict import DEADLOCK
-from seatrial.checker.trace.answer import WrongAnswer
-from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, Standing
+from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import holds, shows
-from seatrial.core.property import Kind
+from seatrial.core.property import PropertyKind
 from seatrial.core.text import Text, say
 
 
-def apart(narrative: Narrative) -> Iterator[Text]:
+def initial_partitions(narrative: Narrative) -> Iterator[Text]:
     """Describe each link that is partitioned in the initial state."""
     for ends in narrative.moments[0].cuts:
         template = "{} and {} cannot reach each other" if len(ends) > 1 else "{} cannot reach anybody"
         yield say(template, *map(narrative.name, ends))
 
 
-def breaks(moment: Moment) -> Iterator[Standing]:
+def new_violations(moment: Moment) -> Iterator[PropertyStatus]:
     """Yield the safety properties first violated at this step."""
-    for status in moment.standings:
-        if status.kind in {Kind.ALWAYS, Kind.STEP} and status.since == moment.number:
+    for status in moment.statuses:
+        if status.kind in {PropertyKind.ALWAYS, PropertyKind.STEP} and status.since == moment.number:
             yield status
 
 
-def violated_here(status: Standing) -> str:
+def violated_here(status: PropertyStatus) -> str:
     """Describe a violation at the step that causes it."""
-    return f"{status.property} is violated here: {status.finding}"
+    return f"{status.property} is violated here: {status.message}"
 
 
-def mistake(deviation: WrongAnswer) -> str:
+def describe_deviation(deviation: Deviation) -> str:
     """Compare the results of the mutated and the correct rule."""
     returned = f"returned {deviation.mutated}; the correct rule returns {deviation.correct}"
-    return f"the mutated rule {deviation.question} {returned}"
+    return f"the mutated rule {deviation.call} {returned}"
 
 
-def contrast(difference: Difference) -> str:
+def describe_difference(difference: Difference) -> str:
     """Compare a field's value in the correct and the mutated run."""
     colon = ":" if difference.correct == NONE else ""  # "elected in terms: none", but "role candidate"
-    field = f"{difference.process}: {difference.what}{colon}"
+    field = f"{difference.process}: {difference.subject}{colon}"
     return f"{field} {difference.correct} (with the mutant: {difference.mutated})"
 
 
-def diverges(narrative: Narrative) -> str | None:
+def describe_divergence(narrative: Narrative) -> str | None:
     """Describe where the correct protocol diverges from the run, or return None."""
     divergence = narrative.divergence
     if divergence is None:
@@ -53,7 +53,7 @@ def diverges(narrative: Narrative) -> str | None:
     return f"the correct protocol diverges {where}"
 
 
-def goes_on(narrative: Narrative) -> str | None:
+def describe_correct_run(narrative: Narrative) -> str | None:
     """Describe how far the correct protocol follows the run after diverging, or return None."""
     divergence = narrative.divergence
     if divergence is None or not divergence.moments:
@@ -62,13 +62,13 @@ def goes_on(narrative: Narrative) -> str | None:
         return f"it cannot take step {divergence.stopped_at}: {divergence.why}"
     last = divergence.at + len(divergence.moments) - 1
     text = "this is the last step" if divergence.at == last else "it takes the remaining steps, too"
-    status = divergence.moments[-1].standing(narrative.property)
-    if status is None or status.kind not in {Kind.ALWAYS, Kind.STEP}:  # liveness needs a loop
+    status = divergence.moments[-1].status_of(narrative.property)
+    if status is None or status.kind not in {PropertyKind.ALWAYS, PropertyKind.STEP}:  # liveness needs a loop
         return text
     return f"{text}, and {narrative.property} {'holds' if status.holds else 'is violated as well'}"
 
 
-def returns(loop: int | None, steps: int, shift: str | None) -> Text | None:
+def describe_loop(loop: int | None, steps: int, shift: str | None) -> Text | None:
     """Describe how a lasso continues after its last step, or return None for a finite run."""
     if loop is None:
         return None
@@ -79,59 +79,61 @@ def returns(loop: int | None, steps: int, shift: str | None) -> Text | None:
     return say(template, *([loop] if loop else []), *([Text(shift)] if shift else []))
 
 
-def prevented(narrative: Narrative) -> Iterator[str]:
+def describe_prevented(narrative: Narrative) -> Iterator[str]:
     """Describe the actions that the mutated rule disables in a loop."""
     if not narrative.prevented:
         return
-    first, *more = dict.fromkeys(action.sentence for action in narrative.prevented)
+    first, *more = dict.fromkeys(action.description for action in narrative.prevented)
     others = f" ({len(more)} more: {'; '.join(more)})" if more else ""
     yield f"the correct rule would enable: {first}{others}"
     yield from dict.fromkeys(
-        mistake(deviation) for action in narrative.prevented for deviation in action.wrong_answers
+        describe_deviation(deviation) for action in narrative.prevented for deviation in action.deviations
     )
 
 
-def opening(kind: Kind | None, loop: int | None, *, is_there: bool = True) -> str:
+def message_label(kind: PropertyKind | None, loop: int | None, *, reproduces: bool = True) -> str:
     """Return the label that precedes a trace's message."""
-    if not is_there:
+    if not reproduces:
         return "Originally recorded"
-    if kind is Kind.SOMETIMES:
+    if kind is PropertyKind.SOMETIMES:
         return "Reached"
-    return "Undetermined" if kind is Kind.LIVENESS and loop is None else "Counterexample"
+    return "Undetermined" if kind is PropertyKind.LIVENESS and loop is None else "Counterexample"
 
 
-def found(finding: str, *, is_there: bool) -> str:
+def trace_message(message: str, *, reproduces: bool) -> str:
     """Return a trace's message, marked as historical if it no longer reproduces."""
-    return finding if is_there else say("originally recorded: {}", Text(finding))
+    return message if reproduces else say("originally recorded: {}", Text(message))
 
 
 def title(narrative: Narrative) -> str:
     """Return a trace's id and message."""
-    return f"{narrative.id}: {found(narrative.finding, is_there=narrative.is_there)}"
+    return f"{narrative.id}: {trace_message(narrative.message, reproduces=narrative.reproduces)}"
 
 
-def about(
-    name: str, description: str, cites: str, kind: Kind | None, loop: int | None, *, is_there: bool
+def describe_property(
+    name: str, description: str, cites: str, kind: PropertyKind | None, loop: int | None, *, reproduces: bool
 ) -> str:
     """Describe the property and its source, with the outcome if the trace still reproduces it."""
-    outcome = shows(name, kind, loop) if is_there else f"it is about {'a ' if name == DEADLOCK else ''}{name}"
+    outcome = (
+        shows(name, kind, loop) if reproduces else f"it is about {'a ' if name == DEADLOCK else ''}{name}"
+    )
     return f"{outcome}: “{description}”{cited(cites)}" if description else outcome
 
 
-def made(mutant: str, rule: str, description: str, cites: str) -> str:
+def describe_mutant(mutant: str, rule: str, description: str, cites: str) -> str:
     """Describe a mutant: the rule that it overrides, and its bug if documented."""
     suffix = f": {description}" if description else ""
     return f"the mutant {mutant} overrides the rule {rule}{suffix}{cited(cites)}"
 
 
-def gone(narrative: Narrative) -> str | None:
+def stale_notice(narrative: Narrative) -> str | None:
     """Return a notice if the trace no longer reproduces its outcome, or None."""
-    if narrative.is_there:
+    if narrative.reproduces:
         return None
-    return no_longer(narrative.property, narrative.property_kind, narrative.why_gone)
+    return current_outcome(narrative.property, narrative.property_kind, narrative.stale_reason)
 
 
-def no_longer(name: str, kind: Kind | None, reason: str | None) -> str:
+def current_outcome(name: str, kind: PropertyKind | None, reason: str | None) -> str:
     """Describe the outcome on the current model, for a trace that no longer reproduces."""
     return say("With the current model, {}.", holds(name, kind) if reason is None else reason)
 

@@ -2,7 +2,7 @@
 
 from pprint import pformat
 
-from seatrial.checker.render.phrases import found, no_longer
+from seatrial.checker.render.phrases import current_outcome, trace_message
 from seatrial.checker.trace.replay import Replay, shows
 from seatrial.checker.trace.trust import driver_of, modules_of
 from seatrial.core.modules import as_typed
@@ -33,10 +33,10 @@ def test_{name}() -> None:
 def trace_pytest(replayed: Replay) -> str:
     """Return a test that passes now, and fails once the trace shows something else."""
     trace, reproduces = replayed.trace, replayed.finding is not None
-    notice = "" if reproduces else f" {no_longer(trace.property, replayed.kind, replayed.why_gone)}"
+    notice = "" if reproduces else f" {current_outcome(trace.property, replayed.kind, replayed.why_gone)}"
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
     outcome = f" {shows(trace.property, replayed.kind, trace.loop)}" if reproduces else ","
-    once_fixed = "Once the bug is fixed" if trace.mutant is None else "Once the mutant is corrected"
+    once_fixed = "Once this no longer occurs" if trace.mutant is None else "Once the mutant is corrected"
     # A replay regenerates the step descriptions.
     content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}
     modules = [_import_line(module) for module in modules_of(trace.scenario, trace.mutant)]
@@ -52,7 +52,9 @@ def trace_pytest(replayed: Replay) -> str:
                 *(["", *modules] if modules else []),
             ]
         ),
-        title=_escape_docstring(f"{trace.id}: {found(trace.finding, is_there=reproduces)}.{notice}"),
+        title=_escape_docstring(
+            f"{trace.id}: {trace_message(trace.finding, reproduces=reproduces)}.{notice}"
+        ),
         there=reproduces,
         other=not reproduces,
         trace=_literal(content),

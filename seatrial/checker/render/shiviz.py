@@ -36,7 +36,10 @@ Clock = dict[str, int]
 def trace_shiviz(narrative: Narrative) -> str:
     """Return a trace as a log: the parser's expression, the delimiter, then the events, two lines each."""
     divergence = narrative.divergence
-    has_two_runs, notice = divergence is not None and bool(divergence.moments), phrases.gone(narrative)
+    has_two_runs, notice = (
+        divergence is not None and bool(divergence.moments),
+        phrases.stale_notice(narrative),
+    )
     lines = [PARSER, DELIMITER if has_two_runs or notice is not None else ""]
     if notice is not None:
         # The execution name is the format's only free text.
@@ -78,12 +81,14 @@ def _merged(left: Clock, right: Clock) -> Clock:
 
 def _text(moment: Moment, process: str) -> str:
     """Describe a step on one line, with its rule deviations and violations."""
-    parts = [f"{moment.number}. {moment.sentence}"]
+    parts = [f"{moment.number}. {moment.description}"]
     parts += [
-        phrases.mistake(deviation) for deviation in moment.wrong_answers if deviation.process == process
+        phrases.describe_deviation(deviation)
+        for deviation in moment.deviations
+        if deviation.process == process
     ]
     if process == moment.actors[-1:][0] if moment.actors else True:
-        parts += map(phrases.violated_here, phrases.breaks(moment))
+        parts += map(phrases.violated_here, phrases.new_violations(moment))
     return " ".join("; ".join(parts).split())
 
 

@@ -17,15 +17,15 @@ from attrs import evolve, frozen
 
 from seatrial.checker.clock import clock
 from seatrial.checker.search.budget import memory_limit
-from seatrial.checker.search.cluster.head import Head
-from seatrial.checker.search.cluster.machines import Machines
-from seatrial.checker.search.cluster.node import Problem
-from seatrial.checker.search.compiled.kernels import are_shared, is_kept
+from seatrial.checker.search.checkpoint import Checkpoint
+from seatrial.checker.search.compiled.kernels import can_share_cache, is_cached
 from seatrial.checker.search.compiled.search import search
-from seatrial.checker.search.compiled.store.disk import ALL, Disk
-from seatrial.checker.search.compiled.symmetry import MANY, how_many
-from seatrial.checker.search.folder import Folder
-from seatrial.checker.search.verdict import Limits, Result, Tell
+from seatrial.checker.search.compiled.store.disk import ALL, DiskStore
+from seatrial.checker.search.compiled.symmetry import SLOW_RENAMINGS, group_size
+from seatrial.checker.search.distributed.coordinator import Coordinator
+from seatrial.checker.search.distributed.node import Problem
+from seatrial.checker.search.distributed.transport import Transport
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
 from seatrial.core.cache import cache
 from seatrial.core.errors import WrongUsage
 from seatrial.core.platform import usable_memory
@@ -42,7 +42,7 @@ class CompiledBackend:
 
     workers: int
     symmetric: bool
-    checkpoint: Folder | None
+    checkpoint: Checkpoint | None
     cluster: str | None
     build_model: Callable[[], tuple[System, Sequence[Property]]] | None
 
@@ -51,23 +51,23 @@ class CompiledBackend:
         system: System,
         properties: Sequence[Property],
         limits: Limits,
-        on_progress: Tell,
+        on_progress: ProgressCallback,
         until: str | None,
     ) -> Result:
         """Implement `Engine.search`."""
-        if self.symmetric and how_many(system) > MANY:
+        if self.symmetric and group_size(system) > SLOW_RENAMINGS:
             getLogger("seatrial").warning(
                 "--symmetry applies %s permutations to every value here: above %s, it saves memory but "
                 "rarely time",
-                f"{how_many(system):,}",
-                MANY,
+                f"{group_size(system):,}",
+                SLOW_RENAMINGS,
             )
-        warm(system, properties)
+        precompile(system, properties)
         store, limits = self._open_store(limits)
         if self.cluster is not None:
             problem = Problem(system, properties, self.symmetric)
             machines = self._connect(self.cluster, problem)
-            return Head(problem, limits, on_progress, machines, until=until, store=store).run()
+            return Coordinator(problem, limits, on_progress, machines, until=until, store=store).run()
         return search(
             system,
             properties,
@@ -80,40 +80,42 @@ class CompiledBackend:
         )
 
     def explore(
-        self, system: System, properties: Sequence[Property], limits: Limits, on_progress: Tell
+        self, system: System, properties: Sequence[Property], limits: Limits, on_progress: ProgressCallback
     ) -> "tuple[Result, Graph | None]":
         """Implement `Engine.explore`."""
-        from seatrial.checker.search.compiled.graph import explored  # noqa: PLC0415  # SciPy is slow to import
+        from seatrial.checker.search.compiled.graph import explore_graph  # noqa: PLC0415  # SciPy is slow to import
 
-        warm(system, properties)
+        precompile(system, properties)
         store, limits = self._open_store(limits)
-        return explored(system, properties, limits, on_progress, workers=self.workers, store=store)
+        return explore_graph(system, properties, limits, on_progress, workers=self.workers, store=store)
 
-    def _connect(self, address: str, problem: Problem) -> Machines:
+    def _connect(self, address: str, problem: Problem) -> Transport:
         try:
-            from seatrial.checker.search.cluster.on_ray import OnRay  # noqa: PLC0415  # Ray is optional
+            from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # Ray is optional
         except ModuleNotFoundError as error:
             raise WrongUsage(
                 f"invalid --cluster: {error.name} is not installed. Run: pip install 'seatrial[cluster]'"
             ) from error
         assert self.build_model is not None, "a distributed search needs build_model"
         kinds = tuple((prop.name, prop.kind) for prop in problem.properties)
-        return OnRay(address, partial(problem.again, self.build_model, kinds, symmetric=problem.symmetric))
+        return RayTransport(
+            address, partial(problem.rebuild, self.build_model, kinds, symmetric=problem.symmetric)
+        )
 
-    def _open_store(self, limits: Limits) -> tuple[Disk | None, Limits]:
+    def _open_store(self, limits: Limits) -> tuple[DiskStore | None, Limits]:
         """Open the checkpoint's store, if any. The memory limit then becomes its spill threshold."""
         if self.checkpoint is None:
             return None, limits
         if self.cluster is not None:
-            return Disk(self.checkpoint, ALL), limits
+            return DiskStore(self.checkpoint, ALL), limits
         # The store must spill well before the limit at which the search would stop.
         memory = min(memory_limit(limits.memory), usable_memory() * 3 // 4)
-        return Disk(self.checkpoint, memory), evolve(limits, memory=None)
+        return DiskStore(self.checkpoint, memory), evolve(limits, memory=None)
 
 
-def warm(system: System, properties: Sequence[Property]) -> None:
+def precompile(system: System, properties: Sequence[Property]) -> None:
     """Compile the kernels unless they are cached, so that compilation does not count as search time."""
-    if is_kept("expand"):
+    if is_cached("expand"):
         return
     # The expand kernel takes as long to compile as all the others, which a subprocess compiles meanwhile.
     script = "from seatrial.checker.search.compiled.expansion import compile_others; compile_others()"
@@ -121,7 +123,7 @@ def warm(system: System, properties: Sequence[Property]) -> None:
     directory = Path(__file__).parents[3]
     environment = os.environ | {"SEATRIAL_CACHE_DIR": str(cache()), "SEATRIAL_KERNELS": "native"}
     child = None
-    if are_shared():
+    if can_share_cache():
         with suppress(OSError):  # then this process compiles them all
             child = Popen([sys.executable, "-c", script], cwd=directory, env=environment, stderr=DEVNULL)  # noqa: S603
     try:

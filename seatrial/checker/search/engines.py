@@ -7,10 +7,11 @@ from typing import TYPE_CHECKING
 from attrs import frozen
 
 from seatrial.checker.search import reference
-from seatrial.checker.search.folder import Folder
-from seatrial.checker.search.verdict import Limits, Result, Tell, untold
+from seatrial.checker.search.checkpoint import Checkpoint
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property
+from seatrial.core.renamed import renamed
 from seatrial.core.system import System
 
 if TYPE_CHECKING:
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
 
+@renamed(folder="checkpoint", anew="build_model")
 @frozen
 class Engine:
     """A search engine and its options.
@@ -36,9 +38,9 @@ class Engine:
     name: str = COMPILED
     workers: int = 1
     symmetric: bool = False
-    folder: Folder | None = None
+    checkpoint: Checkpoint | None = None
     cluster: str | None = None
-    anew: Callable[[], tuple[System, Sequence[Property]]] | None = None
+    build_model: Callable[[], tuple[System, Sequence[Property]]] | None = None
 
     def __attrs_post_init__(self) -> None:
         if self.name == REFERENCE and (self.workers != 1 or self.symmetric):
@@ -48,27 +50,28 @@ class Engine:
         if self.cluster is not None and self.workers != 1:
             raise WrongUsage("--cluster uses all free cores of the cluster. Remove --workers.")
 
+    @renamed(tell="on_progress")
     def search(
         self,
         system: System,
         properties: Sequence[Property],
         limits: Limits = Limits(),
-        tell: Tell = untold,
+        on_progress: ProgressCallback = ignore_progress,
         *,
         until: str | None = None,
     ) -> Result:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
         if self.name == REFERENCE or system.quotient is not None:
             self._reject_compiled_options()
-            return reference.search(system, properties, limits, tell, until)
-        return self._load_backend().search(system, properties, limits, tell, until)
+            return reference.search(system, properties, limits, on_progress, until)
+        return self._load_backend().search(system, properties, limits, on_progress, until)
 
     def explore(
         self,
         system: System,
         properties: Sequence[Property],
         limits: Limits = Limits(),
-        tell: Tell = untold,
+        on_progress: ProgressCallback = ignore_progress,
     ) -> "tuple[Result, Graph | None]":
         """Like `search`, but also return the state graph if the verdict is HOLDS."""
         if self.symmetric or self.cluster is not None:
@@ -79,17 +82,17 @@ class Engine:
         if self.name == REFERENCE or system.quotient is not None:
             from seatrial.checker.search.liveness import graph  # noqa: PLC0415  # SciPy is slow to import
 
-            result = self.search(system, properties, limits, tell)
+            result = self.search(system, properties, limits, on_progress)
             return graph.with_graph(result, limits, partial(graph.explore, system))
-        return self._load_backend().explore(system, properties, limits, tell)
+        return self._load_backend().explore(system, properties, limits, on_progress)
 
     def _load_backend(self) -> "CompiledBackend":
         from seatrial.checker.search.backend import CompiledBackend  # noqa: PLC0415  # slow to import
 
-        return CompiledBackend(self.workers, self.symmetric, self.folder, self.cluster, self.anew)
+        return CompiledBackend(self.workers, self.symmetric, self.checkpoint, self.cluster, self.build_model)
 
     def _reject_compiled_options(self) -> None:
-        if self.folder is not None or self.cluster is not None:
+        if self.checkpoint is not None or self.cluster is not None:
             option = "--cluster" if self.cluster is not None else "--checkpoint"
             raise WrongUsage(
                 f"{option} requires the compiled engine; this search uses the reference engine. "

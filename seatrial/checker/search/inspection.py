@@ -10,24 +10,24 @@ from attrs import evolve, frozen
 from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Refusal, raised
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Local, Message
-from seatrial.core.property import Kind, Property, Shape
-from seatrial.core.system import Action, System, World
+from seatrial.core.property import Property, PropertyKind, Shape
+from seatrial.core.system import Action, GlobalState, System
 
 
 @frozen
 class Observation:
     """A violated property or a reached witness, with its message."""
 
-    stated: Property
-    finding: str
+    prop: Property
+    message: str
 
     @property
     def is_violation(self) -> bool:
-        return not self.stated.is_witness
+        return not self.prop.is_witness
 
 
 Observations = tuple[Observation, ...]
@@ -42,20 +42,20 @@ class Inspector:
     Otherwise it is an ordinary failure, and a stored trace that ends in one still opens.
     """
 
-    def __init__(self, properties: Sequence[Property], *, refuses: bool = False) -> None:
-        self._raise_model_errors = refuses
+    def __init__(self, properties: Sequence[Property], *, raise_model_errors: bool = False) -> None:
+        self._raise_model_errors = raise_model_errors
         self._by_shape = {shape: [prop for prop in properties if prop.shape is shape] for shape in Shape}
-        self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.itself]
-        self.asked: set[str] = set()
+        self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.include_self]
+        self.evaluated: set[str] = set()
         """The names of the properties evaluated at least once."""
         self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
         self._check_locals = cache(self._evaluate_locals)
-        self.of_one = cache(self._evaluate_local)
+        self.of_local = cache(self._evaluate_local)
         self.of_pair = cache(self._evaluate_pair)
         self.of_message = cache(self._evaluate_message)
         self.of_local_step = cache(self._evaluate_step)
 
-    def of_world(self, state: World) -> Observations:
+    def of_state(self, state: GlobalState) -> Observations:
         """Evaluate the state and message properties on a global state."""
         observations = self._check_locals(state.locals)
         if self._by_shape[Shape.MESSAGE]:
@@ -63,7 +63,7 @@ class Inspector:
                 observations += self.of_message(message)
         return self._sorted(observations)
 
-    def of_step(self, before: World, after: World) -> Observations:
+    def of_step(self, before: GlobalState, after: GlobalState) -> Observations:
         """Evaluate the step properties on each process that a step changes."""
         observations: Observations = ()
         if self._by_shape[Shape.STEP]:
@@ -75,23 +75,23 @@ class Inspector:
     def of_run(self, system: System, actions: Iterable[Action]) -> Observations:
         """Evaluate the properties along a run. Every action must be enabled."""
         states = states_of(system, actions)
-        observations = self.of_world(states[0])
+        observations = self.of_state(states[0])
         for before, after in pairwise(states):
-            observations += (*self.of_step(before, after), *self.of_world(after))
+            observations += (*self.of_step(before, after), *self.of_state(after))
         return observations
 
     def violation_of(self, system: System, actions: Sequence[Action]) -> Violation:
         """Return the violation at the end of a run, or in the initial state if the run is empty."""
         before, after = [system.initial(), *states_of(system, actions)][-2:]
-        observations = (*self.of_step(before, after), *self.of_world(after))
+        observations = (*self.of_step(before, after), *self.of_state(after))
         first = next(observation for observation in observations if observation.is_violation)
-        return Violation(first.stated.name, first.finding, tuple(actions))
+        return Violation(first.prop.name, first.message, tuple(actions))
 
     def _evaluate_locals(self, local_states: tuple[Local, ...]) -> Observations:
         observations: Observations = ()
         if self._by_shape[Shape.ONE] or self._reflexive:
             for local in local_states:
-                observations += self.of_one(local)
+                observations += self.of_local(local)
         if self._by_shape[Shape.PAIR]:
             for a, b in permutations(local_states, 2):
                 observations += self.of_pair(a, b)
@@ -133,21 +133,21 @@ class Inspector:
                 subject_type, applies = prop.of, all(map(isinstance, subjects, repeat(prop.of)))
             if not applies:
                 continue
-            self.asked.add(prop.name)
+            self.evaluated.add(prop.name)
             try:
                 result: object = prop.check(*args)  # user code may return anything
             except WrongUsage:
                 raise
-            except Mistake as error:
+            except ModelError as error:
                 raise WrongUsage(f"{prop.name}: {error}") from error
             except BaseException as error:  # noqa: BLE001  # whatever a property raises is a counterexample
                 observations.append(
-                    Observation(evolve(prop, kind=Kind.ALWAYS), f"{prop.name} raised {raised(error)}")
+                    Observation(evolve(prop, kind=PropertyKind.ALWAYS), f"{prop.name} raised {raised(error)}")
                 )
                 continue
             if result is not None and not isinstance(result, str):
                 message = f"{prop.name} returned {result!r}; return a message, or None if it holds"
-                observations.append(Observation(evolve(prop, kind=Kind.ALWAYS), message))
+                observations.append(Observation(evolve(prop, kind=PropertyKind.ALWAYS), message))
             elif result is not None:
                 observations.append(Observation(prop, result))
         if observations:
@@ -157,10 +157,10 @@ class Inspector:
     def _sorted(self, observations: Observations) -> Observations:
         if len(observations) < 2:
             return observations
-        return tuple(sorted(observations, key=lambda observation: self._rank[observation.stated.name]))
+        return tuple(sorted(observations, key=lambda observation: self._rank[observation.prop.name]))
 
 
-def seen_by(prop: LivenessProperty, local_states: tuple[Local, ...]) -> tuple[Any, ...]:
+def goal_argument(prop: LivenessProperty, local_states: tuple[Local, ...]) -> tuple[Any, ...]:
     """Return a liveness property's argument: the local states of its class, after its projection."""
     matching = (local for local in local_states if isinstance(local, prop.of))
-    return tuple(matching if prop.sees is None else map(prop.sees, matching))
+    return tuple(matching if prop.projection is None else map(prop.projection, matching))

@@ -12,34 +12,36 @@ from time import monotonic
 
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.inspection import Inspector, Observations
-from seatrial.checker.search.runs import lifted, normal_of
+from seatrial.checker.search.runs import lifted, normalizer
 from seatrial.checker.search.verdict import (
     DEADLOCK,
     Limits,
     Progress,
+    ProgressCallback,
     Result,
-    Tell,
     Violation,
-    untold,
+    ignore_progress,
     verdict_of,
 )
 from seatrial.core.property import Property
-from seatrial.core.system import Action, System, World
+from seatrial.core.renamed import renamed
+from seatrial.core.system import Action, GlobalState, System
 
 ENGINE = "reference"
 
-LOOK_UP_EVERY = 500
+PROGRESS_INTERVAL = 500
 """The number of expanded states between memory checks and progress reports."""
 
-CameFrom = dict[World, tuple[World, Action] | None]
+Predecessors = dict[GlobalState, tuple[GlobalState, Action] | None]
 """Maps each visited state to its predecessor and the action taken; the initial state maps to None."""
 
 
+@renamed(tell="on_progress")
 def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one piece
     system: System,
     properties: Sequence[Property],
     limits: Limits = Limits(),
-    tell: Tell = untold,
+    on_progress: ProgressCallback = ignore_progress,
     until: str | None = None,
 ) -> Result:
     """Explore every reachable state within the limits.
@@ -57,35 +59,37 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
     Raises:
         WrongUsage: The model or a property is invalid.
     """
-    inspector = Inspector(properties, refuses=True)
+    inspector = Inspector(properties, raise_model_errors=True)
     started, budget = monotonic(), Budget(limits)
-    normalize = normal_of(system)
-    parents: CameFrom = {}
+    normalize = normalizer(system)
+    parents: Predecessors = {}
     depth = 0
     action_counts = Counter[str]()
-    violated: dict[str, tuple[str, World, Action | None]] = {}  # property → message, state, last action
+    violated: dict[str, tuple[str, GlobalState, Action | None]] = {}  # property → message, state, last action
     witnesses: dict[str, str] = {}
     bounds_reached: set[str] = set()
     stopped_by, interrupted = None, False
 
-    def record(observations: Observations, state: World, action: Action | None) -> None:
+    def record(observations: Observations, state: GlobalState, action: Action | None) -> None:
         for observation in observations:
             if observation.is_violation:
-                violated.setdefault(observation.stated.name, (observation.finding, state, action))
+                violated.setdefault(observation.prop.name, (observation.message, state, action))
             else:
-                witnesses.setdefault(observation.stated.name, observation.finding)
+                witnesses.setdefault(observation.prop.name, observation.message)
 
     def explore() -> None:
         nonlocal depth, stopped_by
         initial = normalize(system.initial())
         parents[initial], frontier = None, [initial]
-        record(inspector.of_world(initial), initial, None)
+        record(inspector.of_state(initial), initial, None)
         while frontier and not violated and until not in witnesses and not stopped_by:
-            next_frontier: list[World] = []
+            next_frontier: list[GlobalState] = []
             for index, state in enumerate(frontier):
-                if should_poll := index % LOOK_UP_EVERY == 0:
+                if should_poll := index % PROGRESS_INTERVAL == 0:
                     seconds = monotonic() - started
-                    tell(Progress(len(parents), action_counts.total(), depth, len(frontier) - index, seconds))
+                    on_progress(
+                        Progress(len(parents), action_counts.total(), depth, len(frontier) - index, seconds)
+                    )
                 if stopped_by := budget.reached(len(parents), depth, 0 if should_poll else None):
                     break
                 for action, successor, exceeded_bounds in system.actions(state):
@@ -98,7 +102,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
                     if successor not in parents:
                         parents[successor] = (state, action)
                         next_frontier.append(successor)
-                        record(inspector.of_world(successor), successor, None)
+                        record(inspector.of_state(successor), successor, None)
                 if limits.deadlock and system.is_deadlocked(state):
                     raise_if_interrupted()
                     violated.setdefault(DEADLOCK, ("no action is enabled", state, None))
@@ -135,11 +139,11 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
         stopped_by=stopped_by,
         interrupted=interrupted,
         taken=action_counts,
-        asked=frozenset(inspector.asked),
+        evaluated=frozenset(inspector.evaluated),
     )
 
 
-def _path(parents: CameFrom, state: World) -> list[Action]:
+def _path(parents: Predecessors, state: GlobalState) -> list[Action]:
     """Return the actions that lead from the initial state to this one."""
     actions: list[Action] = []
     while (step := parents[state]) is not None:

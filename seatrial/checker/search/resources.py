@@ -29,7 +29,7 @@ def with_large_stack(function: Callable[P, T]) -> Callable[P, T]:
 
 
 @contextmanager
-def held_back() -> Iterator[None]:
+def defer_sigint() -> Iterator[None]:
     """Defer Ctrl-C until the end of the block. A second Ctrl-C interrupts immediately.
 
     Does nothing outside the main thread, which is the only one that handles signals.

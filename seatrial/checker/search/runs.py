@@ -8,10 +8,10 @@ to a concrete run by index.
 from collections.abc import Callable, Iterable
 from itertools import islice
 
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import Action, GlobalState, System
 
 
-def states_of(system: System, run: Iterable[Action]) -> list[World]:
+def states_of(system: System, run: Iterable[Action]) -> list[GlobalState]:
     """Return the initial state and the state after each action. Every action must be enabled."""
     states = [system.initial()]
     for action in run:
@@ -19,26 +19,26 @@ def states_of(system: System, run: Iterable[Action]) -> list[World]:
     return states
 
 
-def place_of(system: System, state: World, action: Action) -> int:
+def index_of(system: System, state: GlobalState, action: Action) -> int:
     """Return the index of an action among the candidates of a state."""
     return next(index for index, candidate in enumerate(system.candidates(state)) if candidate == action)
 
 
-def take(system: System, state: World, index: int) -> tuple[Action, World]:
+def take(system: System, state: GlobalState, index: int) -> tuple[Action, GlobalState]:
     """Execute the candidate at `index`, which must be enabled. Return it and the successor state."""
     action = next(islice(system.candidates(state), index, None))
     return action, _successor(system, state, action)
 
 
-def _successor(system: System, state: World, action: Action) -> World:
+def _successor(system: System, state: GlobalState, action: Action) -> GlobalState:
     result = system.step(state, action)
     assert result is not None, f"not enabled: {action}"
     return result[0]
 
 
-def normal_of(system: System) -> Callable[[World], World]:
+def normalizer(system: System) -> Callable[[GlobalState], GlobalState]:
     """Return the function that maps a state to its representative; the identity without a quotient."""
-    return system.quotient.normal if system.quotient is not None else lambda state: state
+    return system.quotient.normalize if system.quotient is not None else lambda state: state
 
 
 def lifted(system: System, actions: Iterable[Action]) -> tuple[Action, ...]:
@@ -47,6 +47,8 @@ def lifted(system: System, actions: Iterable[Action]) -> tuple[Action, ...]:
         return tuple(actions)
     state, run = system.initial(), []
     for abstract_action in actions:
-        action, state = take(system, state, place_of(system, system.quotient.normal(state), abstract_action))
+        action, state = take(
+            system, state, index_of(system, system.quotient.normalize(state), abstract_action)
+        )
         run.append(action)
     return tuple(run)

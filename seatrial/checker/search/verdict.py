@@ -6,6 +6,7 @@ from enum import Enum
 from attrs import Factory, frozen
 
 from seatrial.core.property import Property
+from seatrial.core.renamed import renamed
 from seatrial.core.system import Action
 
 LIVENESS_VIOLATED = 13
@@ -78,20 +79,21 @@ class Progress:
     seconds: float
 
 
-Tell = Callable[[Progress], None]
+ProgressCallback = Callable[[Progress], None]
 
 
-def untold(_: Progress) -> None:
+def ignore_progress(_: Progress) -> None:
     """Discard a progress report."""
 
 
+@renamed(finding="message")
 @frozen
 class Violation:
     """A violated property and its counterexample.
 
     Attributes:
         property: The name of the property.
-        finding: The violation message.
+        message: The violation message.
         actions: The run from the initial state.
         loop: For liveness, ``actions[loop:]`` repeats forever; an empty loop stays in the last state. None
             for safety, and for an undetermined liveness property, whose run ends at a bound.
@@ -99,12 +101,13 @@ class Violation:
     """
 
     property: str
-    finding: str
+    message: str
     actions: tuple[Action, ...]
     loop: int | None = None
     returns: str | None = None
 
 
+@renamed(stands_for="unreduced_states", uncalled="untriggered", asked="evaluated", promises="liveness")
 @frozen
 class Result:
     """The verdict and statistics of a search.
@@ -135,17 +138,12 @@ class Result:
     stopped_by: str | None = None
     interrupted: bool = False
     workers: int = 1
-    stands_for: int | None = None
+    unreduced_states: int | None = None
     collision_probability: float = 0.0
     liveness: Mapping[str, str] = Factory(dict)
-    uncalled: tuple[str, ...] = ()
+    untriggered: tuple[str, ...] = ()
     taken: Mapping[str, int] = Factory(dict)
-    asked: frozenset[str] = frozenset()
-
-    @property
-    def promises(self) -> Mapping[str, str]:
-        """Alias of `liveness`, its name in the first release."""
-        return self.liveness
+    evaluated: frozenset[str] = frozenset()
 
     @property
     def exit_code(self) -> int:

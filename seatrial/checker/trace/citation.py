@@ -11,7 +11,7 @@ from attrs import frozen
 
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import Trace
-from seatrial.checker.trace.replay import WHY, differences, holds, is_reworded, replay, shows, unlike
+from seatrial.checker.trace.replay import WHY, differences, holds, is_reworded, mismatches, replay, shows
 from seatrial.checker.trace.step import Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
@@ -35,7 +35,7 @@ class Citation:
     bibtex: str
 
 
-def citation_of(trace: Trace, path: Path) -> Citation:
+def make_citation(trace: Trace, path: Path) -> Citation:
     """Return the citation of a trace. Raises WrongUsage if a replay does not match the file."""
     replayed = replay(trace)
     mismatches = tuple(differences(trace, replayed))
@@ -55,13 +55,13 @@ def citation_of(trace: Trace, path: Path) -> Citation:
 
 def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
     """Yield the differences between the stored and the replayed steps."""
-    yield from unlike("number of steps", len(stored), len(replayed))
+    yield from mismatches("number of steps", len(stored), len(replayed))
     for number, (old, new) in enumerate(zip(stored, replayed, strict=False), start=1):
         if scenario.is_stable_text(old.sentence) and not is_reworded(old.sentence, new.sentence):
-            yield from unlike(f"step {number}", old.sentence, new.sentence)
+            yield from mismatches(f"step {number}", old.sentence, new.sentence)
         for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
             if scenario.is_stable_text(text := "; ".join(map(str, expected))):
-                yield from unlike(f"step {number}, {field}", text, "; ".join(map(str, actual)))
+                yield from mismatches(f"step {number}, {field}", text, "; ".join(map(str, actual)))
 
 
 def command_of(trace: Trace, scenario: Scenario) -> str:
@@ -70,7 +70,7 @@ def command_of(trace: Trace, scenario: Scenario) -> str:
     A longer trace from a random walk can only be replayed from its file. For a built-in mutant too deep for
     exhaustive search, ``seatrial zoo`` reproduces the trace.
     """
-    if any(test.mutant.name == trace.mutant and test.late is not None for test in scenario.hunts):
+    if any(test.mutant.name == trace.mutant and test.late is not None for test in scenario.mutation_tests):
         return f"seatrial zoo {trace.mutant}"
     command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
     return command if trace.fair else f"{command} --no-fairness"
@@ -95,11 +95,11 @@ def options_of(scenario: Scenario, parameters: Mapping[str, Any], mutant: str | 
     mutant_defaults = find_mutant(scenario, mutant)[1] if mutant is not None else {}
     values: dict[str, Any] = {}
     for parameter in scenario.parameters:
-        name, default = parameter.name, parameter.by_default(values)
+        name, default = parameter.name, parameter.default_value(values)
         value = values[name] = parameters.get(name, default)
         if value == mutant_defaults.get(name, default):
             continue
-        display_value = parameter.shown(value, values)
+        display_value = parameter.display_value(value, values)
         text = "none" if display_value is None else str(display_value)
         if parameter.option.startswith("--set "):
             yield from ("--set", f"{name}={text}")

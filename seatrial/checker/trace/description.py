@@ -6,13 +6,13 @@ from typing import Any, get_args
 import attrs
 from attrs import evolve
 
-from seatrial.checker.trace.answer import WrongAnswer, in_a_row, short
-from seatrial.checker.trace.mutant import RuleWatch
-from seatrial.checker.trace.narrative import NONE, Field, Process, State
-from seatrial.core.encoding import holds, words
+from seatrial.checker.mutation.deviation import Deviation, format_fields, truncate
+from seatrial.checker.mutation.monitor import RuleMonitor
+from seatrial.checker.trace.narrative import NONE, FieldView, ProcessView, StateView
+from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
-from seatrial.core.system import Action, Part, System, World
+from seatrial.core.system import Action, GlobalState, PartResult, System
 from seatrial.core.text import Text, say
 
 LABEL = 32
@@ -20,8 +20,8 @@ LABEL = 32
 
 
 def parts_of(
-    system: System, state: World, action: Action, monitor: RuleWatch | None
-) -> Iterator[tuple[Part, tuple[WrongAnswer, ...]]]:
+    system: System, state: GlobalState, action: Action, monitor: RuleMonitor | None
+) -> Iterator[tuple[PartResult, tuple[Deviation, ...]]]:
     """Yield each process's part of an action with its rule deviations, until a process rejects its event."""
     if monitor is not None:
         monitor.taken()  # discard deviations from before this action
@@ -40,38 +40,38 @@ class Describer:
     def __init__(self, scenario: Scenario) -> None:
         self._description = scenario.description
 
-    def process(self, process_id: ProcessId) -> Process:
+    def process(self, process_id: ProcessId) -> ProcessView:
         """Describe a process by its id."""
         name, background = self._description.process(process_id), self._description.is_background(process_id)
-        return Process(str(process_id), name, background)
+        return ProcessView(str(process_id), name, background)
 
-    def state(self, process: ProcessId, local: Local, before: Local) -> State:
+    def state(self, process: ProcessId, local: Local, before: Local) -> StateView:
         """Describe a process in a state; `before` is its state one step ago."""
         old, new = dict(self._fields(process, before)), dict(self._fields(process, local))
         fields = (
-            *(Field(name, value, changed=old.get(name) != value) for name, value in new.items()),
-            *(Field(name, NONE, changed=True, is_gone=True) for name in old if name not in new),
+            *(FieldView(name, value, changed=old.get(name) != value) for name, value in new.items()),
+            *(FieldView(name, NONE, changed=True, is_gone=True) for name in old if name not in new),
         )
         summary = self._description.summary(local)
         is_raw = summary is not None and self._description.fields(local) is None
         if summary is None:
             summary = _summary(local, fields)
         figure = self._description.figure(local)
-        return State(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
+        return StateView(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
 
     def label(self, message: Message) -> str:
         """Return a short label for a message."""
         label = self._description.message(message)
         if label is not None:
             return label
-        text, kind = words(message.payload), type(message.payload)
+        text, kind = format_value(message.payload), type(message.payload)
         return kind.__name__ if len(text) > LABEL and attrs.has(kind) else text
 
     def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
         """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""
         return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
 
-    def fate(self, action: Action) -> str | None:
+    def message_status(self, action: Action) -> str | None:
         """Return the effect of an action on its message, or None if it has no message.
 
         One of ``received``, ``lost``, ``duplicated`` (a copy is delivered or put in flight) and ``read``
@@ -79,23 +79,28 @@ class Describer:
         """
         if action.message is None:
             return None
-        fate = self._description.fate(action)
+        fate = self._description.message_status(action)
         if fate is None and action.consumes:
-            is_received = any(holds(event, action.message) for _, event in action.parts)
+            is_received = any(contains_value(event, action.message) for _, event in action.parts)
             return "received" if is_received else "lost"
         return fate or "duplicated"
 
-    def plainly(
-        self, action: Action, system: System, before: World, after: World, sends: Sequence[Message]
+    def delivery(
+        self,
+        action: Action,
+        system: System,
+        before: GlobalState,
+        after: GlobalState,
+        sends: Sequence[Message],
     ) -> str:
         """Return a short summary of an action's effect, with messages shown by their labels."""
-        message, description = action.message, action.sentence
+        message, description = action.message, action.description
         if message is None:
             return str(action)
-        if self.fate(action) == "received" and message.destination in system.processes:
+        if self.message_status(action) == "received" and message.destination in system.processes:
             index = system.processes.index(message.destination)
             sent = [reply for reply in sends if reply.source == message.destination]
-            summary = self._description.plainly(message, before.locals[index], after.locals[index], sent)
+            summary = self._description.delivery(message, before.locals[index], after.locals[index], sent)
             if summary is not None:
                 return summary
         if not isinstance(description, Text):
@@ -108,29 +113,29 @@ class Describer:
         )
         return say(description.template, *arguments, **description.named)
 
-    def account(self, prop: str, states: Sequence[World], run: Sequence[Action]) -> str:
+    def explain_violation(self, prop: str, states: Sequence[GlobalState], run: Sequence[Action]) -> str:
         """Return the scenario's explanation of a violation, or an empty string."""
-        return self._description.account(prop, [state.locals for state in states], run) or ""
+        return self._description.explain_violation(prop, [state.locals for state in states], run) or ""
 
-    def refusal(self, system: System, state: World, action: Action) -> str | None:
+    def disabled_reason(self, system: System, state: GlobalState, action: Action) -> str | None:
         """Return why an action is disabled, or None if it is enabled."""
         reason = None
         if action.message is None or action.message in state.messages:
             for part in system.parts(state, action):
                 if part.outcome is None:
-                    reason = self._description.refusal(part.process, part.local, part.event)
-        return reason or system.refusal(state, action)
+                    reason = self._description.disabled_reason(part.process, part.local, part.event)
+        return reason or system.disabled_reason(state, action)
 
     def _fields(self, process: ProcessId, local: Local) -> Iterator[tuple[str, str]]:
         """Yield the fields that the description selects, or else all, with unambiguous names shortened."""
         described = self._description.fields(local)
         if described is not None:
-            yield from ((name, words(value)) for name, value in described)
+            yield from ((name, format_value(value)) for name, value in described)
             return
         fields = [(path, value) for path, value in _flatten((), local) if (path, value) != (("id",), process)]
         last = [path[-1] for path, _ in fields]
         for path, value in fields:
-            yield path[-1] if last.count(path[-1]) == 1 else ".".join(path), words(value)
+            yield path[-1] if last.count(path[-1]) == 1 else ".".join(path), format_value(value)
 
 
 def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:
@@ -147,8 +152,12 @@ def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...
                 yield from _flatten((*path, field.name), inner)
 
 
-def _summary(local: Local, fields: Sequence[Field]) -> str:
+def _summary(local: Local, fields: Sequence[FieldView]) -> str:
     """Summarize a local state on one line, with its ``__str__`` or else its fields."""
     has_text = not attrs.has(type(local)) or "__str__" in vars(type(local))
-    text = short(words(local)) if has_text else in_a_row((field.name, field.value) for field in fields)
+    text = (
+        truncate(format_value(local))
+        if has_text
+        else format_fields((field.name, field.value) for field in fields)
+    )
     return text or type(local).__name__

@@ -3,23 +3,23 @@
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
+from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer, parts_of
-from seatrial.checker.trace.mutant import RuleWatch
 from seatrial.checker.trace.narrative import NONE, Difference, Divergence, Flight, Moment, Prevented
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.text import joined, say
 
-Told = tuple[tuple[Moment, ...], tuple[Flight, ...]]
+DescribedRun = tuple[tuple[Moment, ...], tuple[Flight, ...]]
 
 
 def divergence_of(  # noqa: PLR0917  # describes two runs
     describer: Describer,
-    narrate_run: Callable[[System, Sequence[Action]], Told],
+    narrate_run: Callable[[System, Sequence[Action]], DescribedRun],
     correct: System,
     run: Sequence[Action],
-    states: Sequence[World],
-    narrated: Told,
+    states: Sequence[GlobalState],
+    narrated: DescribedRun,
 ) -> Divergence | None:
     """Execute a mutant's run on the correct protocol for as long as possible. Return None if they agree.
 
@@ -46,14 +46,14 @@ def divergence_of(  # noqa: PLR0917  # describes two runs
     return Divergence(at, moments[at:], flights, differences, stopped_at, reason)
 
 
-def _follow(describer: Describer, correct: System, state: World, action: Action) -> World | str:
+def _follow(describer: Describer, correct: System, state: GlobalState, action: Action) -> GlobalState | str:
     """Return the state after an action, or why the correct protocol does not take it."""
     is_in_flight = action.message is None or action.message in state.messages
     if is_in_flight and action not in correct.candidates(state):
         return say("the correct protocol has no such action")
     result = correct.step(state, action)
     if result is None:
-        return describer.refusal(correct, state, action) or say("it is not enabled")
+        return describer.disabled_reason(correct, state, action) or say("it is not enabled")
     after, exceeded_bounds = result
     return say("it exceeds the bound on {}", exceeded_bounds) if exceeded_bounds else after
 
@@ -82,7 +82,7 @@ def _sent(process: str, moment: Moment, flights: tuple[Flight, ...]) -> Counter[
 
 
 def prevented_in(
-    correct: System, mutated: System, monitor: RuleWatch, run: Sequence[Action], loop: int
+    correct: System, mutated: System, monitor: RuleMonitor, run: Sequence[Action], loop: int
 ) -> Iterator[Prevented]:
     """Yield the actions that only the correct protocol enables in the states of a mutant's loop, each once.
 

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 FORMAT_VERSION = 3
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
-SHOWS_NOTHING = ("holds", "survived", "not reached", "never seen", "incomplete")
+NO_VIOLATION = ("holds", "survived", "not reached", "never seen", "incomplete")
 """The verdicts of reports that contain no trace. Only older releases write ``never seen``."""
 
 
@@ -110,7 +110,7 @@ def make_trace(
         parameters=dict(parameters),
         mutant=mutant,
         property=violation.property,
-        finding=violation.finding,
+        finding=violation.message,
         actions=actions,
         steps=steps_of(system, violation.actions),
         loop=violation.loop,
@@ -119,7 +119,7 @@ def make_trace(
     )
 
 
-def written(trace: Trace) -> str:
+def serialize(trace: Trace) -> str:
     """Return the text of a trace file."""
     return json.dumps(trace.as_json(), indent=1, ensure_ascii=False) + "\n"
 
@@ -162,7 +162,7 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
         trace = structured(content)
     except WrongUsage as error:
         raise WrongUsage(f"{path} is damaged: {error}") from error
-    if verdict in SHOWS_NOTHING:
+    if verdict in NO_VIOLATION:
         raise WrongUsage(f"{path} is damaged: its verdict is {verdict!r}, but it has a trace")
     return trace
 

@@ -12,11 +12,11 @@ from attrs import evolve, frozen
 
 from seatrial.checker.trace.narrative import Flight
 from seatrial.core.process import Message, ProcessId
-from seatrial.core.system import Action, World
+from seatrial.core.system import Action, GlobalState
 
 
 @frozen
-class Passage:
+class MessageEvents:
     """The ids of the messages that one step affected. See `Moment` for the fields."""
 
     received: str | None = None
@@ -38,12 +38,12 @@ class Flights:
     def follow(  # noqa: PLR0917  # all of them describe the step
         self,
         number: int,
-        before: World,
-        after: World,
+        before: GlobalState,
+        after: GlobalState,
         action: Action,
         fate: str | None,
         sends: Sequence[tuple[ProcessId, Message]],
-    ) -> Passage:
+    ) -> MessageEvents:
         """Record a step. `fate` is its effect on its message, and `sends` has (sender, message) pairs."""
         remaining, message = Counter(before.messages), action.message
         if message is not None and action.consumes:
@@ -70,17 +70,17 @@ class Flights:
             self._end(dropped, number, "lost")
         return evolve(events, sent=tuple(sent), resent=tuple(dict.fromkeys(resent)))
 
-    def _apply_fate(self, number: int, action: Action, fate: str | None) -> Passage:
+    def _apply_fate(self, number: int, action: Action, fate: str | None) -> MessageEvents:
         """Record the effect of an action on its own message."""
         message = action.message
         if message is None:
-            return Passage()
+            return MessageEvents()
         if not action.consumes:
             oldest = self._in_flight[message][0]
-            return Passage(read=oldest) if fate == "read" else Passage(duplicated=oldest)
+            return MessageEvents(read=oldest) if fate == "read" else MessageEvents(duplicated=oldest)
         if fate == "lost":
-            return Passage(lost=self._end(message, number, "lost"))
-        return Passage(received=self._end(message, number, "received"))
+            return MessageEvents(lost=self._end(message, number, "lost"))
+        return MessageEvents(received=self._end(message, number, "received"))
 
     def _send(self, message: Message, sender: ProcessId, number: int) -> str:
         ends = str(message.source), str(message.destination), str(sender)

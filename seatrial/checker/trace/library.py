@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, nearest
+from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.core.files import read_text
 
 TRACES = "seatrial-traces"
@@ -33,7 +33,7 @@ def find_trace(identifier: str) -> Json:
             if content["id"] == wanted:
                 return content
             known_ids.append(content["id"])
-    hint = "".join(f" (did you mean {near}?)" for near in nearest(wanted, known_ids, cutoff=0.8)[:1])
+    hint = "".join(f" (did you mean {near}?)" for near in closest_match(wanted, known_ids, cutoff=0.8)[:1])
     raise WrongUsage(
         f"the trace {wanted} is neither built in nor in {TRACES}/{hint}; give the path of its file, "
         "or run the command in its citation"

@@ -9,8 +9,8 @@ from typing import Literal
 
 from attrs import frozen
 
-from seatrial.checker.trace.answer import WrongAnswer
-from seatrial.core.property import Kind
+from seatrial.checker.mutation.deviation import Deviation
+from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
 
 NONE = "none"
@@ -18,7 +18,7 @@ NONE = "none"
 
 
 @frozen
-class Process:
+class ProcessView:
     """The id and display name of a process.
 
     A `background` process, such as the environment that counts crashes, takes part in many steps without
@@ -31,7 +31,7 @@ class Process:
 
 
 @frozen
-class Field:
+class FieldView:
     """The value of a field, and whether the last step changed or removed it."""
 
     name: str
@@ -41,7 +41,7 @@ class Field:
 
 
 @frozen
-class State:
+class StateView:
     """A local state: a one-line summary, its fields, and whether the process is down.
 
     `is_raw` is true if the scenario's description supplies the summary but does not select the fields.
@@ -49,7 +49,7 @@ class State:
 
     process: str
     summary: str
-    fields: tuple[Field, ...]
+    fields: tuple[FieldView, ...]
     down: bool = False
     is_raw: bool = False
     figure: Figure | None = None
@@ -66,17 +66,17 @@ class State:
 
 
 @frozen
-class Standing:
+class PropertyStatus:
     """The status of a property at one point in a run.
 
     `holds` means not yet violated for a safety property, already reached for a witness, and that the goal is
-    currently met for a liveness property. `finding` is the latest message, and `since` the step of the first.
+    currently met for a liveness property. `message` is the latest message, and `since` the step of the first.
     """
 
     property: str
-    kind: Kind
+    kind: PropertyKind
     holds: bool
-    finding: str | None = None
+    message: str | None = None
     since: int | None = None
 
 
@@ -109,7 +109,7 @@ class Moment:
     """A state of the run and the step that led to it. Messages are given by their `Flight` ids.
 
     Attributes:
-        sentence: The exact description of the action.
+        description: The exact description of the action.
         kind: The action kind, or ``initial``.
         actors: The processes that change state, send or receive. Background processes are listed only if
             there are no others. Empty if the network alone loses or duplicates a message.
@@ -118,16 +118,16 @@ class Moment:
         resent: Messages that were already in flight, on a network that keeps only one copy.
         cuts: Partitioned links as pairs, and isolated processes as 1-tuples.
         same_as: The first moment with the same global state, or None if the state is new.
-        plain: A short summary of the step's effect.
-        departure: On the first step that the protocol's proof does not allow, the reason.
+        summary: A short summary of the step's effect.
+        nonconformance: On the first step that the protocol's proof does not allow, the reason.
     """
 
     number: int
-    sentence: str
+    description: str
     kind: str
     actors: tuple[str, ...]
-    states: tuple[State, ...]
-    standings: tuple[Standing, ...]
+    states: tuple[StateView, ...]
+    statuses: tuple[PropertyStatus, ...]
     others: tuple[str, ...] = ()
     received: str | None = None
     lost: str | None = None
@@ -135,19 +135,19 @@ class Moment:
     read: str | None = None
     sent: tuple[str, ...] = ()
     resent: tuple[str, ...] = ()
-    wrong_answers: tuple[WrongAnswer, ...] = ()
+    deviations: tuple[Deviation, ...] = ()
     cuts: tuple[tuple[str, ...], ...] = ()
     same_as: int | None = None
-    plain: str = ""
-    departure: str = ""
+    summary: str = ""
+    nonconformance: str = ""
 
-    def state(self, process: str) -> State:
+    def state(self, process: str) -> StateView:
         """Return the local state of a process."""
         return next(state for state in self.states if state.process == process)
 
-    def standing(self, name: str) -> Standing | None:
+    def status_of(self, name: str) -> PropertyStatus | None:
         """Return the status of the named property, or None."""
-        return next((status for status in self.standings if status.property == name), None)
+        return next((status for status in self.statuses if status.property == name), None)
 
 
 @frozen
@@ -155,8 +155,8 @@ class Prevented:
     """An action that only the correct protocol enables, and the rule deviations that disable it."""
 
     number: int
-    sentence: str
-    wrong_answers: tuple[WrongAnswer, ...]
+    description: str
+    deviations: tuple[Deviation, ...]
 
 
 @frozen
@@ -164,7 +164,7 @@ class Difference:
     """A field, or the sent messages, in which the mutated and the correct run differ."""
 
     process: str
-    what: str
+    subject: str
     mutated: str
     correct: str
 
@@ -193,10 +193,9 @@ class Narrative:
     """Everything that a renderer displays. Fields shared with `Trace` have the same meaning.
 
     Attributes:
-        sentence: The scenario's description. The property and the rule each have a description
-            (``_sentence``) and a citation (``_cites``) too.
+        property_cites: The source of the property. The rule and the bug each have one too.
         explanation: The scenario's explanation of the violation.
-        reproduces: Whether the current model still shows the violation. If not, see `why_gone`.
+        reproduces: Whether the current model still shows the violation. If not, see `stale_reason`.
         undetermined: Whether a bound prevents a verdict on the liveness property.
         command: The command that reproduces the trace.
         bug: The description of the mutant, which overrides `rule`.
@@ -204,18 +203,18 @@ class Narrative:
 
     id: str
     scenario: str
-    sentence: str
+    scenario_summary: str
     parameters: Mapping[str, int | str | None]
     property: str
-    property_sentence: str
+    property_description: str
     property_cites: str
-    property_kind: Kind | None
-    finding: str
-    account: str
-    is_there: bool
-    why_gone: str | None
+    property_kind: PropertyKind | None
+    message: str
+    explanation: str
+    reproduces: bool
+    stale_reason: str | None
     undetermined: bool
-    processes: tuple[Process, ...]
+    processes: tuple[ProcessView, ...]
     moments: tuple[Moment, ...]
     flights: tuple[Flight, ...]
     loop: int | None
@@ -223,13 +222,13 @@ class Narrative:
     fair: bool
     command: str
     mutant: str | None = None
-    mistake: str | None = None
-    mistake_cites: str = ""
+    bug: str | None = None
+    bug_cites: str = ""
     rule: str | None = None
-    rule_sentence: str = ""
+    rule_description: str = ""
     rule_cites: str = ""
-    rule_right: tuple[str, ...] = ()
-    rule_wrong: tuple[str, ...] = ()
+    correct_source: tuple[str, ...] = ()
+    mutated_source: tuple[str, ...] = ()
     divergence: Divergence | None = None
     prevented: tuple[Prevented, ...] = ()
 

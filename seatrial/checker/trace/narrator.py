@@ -8,24 +8,24 @@ from typing import Any
 
 from attrs import asdict, evolve, frozen
 
-from seatrial.checker.search.inspection import Inspector, seen_by
+from seatrial.checker.mutation.deviation import Deviation
+from seatrial.checker.mutation.monitor import RuleMonitor, build_system
+from seatrial.checker.mutation.source import correct_and_mutated
+from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
-from seatrial.checker.trace.answer import WrongAnswer
 from seatrial.checker.trace.citation import command_of
 from seatrial.checker.trace.description import Describer, parts_of
-from seatrial.checker.trace.divergence import Told, divergence_of, prevented_in
+from seatrial.checker.trace.divergence import DescribedRun, divergence_of, prevented_in
 from seatrial.checker.trace.flights import Flights
-from seatrial.checker.trace.mutant import RuleWatch, built
-from seatrial.checker.trace.mutant_source import right_and_wrong
-from seatrial.checker.trace.narrative import Moment, Narrative, Standing
+from seatrial.checker.trace.narrative import Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.catalogue import find_mutant
-from seatrial.core.encoding import holds
+from seatrial.core.encoding import contains_value
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Message, ProcessId
-from seatrial.core.property import Kind, Property
+from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.text import say
 
 
@@ -33,20 +33,25 @@ def narrate(replayed: Replay) -> Narrative:
     """Return the narrative of a replayed trace."""
     trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
     parameters = scenario.complete(trace.parameters)
-    prop = next((candidate for candidate in scenario.statements if candidate.name == trace.property), None)
+    prop = next(
+        (candidate for candidate in scenario.all_properties if candidate.name == trace.property), None
+    )
     describer = Describer(scenario)
-    narrator = Teller(describer, scenario.properties, prop if isinstance(prop, LivenessProperty) else None)
+    narrator = Narrator(describer, scenario.properties, prop if isinstance(prop, LivenessProperty) else None)
     states, mutant_fields = states_of(replayed.system, replayed.run), dict[str, Any]()
     if trace.mutant is None:
-        moments, flights = narrator.tell(replayed.system, replayed.run)
+        moments, flights = narrator.describe_run(replayed.system, replayed.run)
     else:
         mutant = find_mutant(scenario, trace.mutant)[0]
-        (mutated, monitor), correct = built(scenario, parameters, mutant), scenario.build(parameters, None)
-        moments, flights = narrator.tell(mutated, replayed.run, monitor)
+        (mutated, monitor), correct = (
+            build_system(scenario, parameters, mutant),
+            scenario.build(parameters, None),
+        )
+        moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
         mutant_fields = {
             **_describe_mutant(mutant),
             "divergence": divergence_of(
-                describer, narrator.tell, correct, replayed.run, states, (moments, flights)
+                describer, narrator.describe_run, correct, replayed.run, states, (moments, flights)
             ),
         }
         if trace.loop is not None and reproduces and monitor is not None:
@@ -56,16 +61,16 @@ def narrate(replayed: Replay) -> Narrative:
     return Narrative(
         id=trace.id,
         scenario=trace.scenario,
-        sentence=scenario.sentence,
-        parameters=scenario.shown(parameters),
+        scenario_summary=scenario.summary,
+        parameters=scenario.display_values(parameters),
         property=trace.property,
-        property_sentence=prop.sentence if prop else say("In every state, some action is enabled."),
+        property_description=prop.description if prop else say("In every state, some action is enabled."),
         property_cites=prop.cites if prop else "",
         property_kind=replayed.kind,
-        finding=trace.finding,
-        account=describer.account(trace.property, states, replayed.run) if reproduces else "",
-        is_there=reproduces,
-        why_gone=replayed.why_gone,
+        message=trace.finding,
+        explanation=describer.explain_violation(trace.property, states, replayed.run) if reproduces else "",
+        reproduces=reproduces,
+        stale_reason=replayed.why_gone,
         undetermined=replayed.undetermined,
         processes=tuple(map(describer.process, replayed.system.processes)),
         moments=moments,
@@ -80,62 +85,64 @@ def narrate(replayed: Replay) -> Narrative:
 
 def _describe_mutant(mutant: Mutant) -> dict[str, Any]:
     """Return the `Narrative` fields that describe a mutant."""
-    correct, mutated = right_and_wrong(mutant)
+    correct, mutated = correct_and_mutated(mutant)
     return {
         "mutant": mutant.name,
         # An inherited docstring describes the protocol, not the bug.
-        "mistake": mutant.sentence if mutant.protocol.__doc__ else "",
-        "mistake_cites": mutant.cites,
+        "bug": mutant.description if mutant.protocol.__doc__ else "",
+        "bug_cites": mutant.cites,
         "rule": mutant.rule,
-        "rule_sentence": correct.sentence,
+        "rule_description": correct.description,
         "rule_cites": correct.cites,
-        "rule_right": correct.lines,
-        "rule_wrong": mutated.lines,
+        "correct_source": correct.lines,
+        "mutated_source": mutated.lines,
     }
 
 
 @frozen
-class Teller:
+class Narrator:
     """Describes runs of a scenario, tracking its safety properties and at most one liveness property."""
 
     describer: Describer
     properties: tuple[Property, ...]
     liveness: LivenessProperty | None = None
 
-    def tell(self, system: System, run: Sequence[Action], monitor: RuleWatch | None = None) -> Told:
+    def describe_run(
+        self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
+    ) -> DescribedRun:
         """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
         states, flights = states_of(system, run), Flights(self.describer.label)
-        first_visit, moments = dict[World, int](), list[Moment]()
+        first_visit, moments = dict[GlobalState, int](), list[Moment]()
         for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
             before = states[max(number - 1, 0)]
             local_states = zip(system.processes, state.locals, before.locals, strict=True)
             moment = Moment(
                 number=number,
-                sentence=say("the beginning"),
+                description=say("the beginning"),
                 kind="initial",
                 actors=(),
                 states=tuple(self.describer.state(*local) for local in local_states),
-                standings=statuses,
+                statuses=statuses,
                 cuts=self.describer.cuts(state.locals),
                 same_as=first_visit.get(state),
             )
             first_visit.setdefault(state, number)
             if number:
                 action = run[number - 1]
-                fate = self.describer.fate(action)
+                fate = self.describer.message_status(action)
                 effects = _StepEffects(system, before, action, fate, monitor)
                 actors, others = self._split_participants(effects)
                 events = flights.follow(number, before, state, action, fate, effects.sends)
                 moment = evolve(
                     moment,
-                    sentence=str(action),
-                    plain=self.describer.plainly(
+                    description=str(action),
+                    summary=self.describer.delivery(
                         action, system, before, state, [message for _, message in effects.sends]
                     ),
                     kind=action.kind,
                     actors=actors,
                     others=others,
-                    wrong_answers=tuple(dict.fromkeys(effects.deviations)),
+                    deviations=tuple(dict.fromkeys(effects.deviations)),
                     **asdict(events),
                 )
             moments.append(moment)
@@ -152,26 +159,30 @@ class Teller:
             actors = background if effects.by_network else foreground or background
         return tuple(actors), tuple(process for process in effects.participants if process not in actors)
 
-    def _statuses(self, states: Sequence[World]) -> Iterator[tuple[Standing, ...]]:
+    def _statuses(self, states: Sequence[GlobalState]) -> Iterator[tuple[PropertyStatus, ...]]:
         """Yield the status of the properties in each state of a run."""
         inspector = Inspector(self.properties)
-        by_name = {prop.name: Standing(prop.name, prop.kind, not prop.is_witness) for prop in self.properties}
+        by_name = {
+            prop.name: PropertyStatus(prop.name, prop.kind, not prop.is_witness) for prop in self.properties
+        }
         for number, state in enumerate(states):
             messages = dict[str, str]()
             for observation in (
                 *inspector.of_step(states[max(number - 1, 0)], state),
-                *inspector.of_world(state),
+                *inspector.of_state(state),
             ):
-                messages.setdefault(observation.stated.name, observation.finding)
+                messages.setdefault(observation.prop.name, observation.message)
             for name, message in messages.items():
                 old = by_name[name]
                 since = number if old.since is None else old.since
-                by_name[name] = evolve(old, holds=old.kind is Kind.SOMETIMES, finding=message, since=since)
+                by_name[name] = evolve(
+                    old, holds=old.kind is PropertyKind.SOMETIMES, message=message, since=since
+                )
             statuses = tuple(by_name.values())
             if self.liveness is not None:
                 prop = self.liveness
-                unmet = prop.lack(seen_by(prop, state.locals))
-                statuses += (Standing(prop.name, prop.kind, unmet is None, unmet),)
+                unmet = prop.unmet_goal(goal_argument(prop, state.locals))
+                statuses += (PropertyStatus(prop.name, prop.kind, unmet is None, unmet),)
             yield statuses
 
 
@@ -179,13 +190,18 @@ class _StepEffects:
     """The participants, sent messages and rule deviations of one action."""
 
     def __init__(
-        self, system: System, state: World, action: Action, fate: str | None, monitor: RuleWatch | None
+        self,
+        system: System,
+        state: GlobalState,
+        action: Action,
+        fate: str | None,
+        monitor: RuleMonitor | None,
     ) -> None:
         self.by_network = fate == "lost"
         self.participants = tuple(dict.fromkeys(process for process, _ in action.parts))
         self.active = set[ProcessId]()
         self.sends = list[tuple[ProcessId, Message]]()
-        self.deviations = list[WrongAnswer]()
+        self.deviations = list[Deviation]()
         for part, deviations in parts_of(system, state, action, monitor):
             assert part.outcome is not None, f"not enabled: {action}"
             sends = part.outcome.sends
@@ -193,6 +209,6 @@ class _StepEffects:
             self.sends += [(part.process, message) for message in sends]
             # Losses and duplicates are attributed to the network, whichever process executes them.
             self.by_network |= fate == "duplicated" and action.message in sends
-            receives = action.message is not None and holds(part.event, action.message)
+            receives = action.message is not None and contains_value(part.event, action.message)
             if part.outcome.local != part.local or ((receives or sends) and not self.by_network):
                 self.active.add(part.process)

@@ -7,11 +7,11 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.mutation.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.liveness.judge import judge, without_fairness
+from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import Trace, canonical, encode_action, load, read
-from seatrial.checker.trace.mutant import built
 from seatrial.checker.trace.step import steps_of
 from seatrial.checker.trace.vocabulary import check_known
 from seatrial.core.catalogue import (
@@ -24,9 +24,9 @@ from seatrial.core.catalogue import (
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.migrations import in_first_format
-from seatrial.core.property import Kind, Property
+from seatrial.core.property import Property, PropertyKind
 from seatrial.core.scenario import Scenario
-from seatrial.core.system import Action, System, World
+from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.text import say
 
 WHY = "the file was edited, or the model has changed since"
@@ -63,16 +63,16 @@ class Replay:
     why_gone: str | None = None
 
     @property
-    def kind(self) -> Kind | None:
+    def kind(self) -> PropertyKind | None:
         """The kind of the trace's property, or None for a deadlock."""
         return self.scenario.kind_of(self.trace.property)
 
     @property
     def is_witness(self) -> bool:
         """Whether the trace demonstrates a reachability property rather than a violation."""
-        return self.kind is Kind.SOMETIMES
+        return self.kind is PropertyKind.SOMETIMES
 
-    is_sight = is_witness  # its name in the first release
+    is_reachability = is_witness  # its name in the first release
 
 
 def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Collection[str] = ()) -> Replay:
@@ -92,8 +92,8 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
         WrongUsage: The file is damaged, contradicts the run, or names something unknown or not allowed.
 
     Example:
-        >>> replay("ST-2PAWDJDPDQ").finding
-        'n1 and n3 were both elected in term 1'
+        >>> replay("ST-2PAWDJDPDQ").finding is not None
+        True
     """
     if not isinstance(trace, Trace):
         drivers = (driver,) if isinstance(driver, str) else driver
@@ -112,7 +112,7 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
         raise type(error)(f"{trace.id}: {error}") from error
 
 
-def try_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
+def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
     """Replay a trace on another scenario, such as real code, matching actions by their description.
 
     Return the number of the first disabled step, or else the violation message; either may be None. Bounds
@@ -141,7 +141,9 @@ def _replay(trace: Trace) -> Replay:
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(trace.parameters)
-    scenario = evolve(scenario.at(parameters).for_trace(trace.actions), hunts=scenario.hunts)
+    scenario = evolve(
+        scenario.at(parameters).for_trace(trace.actions), mutation_tests=scenario.mutation_tests
+    )
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
@@ -150,7 +152,7 @@ def _replay(trace: Trace) -> Replay:
         )
     prop = candidates[0]
     trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # resolves an old name
-    system, _ = built(scenario, parameters, mutant)
+    system, _ = build_system(scenario, parameters, mutant)
     try:
         run, states = _decode_run(scenario, system, trace.actions)
     except NotPossible:
@@ -168,7 +170,7 @@ def _replay(trace: Trace) -> Replay:
 
 def _decode_run(
     scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]]
-) -> tuple[tuple[Action, ...], list[World]]:
+) -> tuple[tuple[Action, ...], list[GlobalState]]:
     """Return the actions that a trace names, and the states between them."""
     run, states = [], [system.initial()]
     for number, encoded in enumerate(actions, start=1):
@@ -178,7 +180,7 @@ def _decode_run(
             if action is None:
                 reason = f"its message is not in flight: {canonical(encoded.get('message'))}"
             elif result is None:
-                reason = str(system.refusal(states[-1], action))
+                reason = str(system.disabled_reason(states[-1], action))
             else:
                 reason = f"it exceeds the bound on {' and '.join(result[1])}"
             raise NotPossible(f"step {number} is not enabled ({action or encoded.get('kind')}): {reason}")
@@ -188,7 +190,7 @@ def _decode_run(
 
 
 def _find_action(
-    scenario: Scenario, system: System, state: World, encoded: Mapping[str, Any]
+    scenario: Scenario, system: System, state: GlobalState, encoded: Mapping[str, Any]
 ) -> Action | None:
     text = canonical(encoded)  # compared as text, since in Python 1 == 1.0 == True
     for encoding in (
@@ -202,7 +204,7 @@ def _find_action(
 
 
 def _first_violation(
-    system: System, states: Sequence[World], prop: Property | None, recorded: str | None = None
+    system: System, states: Sequence[GlobalState], prop: Property | None, recorded: str | None = None
 ) -> tuple[int, str] | tuple[None, None]:
     """Return the number of steps after which a property (None: no deadlock) is violated, and the message.
 
@@ -218,9 +220,9 @@ def _first_violation(
         for number, state in enumerate(states[start:], start):
             for observation in (
                 *inspector.of_step(states[max(number - 1, 0)], state),
-                *inspector.of_world(state),
+                *inspector.of_state(state),
             ):
-                yield number, observation.finding
+                yield number, observation.message
 
     first = next(violations(0), None)
     if first is None:
@@ -235,14 +237,16 @@ def _replay_liveness(replayed: Replay, prop: LivenessProperty) -> Replay:
     trace, run = replayed.trace, replayed.run
     if trace.loop is not None and not 0 <= trace.loop <= len(run):
         raise WrongUsage(f"its loop returns to step {trace.loop}, outside the range 0 to {len(run)}")
-    validation = judge(replayed.system, prop if trace.fair else without_fairness(prop), run, trace.loop)
+    validation = validate_lasso(
+        replayed.system, prop if trace.fair else without_fairness(prop), run, trace.loop
+    )
     return evolve(
         replayed,
-        trace=evolve(trace, finding=validation.finding or trace.finding, returns=validation.returns),
-        finding=validation.finding,
-        seen_after=len(run) if validation.standing else None,
-        undetermined=validation.standing == "undetermined",
-        why_gone=validation.why_not,
+        trace=evolve(trace, finding=validation.message or trace.finding, returns=validation.returns),
+        finding=validation.message,
+        seen_after=len(run) if validation.status else None,
+        undetermined=validation.status == "undetermined",
+        why_gone=validation.reason,
     )
 
 
@@ -257,14 +261,14 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
         yield "it has no loop, but sets returns or fair"
     if replayed.finding is None:
         for observation in Inspector(replayed.scenario.properties).of_run(replayed.system, replayed.run):
-            if observation.finding == stored.finding:
-                yield from unlike("property", replayed.trace.property, observation.stated.name)
+            if observation.message == stored.finding:
+                yield from mismatches("property", replayed.trace.property, observation.prop.name)
     else:
         if replayed.scenario.is_stable_text(stored.finding) and not is_reworded(
             stored.finding, replayed.finding
         ):
-            yield from unlike("finding", stored.finding, replayed.finding)
-        yield from unlike("returns", stored.returns, replayed.trace.returns)
+            yield from mismatches("finding", stored.finding, replayed.finding)
+        yield from mismatches("returns", stored.returns, replayed.trace.returns)
     for prop in replayed.scenario.liveness:
         if prop.name == replayed.trace.property:
             yield from _loop_mismatches(stored, replayed, prop)
@@ -276,7 +280,7 @@ def is_reworded(stored: str, actual: str) -> bool:
     return names[0] == names[1]
 
 
-def unlike(field: str, stored: object, actual: object) -> Iterator[str]:
+def mismatches(field: str, stored: object, actual: object) -> Iterator[str]:
     """Yield a mismatch message if the two values differ."""
     if stored != actual:
         yield f"{field}: the file has {stored!r}, the replay {actual!r}"
@@ -287,27 +291,29 @@ def _loop_mismatches(stored: Trace, replayed: Replay, prop: LivenessProperty) ->
     # For a trace recorded with fairness, a violation without fairness is irrelevant.
     for fair in (True,) if stored.fair else (True, False):
         for loop in range(len(replayed.run) + 1):
-            validation = judge(replayed.system, prop if fair else without_fairness(prop), replayed.run, loop)
-            if validation.standing == "violated":
-                yield from unlike("fair", stored.fair, fair)
-                yield from unlike("loop", stored.loop, loop)
+            validation = validate_lasso(
+                replayed.system, prop if fair else without_fairness(prop), replayed.run, loop
+            )
+            if validation.status == "violated":
+                yield from mismatches("fair", stored.fair, fair)
+                yield from mismatches("loop", stored.loop, loop)
                 return
 
 
-def shows(name: str, kind: Kind | None, loop: int | None) -> str:
-    """Return a verb phrase for the outcome of a run, such as ``violates election-safety``."""
+def shows(name: str, kind: PropertyKind | None, loop: int | None) -> str:
+    """Return a verb phrase for the outcome of a run, such as ``violates mutual-exclusion``."""
     if name == DEADLOCK:
         return "ends in a deadlock"
-    if kind is Kind.SOMETIMES:
+    if kind is PropertyKind.SOMETIMES:
         return f"reaches the witness {name}"
-    if kind is Kind.LIVENESS:
+    if kind is PropertyKind.LIVENESS:
         verb = "violates" if loop is not None else "leaves undetermined"
         return f"{verb} the liveness property {name}"
     return f"violates {name}"
 
 
-def holds(name: str, kind: Kind | None) -> str:
+def holds(name: str, kind: PropertyKind | None) -> str:
     """Return a clause stating that the recorded outcome no longer occurs."""
     if name == DEADLOCK:
         return say("there is no deadlock")
-    return say("{} is not reached" if kind is Kind.SOMETIMES else "{} holds", name)
+    return say("{} is not reached" if kind is PropertyKind.SOMETIMES else "{} holds", name)

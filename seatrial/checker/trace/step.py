@@ -13,12 +13,12 @@ import attrs
 from attrs import frozen
 
 from seatrial.checker.search.runs import states_of
-from seatrial.core.encoding import Opaque, words
+from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.system import Action, System
 
 
 @frozen
-class Change:
+class FieldChange:
     """A field of a process that a step changed, with its value before and after, as text.
 
     `field` is dotted where records nest: ``disk.size``, or ``members[db1].size`` in a tuple of records with
@@ -39,7 +39,7 @@ class Step:
     """One step of a trace: the action's description (`sentence`), its changes and the messages it sent."""
 
     sentence: str
-    changes: tuple[Change, ...]
+    changes: tuple[FieldChange, ...]
     sent: tuple[str, ...] = ()
 
 
@@ -57,9 +57,9 @@ def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
     return tuple(steps)
 
 
-def changes(process: str, before: object, after: object) -> tuple[Change, ...]:
+def changes(process: str, before: object, after: object) -> tuple[FieldChange, ...]:
     """Return the fields in which two local states of a process differ."""
-    return tuple(Change(process, *changed) for changed in _changes((), before, after))
+    return tuple(FieldChange(process, *changed) for changed in _changes((), before, after))
 
 
 def _changes(
@@ -71,8 +71,8 @@ def _changes(
     names = _record_ids(before)
     if isinstance(before, Opaque):
         yield from _opaque_changes(path, before, after)
-    elif as_unit and words(before) != words(after):
-        yield ".".join(path), words(before), words(after)
+    elif as_unit and format_value(before) != format_value(after):
+        yield ".".join(path), format_value(before), format_value(after)
     elif type(before) is type(after) and attrs.has(type(before)):
         for field in attrs.fields(type(before)):
             if field.eq and not field.name.endswith("_"):  # a trailing underscore marks an internal field
@@ -85,9 +85,9 @@ def _changes(
             yield from _changes((*path[:-1], f"{''.join(path[-1:])}[{name}]"), old, new)
     elif isinstance(before, frozenset) and isinstance(after, frozenset) and before - after and after - before:
         # Show only the replaced members.
-        yield ".".join(path), words(before - after), words(after - before)
+        yield ".".join(path), format_value(before - after), format_value(after - before)
     else:
-        yield ".".join(path), words(before), words(after)
+        yield ".".join(path), format_value(before), format_value(after)
 
 
 def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterator[tuple[str, str, str]]:
@@ -97,7 +97,7 @@ def _opaque_changes(path: tuple[str, ...], before: Opaque, after: Any) -> Iterat
         for name, old in parts.items():
             yield from _changes((*path, name), old, new_parts[name])
     else:
-        yield ".".join(path), words(before), words(after)
+        yield ".".join(path), format_value(before), format_value(after)
 
 
 def _record_ids(value: object) -> tuple[str, ...]:

@@ -15,7 +15,7 @@ from seatrial.checker.trace.file import canonical, encode_action
 from seatrial.core.encoding import Json, encode, fields_of
 from seatrial.core.errors import WrongUsage, expected
 from seatrial.core.process import Message
-from seatrial.core.property import Kind, Property, Shape
+from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
@@ -36,13 +36,13 @@ def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[st
         prefix = f"step {number} is not enabled ({kind})"
         if message:
             try:
-                payload = scenario.said(message)
+                payload = scenario.stored_payload(message)
             except WrongUsage as error:
                 raise WrongUsage(f"{prefix}: {error}") from error
             if _shape(payload) is not None and not _is_record(payload):
                 unknown = f"{prefix}: the model sends no message like this one: {canonical(message)}"
                 unmatched.setdefault(canonical(_shape(payload)), unknown)
-        elif kinds[kind].about is None and canonical(encoded) not in static:
+        elif kinds[kind].for_message is None and canonical(encoded) not in static:
             raise WrongUsage(f"{prefix}: {_describe_missing(system, encoded)}")
     if unmatched:
         _discard_sent(unmatched, scenario, system)
@@ -87,10 +87,10 @@ def _discard_sent(unmatched: dict[str, str], scenario: Scenario, system: System)
     """Search the model, removing from `unmatched` each message shape that it sends."""
 
     def check(message: Message) -> str | None:
-        unmatched.pop(canonical(_shape(scenario.said(encode(message)))), None)
+        unmatched.pop(canonical(_shape(scenario.stored_payload(encode(message)))), None)
         return None if unmatched else "all are sent"
 
-    search(system, [Property("sent", "", "", Kind.ALWAYS, Shape.MESSAGE, object, check)], ENOUGH)
+    search(system, [Property("sent", "", "", PropertyKind.ALWAYS, Shape.MESSAGE, object, check)], ENOUGH)
 
 
 def _shape(payload: Json) -> Json:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, evolve
+from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import System
 from seatrial.model.kubernetes import user
 from seatrial.model.kubernetes.actions import faults
@@ -109,7 +109,7 @@ def _initial_states(spec: Spec) -> Iterator[Part]:
     for number, host in enumerate(spec.topology.control_hosts):
         for role in [role for location, role in spec.placed if location == host]:
             initial = Component(component_on(host, role), role, spec.elects, newest_first=number % 2 == 1)
-            yield initial if host not in spec.dead else evolve(initial, memory=None)
+            yield initial if host not in spec.dead else replace(initial, memory=None)
     for worker in spec.workers:
         yield from _worker(spec, worker, data)
     if spec.balancer:

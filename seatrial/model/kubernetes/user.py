@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.core.process import Message, Outcome, Receive, evolve
+from seatrial.core.process import Message, Outcome, Receive, replace
 from seatrial.model.kubernetes.actions.events import BeginList, GiveUp, Submit
 from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Create, Listing, Request, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
@@ -46,7 +46,7 @@ def on_submit(rules: Kubernetes, user: User, event: Submit) -> Outcome | None:  
     if user.waits is not None or event.number != len(user.outcomes) + 1:
         return None
     payload = Ask(event.request, user.id, event.number)
-    return Outcome(evolve(user, waits=event.request), (Message(user.id, event.via, payload),))
+    return Outcome(replace(user, waits=event.request), (Message(user.id, event.via, payload),))
 
 
 def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:  # the table's signature
@@ -66,12 +66,12 @@ def on_give_up(rules: Kubernetes, user: User, event: GiveUp) -> Outcome | None: 
 def on_begin_list(rules: Kubernetes, user: User, event: BeginList) -> Outcome | None:  # the table's signature
     if user.reads is not None:
         return None
-    return Outcome(evolve(user, reads=event.is_cached, due=user.acknowledged))
+    return Outcome(replace(user, reads=event.is_cached, due=user.acknowledged))
 
 
 def _finish_request(user: User, result: Result) -> User:
     assert user.waits is not None
-    return evolve(user, outcomes=(*user.outcomes, (user.waits, result)), waits=None)
+    return replace(user, outcomes=(*user.outcomes, (user.waits, result)), waits=None)
 
 
 def _finish_read(user: User, listing: Listing) -> User:
@@ -79,7 +79,7 @@ def _finish_read(user: User, listing: Listing) -> User:
         return user
     missing = user.due - {obj.name for obj in values_in(listing.items, Thing)}
     missed = user.missed | {(name, user.reads) for name in missing}
-    return evolve(user, reads=None, due=frozenset(), missed=missed)
+    return replace(user, reads=None, due=frozenset(), missed=missed)
 
 
 HANDLERS: Handlers = {

@@ -7,7 +7,7 @@ from attrs.validators import ge, in_, le
 
 from seatrial.core.network import Network
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive
-from seatrial.core.system import About, Action, ActionKind, System
+from seatrial.core.system import Action, ActionKind, MessageAction, System
 from seatrial.core.text import say
 from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
@@ -77,7 +77,7 @@ def ongaro_group(bounds: OngaroBounds) -> System:
     )
 
 
-def _react(process: ProcessId, local: Local, event: Event) -> Outcome | None:  # noqa: ARG001
+def _react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
     return REACTIONS[type(event)](local, event)
 
 
@@ -85,18 +85,24 @@ def _kinds(
     servers: tuple[ServerId, ...], values: tuple[Value, ...], bounds: OngaroBounds
 ) -> Iterator[ActionKind]:
     """Yield the action kinds, faults last. Duplication is omitted if the bounds allow no second copy."""
-    yield ActionKind("receive", "a message is handled, and leaves the network", about=_receive)
-    yield ActionKind("update-term", "a server adopts a newer term; the message stays", about=_update_term)
+    yield ActionKind("receive", "a message is handled, and leaves the network", for_message=_receive)
+    yield ActionKind(
+        "update-term", "a server adopts a newer term; the message stays", for_message=_update_term
+    )
     yield ActionKind(
         "return-to-follower",
         "a candidate recognises the leader of its term; the message stays",
-        about=_return_to_follower,
+        for_message=_return_to_follower,
     )
     yield ActionKind(
-        "remove-conflict", "a follower removes its last entry; the message stays", about=_remove_conflict
+        "remove-conflict",
+        "a follower removes its last entry; the message stays",
+        for_message=_remove_conflict,
     )
-    yield ActionKind("append-entry", "a follower appends an entry; the message stays", about=_append_entry)
-    yield ActionKind("drop-stale", "a response from an older term is ignored", about=_drop_stale)
+    yield ActionKind(
+        "append-entry", "a follower appends an entry; the message stays", for_message=_append_entry
+    )
+    yield ActionKind("drop-stale", "a response from an older term is ignored", for_message=_drop_stale)
     yield ActionKind("become-leader", "a candidate becomes the leader", tuple(map(_become_leader, servers)))
     yield ActionKind(
         "advance-commit", "a leader computes its commit index", tuple(map(_advance_commit, servers))
@@ -120,12 +126,12 @@ def _kinds(
     if bounds.restarts:
         yield ActionKind("restart", "a server restarts", tuple(map(_restart, servers)), fault=True)
     if bounds.copies > 1 and bounds.in_flight > 1:
-        yield ActionKind("duplicate", "the network duplicates a message", about=_duplicate, fault=True)
-    yield ActionKind("drop", "the network drops a message", about=_drop, fault=True)
+        yield ActionKind("duplicate", "the network duplicates a message", for_message=_duplicate, fault=True)
+    yield ActionKind("drop", "the network drops a message", for_message=_drop, fault=True)
 
 
 def _local_action(server: ServerId, kind: str, event: Event, description: str) -> Action:
-    return Action(kind, ((server, event),), sentence=description)
+    return Action(kind, ((server, event),), description=description)
 
 
 def _become_leader(server: ServerId) -> Action:
@@ -174,7 +180,7 @@ def _message_action(
     *,
     payloads: tuple[type, ...] = (object,),
     consumes: bool = True,
-) -> About:
+) -> MessageAction:
     """Return a function that maps a message with one of these payload types to an action at its receiver."""
 
     def make_action(message: Message) -> Action | None:

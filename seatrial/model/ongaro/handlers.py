@@ -6,7 +6,7 @@ A handler returns None if its guard is false or a different branch applies.
 from collections.abc import Callable
 from typing import Any
 
-from seatrial.core.process import Event, Message, Outcome, Receive, evolve
+from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.ongaro.events import (
     AppendEntry,
     Drop,
@@ -33,13 +33,13 @@ def update_term(server: Server, event: UpdateTerm) -> Outcome | None:
     if event.term <= server.durable.current_term:
         return None
     durable = Durable(current_term=event.term, log=server.durable.log)
-    return Outcome(evolve(server, durable=durable, volatile=evolve(server.volatile, role=Role.FOLLOWER)))
+    return Outcome(replace(server, durable=durable, volatile=replace(server.volatile, role=Role.FOLLOWER)))
 
 
 def return_to_follower(server: Server, event: ReturnToFollower) -> Outcome | None:
     if server.volatile.role is not Role.CANDIDATE or event.term != server.durable.current_term:
         return None
-    return Outcome(evolve(server, volatile=evolve(server.volatile, role=Role.FOLLOWER)))
+    return Outcome(replace(server, volatile=replace(server.volatile, role=Role.FOLLOWER)))
 
 
 def remove_conflict(server: Server, event: RemoveConflict) -> Outcome | None:
@@ -80,7 +80,7 @@ def answer_request_vote(server: Server, candidate: ServerId, request: RequestVot
     )
     response = RequestVoteResponse(durable.current_term, granted)
     if granted:
-        server = evolve(server, durable=evolve(durable, voted_for=candidate))
+        server = replace(server, durable=replace(durable, voted_for=candidate))
     return Outcome(server, (Message(server.id, candidate, response),))
 
 
@@ -89,8 +89,8 @@ def count_vote(server: Server, voter: ServerId, response: RequestVoteResponse) -
     if response.term != server.durable.current_term:
         return None
     granted = volatile.votes_granted | {voter} if response.vote_granted else volatile.votes_granted
-    volatile = evolve(volatile, votes_responded=volatile.votes_responded | {voter}, votes_granted=granted)
-    return Outcome(evolve(server, volatile=volatile))
+    volatile = replace(volatile, votes_responded=volatile.votes_responded | {voter}, votes_granted=granted)
+    return Outcome(replace(server, volatile=volatile))
 
 
 def answer_append_entries(server: Server, leader: ServerId, append: AppendEntries) -> Outcome | None:
@@ -105,8 +105,8 @@ def answer_append_entries(server: Server, leader: ServerId, append: AppendEntrie
         return None
     match_index = append.prev_log_index + len(append.entries)
     response = AppendEntriesResponse(durable.current_term, success=True, match_index=match_index)
-    volatile = evolve(volatile, commit_index=append.leader_commit)
-    return Outcome(evolve(server, volatile=volatile), (Message(server.id, leader, response),))
+    volatile = replace(volatile, commit_index=append.leader_commit)
+    return Outcome(replace(server, volatile=volatile), (Message(server.id, leader, response),))
 
 
 def count_append(server: Server, follower: ServerId, response: AppendEntriesResponse) -> Outcome | None:
@@ -118,8 +118,8 @@ def count_append(server: Server, follower: ServerId, response: AppendEntriesResp
         after = Progress(follower, response.match_index + 1, response.match_index)
     else:
         after = Progress(follower, max(before.next_index - 1, 1), before.match_index)
-    volatile = evolve(volatile, progress=volatile.progress - {before} | {after})
-    return Outcome(evolve(server, volatile=volatile))
+    volatile = replace(volatile, progress=volatile.progress - {before} | {after})
+    return Outcome(replace(server, volatile=volatile))
 
 
 def drop_stale_response(server: Server, event: DropStaleResponse) -> Outcome | None:
@@ -133,12 +133,12 @@ def duplicate(server: Server, event: Duplicate) -> Outcome | None:
     return Outcome(server, (event.message,))
 
 
-def drop(server: Server, event: Drop) -> Outcome | None:  # noqa: ARG001
+def drop(server: Server, event: Drop) -> Outcome | None:
     return Outcome(server)
 
 
 def _with_log(server: Server, log: Log) -> Outcome:
-    return Outcome(evolve(server, durable=evolve(server.durable, log=log)))
+    return Outcome(replace(server, durable=replace(server.durable, log=log)))
 
 
 def _log_matches(log: Log, append: AppendEntries) -> bool:

@@ -6,7 +6,7 @@ Each function returns None if the action's guard is false.
 from collections.abc import Callable
 from typing import Any
 
-from seatrial.core.process import Event, Message, Outcome, evolve
+from seatrial.core.process import Event, Message, Outcome, replace
 from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
     BecomeLeader,
@@ -22,17 +22,17 @@ from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Durable, Entry, Role, ServerId, last_index, term_at
 
 
-def restart(server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001
-    return Outcome(evolve(server, volatile=started(server.volatile.servers())))
+def restart(server: Server, event: Restart) -> Outcome | None:
+    return Outcome(replace(server, volatile=started(server.volatile.servers())))
 
 
-def time_out(server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001
+def time_out(server: Server, event: ElectionTimeout) -> Outcome | None:
     if server.leads():
         return None
     durable = Durable(current_term=server.durable.current_term + 1, log=server.durable.log)
     no_votes: frozenset[ServerId] = frozenset()
-    volatile = evolve(server.volatile, role=Role.CANDIDATE, votes_responded=no_votes, votes_granted=no_votes)
-    return Outcome(evolve(server, durable=durable, volatile=volatile))
+    volatile = replace(server.volatile, role=Role.CANDIDATE, votes_responded=no_votes, votes_granted=no_votes)
+    return Outcome(replace(server, durable=durable, volatile=volatile))
 
 
 def send_request_vote(server: Server, event: SendRequestVote) -> Outcome | None:
@@ -61,22 +61,22 @@ def send_append_entries(server: Server, event: SendAppendEntries) -> Outcome | N
     return Outcome(server, (Message(server.id, event.peer, append),))
 
 
-def become_leader(server: Server, event: BecomeLeader) -> Outcome | None:  # noqa: ARG001
+def become_leader(server: Server, event: BecomeLeader) -> Outcome | None:
     volatile = server.volatile
     if volatile.role is not Role.CANDIDATE or not _has_quorum(volatile, len(volatile.votes_granted)):
         return None
     progress = all_from(volatile.servers(), last_index(server.durable.log) + 1)
-    return Outcome(evolve(server, volatile=evolve(volatile, role=Role.LEADER, progress=progress)))
+    return Outcome(replace(server, volatile=replace(volatile, role=Role.LEADER, progress=progress)))
 
 
 def client_request(server: Server, event: ClientRequest) -> Outcome | None:
     if not server.leads():
         return None
     entry = Entry(server.durable.current_term, event.value)
-    return Outcome(evolve(server, durable=evolve(server.durable, log=(*server.durable.log, entry))))
+    return Outcome(replace(server, durable=replace(server.durable, log=(*server.durable.log, entry))))
 
 
-def advance_commit_index(server: Server, event: AdvanceCommitIndex) -> Outcome | None:  # noqa: ARG001
+def advance_commit_index(server: Server, event: AdvanceCommitIndex) -> Outcome | None:
     durable, volatile = server.durable, server.volatile
     if not server.leads():
         return None
@@ -87,7 +87,7 @@ def advance_commit_index(server: Server, event: AdvanceCommitIndex) -> Outcome |
     # Index 0 has term 0, and terms start at 1, so this also covers the case of no agreed entry.
     if term_at(durable.log, agreed) != durable.current_term:
         return Outcome(server)
-    return Outcome(evolve(server, volatile=evolve(volatile, commit_index=agreed)))
+    return Outcome(replace(server, volatile=replace(volatile, commit_index=agreed)))
 
 
 def _has_quorum(volatile: Volatile, count: int) -> bool:

@@ -6,7 +6,7 @@ Handlers delegate every decision to `rules`, so that a subclass can override it.
 from collections.abc import Callable
 from typing import Any
 
-from seatrial.core.process import Message, Outcome, evolve
+from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import ElectionTimeout, LeaderTimeout, QuorumTimeout
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
@@ -16,29 +16,29 @@ from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId,
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
-def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:  # noqa: ARG001
+def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:
     volatile = server.volatile
     if volatile is None or not rules.may_stand(server.id, volatile.role):
         return None
-    return STANDING[rules.role_to_stand_as()](rules, server)
+    return ON_TIMEOUT[rules.role_to_stand_as()](rules, server)
 
 
-def stand(rules: Raft, server: Server) -> Outcome:
+def start_election(rules: Raft, server: Server) -> Outcome:
     """Start an election: increment the term, vote for self and send RequestVote."""
     durable = server.durable
     term = rules.term_to_stand_in(durable.current_term)
-    durable = evolve(durable, current_term=term, voted_for=rules.vote_of_candidate(server.id))
-    server = evolve(server, durable=durable, volatile=_candidate_state(rules, server, Role.CANDIDATE))
+    durable = replace(durable, current_term=term, voted_for=rules.vote_of_candidate(server.id))
+    server = replace(server, durable=durable, volatile=_candidate_state(rules, server, Role.CANDIDATE))
     return _request_votes(rules, server, RequestVote(term, *rules.log_told(durable.log)))
 
 
-def ask_first(rules: PreVote, server: Server) -> Outcome:
+def start_pre_vote(rules: PreVote, server: Server) -> Outcome:
     """Become a pre-candidate and request pre-votes."""
     durable = server.durable
     request = RequestPreVote(rules.term_to_stand_in(durable.current_term), *rules.log_told(durable.log))
-    durable = evolve(durable, current_term=rules.term_while_asking(durable.current_term))
+    durable = replace(durable, current_term=rules.term_while_asking(durable.current_term))
     volatile = _candidate_state(rules, server, Role.PRE_CANDIDATE)
-    return _request_votes(rules, evolve(server, durable=durable, volatile=volatile), request)
+    return _request_votes(rules, replace(server, durable=durable, volatile=volatile), request)
 
 
 def lead(rules: Raft, server: Server) -> Outcome:
@@ -48,11 +48,11 @@ def lead(rules: Raft, server: Server) -> Outcome:
     progress = frozenset(Progress(peer, *indexes) for peer in rules.followed_up(server.id))
     log = durable.log + rules.entries_on_election(durable.current_term)
     elected = (*server.history.elected, durable.current_term)
-    leader = evolve(
+    leader = replace(
         server,
-        durable=evolve(durable, log=log),
-        volatile=evolve(volatile.as_role(Role.LEADER), progress=progress),
-        history=evolve(server.history, elected=elected),
+        durable=replace(durable, log=log),
+        volatile=replace(volatile.as_role(Role.LEADER), progress=progress),
+        history=replace(server.history, elected=elected),
     )
     leader = advance_commit(rules, leader) if log != durable.log else leader
     return Outcome(leader, announce(rules, leader))
@@ -63,9 +63,9 @@ def on_request_vote(rules: Raft, server: Server, candidate: ServerId, request: R
     can_vote = rules.may_choose(durable.voted_for, volatile.leader or volatile.silent_leader_)
     granted = rules.may_vote(server.id) and can_vote and rules.grants_vote(request, candidate, durable)
     if granted:
-        durable = evolve(durable, voted_for=rules.vote_recorded(durable.voted_for, candidate))
+        durable = replace(durable, voted_for=rules.vote_recorded(durable.voted_for, candidate))
     response = RequestVoteResponse(durable.current_term, granted)
-    return Outcome(evolve(server, durable=durable), (Message(server.id, candidate, response),))
+    return Outcome(replace(server, durable=durable), (Message(server.id, candidate, response),))
 
 
 def on_request_vote_response(
@@ -82,10 +82,10 @@ def count_vote(rules: Raft, server: Server, voter: ServerId, *, granted: bool) -
     if not rules.is_first_answer(voter, volatile.votes_refused if granted else volatile.votes_granted):
         return Outcome(server)
     if granted:
-        volatile = evolve(volatile, votes_granted=rules.with_vote(volatile.votes_granted, voter))
+        volatile = replace(volatile, votes_granted=rules.with_vote(volatile.votes_granted, voter))
     else:
-        volatile = evolve(volatile, votes_refused=rules.with_vote(volatile.votes_refused, voter))
-    return _resolve_election(rules, evolve(server, volatile=volatile))
+        volatile = replace(volatile, votes_refused=rules.with_vote(volatile.votes_refused, voter))
+    return _resolve_election(rules, replace(server, volatile=volatile))
 
 
 def adopt_newer_term(rules: Raft, server: Server, term: int) -> Server:
@@ -95,10 +95,10 @@ def adopt_newer_term(rules: Raft, server: Server, term: int) -> Server:
         return server
     voted_for = rules.vote_in_adopted_term(durable.voted_for)
     role = rules.role_in_adopted_term(volatile.role)
-    return evolve(
+    return replace(
         server,
         durable=Durable(current_term=term, voted_for=voted_for, log=durable.log),
-        volatile=evolve(volatile.as_role(role), leader=None, silent_leader_=None),
+        volatile=replace(volatile.as_role(role), leader=None, silent_leader_=None),
     )
 
 
@@ -106,9 +106,9 @@ def _resolve_election(rules: Raft, server: Server) -> Outcome:
     volatile = server.running()
     match rules.vote_result(volatile.votes_granted, volatile.votes_refused):
         case VoteResult.WON:
-            return WINNING[volatile.role](rules, server)
+            return ON_VICTORY[volatile.role](rules, server)
         case VoteResult.LOST:
-            return Outcome(evolve(server, volatile=volatile.as_role(Role.FOLLOWER)))
+            return Outcome(replace(server, volatile=volatile.as_role(Role.FOLLOWER)))
         case VoteResult.PENDING:
             return Outcome(server)
 
@@ -128,12 +128,12 @@ def _request_votes(rules: Raft, server: Server, request: RequestVote | RequestPr
 # PreVote and CheckQuorum
 
 
-def on_leader_timeout(rules: CheckQuorum, server: Server, event: LeaderTimeout) -> Outcome | None:  # noqa: ARG001
+def on_leader_timeout(rules: CheckQuorum, server: Server, event: LeaderTimeout) -> Outcome | None:
     volatile = server.volatile
     if volatile is None or volatile.leader is None:
         return None
     last_leader = rules.leader_after_timeout(volatile.leader)
-    return Outcome(evolve(server, volatile=evolve(volatile, leader=None, silent_leader_=last_leader)))
+    return Outcome(replace(server, volatile=replace(volatile, leader=None, silent_leader_=last_leader)))
 
 
 def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) -> Outcome | None:
@@ -141,7 +141,7 @@ def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) 
         return None
     if rules.leads_on(server.id, event.heard):
         return Outcome(server)
-    return Outcome(evolve(server, volatile=server.running().as_role(Role.FOLLOWER)))
+    return Outcome(replace(server, volatile=server.running().as_role(Role.FOLLOWER)))
 
 
 def on_request_pre_vote(
@@ -155,10 +155,10 @@ def on_request_pre_vote(
     granted = rules.may_vote(server.id) and can_vote and rules.grants_pre_vote(request, candidate, durable)
     if granted:
         voted_for = rules.vote_after_pre_vote(durable.voted_for, candidate)
-        server = evolve(server, durable=evolve(durable, voted_for=voted_for))
+        server = replace(server, durable=replace(durable, voted_for=voted_for))
         if server.leads():
             terms = (*history.pre_votes_as_leader, durable.current_term)
-            server = evolve(server, history=evolve(history, pre_votes_as_leader=terms))
+            server = replace(server, history=replace(history, pre_votes_as_leader=terms))
     term = rules.term_of_answer(request.term, durable.current_term, granted=granted)
     response = PreVoteResponse(term, granted)
     return Outcome(server, (Message(server.id, candidate, response),))
@@ -174,8 +174,8 @@ def on_pre_vote_response(
 
 Step = Callable[[Any, Server], Outcome]
 
-STANDING: dict[Role, Step] = {Role.CANDIDATE: stand, Role.PRE_CANDIDATE: ask_first}
+ON_TIMEOUT: dict[Role, Step] = {Role.CANDIDATE: start_election, Role.PRE_CANDIDATE: start_pre_vote}
 """The transition after an election timeout, keyed by the role to enter."""
 
-WINNING: dict[Role, Step] = {Role.CANDIDATE: lead, Role.PRE_CANDIDATE: stand}
+ON_VICTORY: dict[Role, Step] = {Role.CANDIDATE: lead, Role.PRE_CANDIDATE: start_election}
 """The transition after winning a round of votes, keyed by the current role."""

@@ -9,7 +9,7 @@ from attrs.validators import ge, le, optional
 from seatrial.core import faults as environment
 from seatrial.core.faults import ENVIRONMENT, Ask, Carry, Cut, Environment, Heal, Link, Spend
 from seatrial.core.network import Network
-from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive, evolve
+from seatrial.core.process import Bound, Event, Local, Message, Outcome, ProcessId, Receive, replace
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.core.text import say
 from seatrial.model.raft import handlers
@@ -24,7 +24,7 @@ from seatrial.model.raft.events import (
 )
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
-from seatrial.model.raft.timing import Clockwork, Timing, subsets
+from seatrial.model.raft.timing import TimedActions, Timing, subsets
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 
@@ -94,7 +94,7 @@ def group_under(rules: Raft, bounds: RaftBounds) -> System:
         outcome = handlers.react(rules, local, event)
         return _drop_undeliverable(outcome, severed) if outcome and severed else outcome
 
-    timeouts = Clockwork(servers, rules, bounds.timing, severed, frozenset(cuttable))
+    timeouts = TimedActions(servers, rules, bounds.timing, severed, frozenset(cuttable))
     up = [Server(server) for server in servers[: bounds.servers - bounds.down]]
     down = [Server(server, volatile=None) for server in servers[bounds.servers - bounds.down :]]
     return System(
@@ -123,11 +123,11 @@ def _drop_undeliverable(outcome: Outcome, severed: frozenset[Link]) -> Outcome:
 
 
 def _kinds(
-    servers: tuple[ServerId, ...], bounds: RaftBounds, timeouts: Clockwork, cuttable: tuple[Link, ...]
+    servers: tuple[ServerId, ...], bounds: RaftBounds, timeouts: TimedActions, cuttable: tuple[Link, ...]
 ) -> Iterator[ActionKind]:
     """Yield the action kinds, faults last. Faults with a budget of zero are omitted."""
     urgent = bounds.timing.outlasts_broadcast
-    yield ActionKind("deliver", "a message arrives", about=_deliver, urgent=urgent)
+    yield ActionKind("deliver", "a message arrives", for_message=_deliver, urgent=urgent)
     yield ActionKind(
         "send",
         "a leader sends AppendEntries to one peer",
@@ -154,9 +154,9 @@ def _kinds(
     if cuttable:
         yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in cuttable))
     if bounds.duplicates:
-        yield ActionKind("duplicate", "a message arrives, and stays in flight", about=_duplicate)
+        yield ActionKind("duplicate", "a message arrives, and stays in flight", for_message=_duplicate)
     if bounds.losses:
-        yield ActionKind("lose", "a message is lost", about=_lose)
+        yield ActionKind("lose", "a message is lost", for_message=_lose)
     if bounds.crashes:
         yield ActionKind("crash", "a server crashes", tuple(_crash(server) for server in servers))
     if cuttable:
@@ -164,7 +164,7 @@ def _kinds(
 
 
 def _local_action(server: ServerId, kind: str, event: Event, description: str) -> Action:
-    return Action(kind, ((server, event),), sentence=description)
+    return Action(kind, ((server, event),), description=description)
 
 
 def _send(leader: ServerId, peer: ServerId) -> Action:
@@ -184,13 +184,13 @@ def _request(server: ServerId, number: int) -> Action:
     return Action(
         "request",
         ((ENVIRONMENT, Ask(number)), (server, ClientRequest(value))),
-        sentence=say("a client asks {} to store {}", server, value),
+        description=say("a client asks {} to store {}", server, value),
     )
 
 
 def _crash(server: ServerId) -> Action:
     return Action(
-        "crash", ((ENVIRONMENT, Spend("crashes")), (server, Crash())), sentence=say("{} crashes", server)
+        "crash", ((ENVIRONMENT, Spend("crashes")), (server, Crash())), description=say("{} crashes", server)
     )
 
 
@@ -203,7 +203,7 @@ def _deliver(message: Message) -> Action:
         "deliver",
         ((ENVIRONMENT, Carry(_link(message))), (message.destination, Receive(message))),
         message,
-        sentence=say("{} receives {} from {}", message.destination, message.payload, message.source),
+        description=say("{} receives {} from {}", message.destination, message.payload, message.source),
     )
 
 
@@ -217,21 +217,21 @@ def _duplicate(message: Message) -> Action:
         ),
         message,
         consumes=False,
-        sentence=say(
+        description=say(
             "{} receives a duplicate of {} from {}", message.destination, message.payload, message.source
         ),
     )
 
 
 def _lose(message: Message) -> Action:
-    return Action("lose", ((ENVIRONMENT, Spend("losses")),), message, sentence=say("lost: {}", message))
+    return Action("lose", ((ENVIRONMENT, Spend("losses")),), message, description=say("lost: {}", message))
 
 
 def _cut(link: Link) -> Action:
     return Action(
         "cut",
         ((ENVIRONMENT, Cut(link)),),
-        sentence=say("the link between {} is cut", sorted(link)),
+        description=say("the link between {} is cut", sorted(link)),
     )
 
 
@@ -239,7 +239,7 @@ def _heal(link: Link) -> Action:
     return Action(
         "heal",
         ((ENVIRONMENT, Heal(link)),),
-        sentence=say("the link between {} is healed", sorted(link)),
+        description=say("the link between {} is healed", sorted(link)),
     )
 
 
@@ -275,7 +275,7 @@ def membership_group(bounds: MembershipBounds, protocol: type[Membership]) -> Sy
     rules = protocol(members, bounds.batch)
     system = group_under(rules, bounds)
     index = next(i for i, kind in enumerate(system.kinds) if kind.name == "request") + 1
-    return evolve(
+    return replace(
         system,
         kinds=(*system.kinds[:index], *_membership_kinds(servers, bounds, protocol), *system.kinds[index:]),
         bounds=(*system.bounds, environment.budget("changes", bounds.changes)),
@@ -308,9 +308,9 @@ def _change(server: ServerId, target: Configuration) -> Action:
     return Action(
         "change",
         ((server, ChangeRequest(target)), (ENVIRONMENT, Spend("changes"))),
-        sentence=say("an administrator asks {} to change to {}", server, target),
+        description=say("an administrator asks {} to change to {}", server, target),
     )
 
 
 def _leave(server: ServerId) -> Action:
-    return Action("leave", ((server, LeaveJoint()),), sentence=say("{} leaves the joint phase", server))
+    return Action("leave", ((server, LeaveJoint()),), description=say("{} leaves the joint phase", server))

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-from seatrial.core.process import Event, Outcome, Receive, evolve
+from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -57,22 +57,22 @@ def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
     return HANDLERS[type(event)](rules.in_force(server.durable.log, commit_index), server, event)
 
 
-def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:  # noqa: ARG001
+def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:
     if server.volatile is None:
         return None
     saved = rules.commit_index_saved(server.volatile.commit_index)
-    durable = evolve(server.durable, commit_index_=saved)
-    return Outcome(evolve(server, durable=rules.survives_crash(durable), volatile=None))
+    durable = replace(server.durable, commit_index_=saved)
+    return Outcome(replace(server, durable=rules.survives_crash(durable), volatile=None))
 
 
-def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:  # noqa: ARG001
+def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:
     if server.volatile is not None:
         return None
     durable, volatile = server.durable, rules.after_restart()
     if durable.commit_index_:
-        volatile = evolve(volatile, commit_index=durable.commit_index_)
-        durable = evolve(durable, commit_index_=0)
-    return Outcome(evolve(server, durable=durable, volatile=volatile))
+        volatile = replace(volatile, commit_index=durable.commit_index_)
+        durable = replace(durable, commit_index_=0)
+    return Outcome(replace(server, durable=durable, volatile=volatile))
 
 
 def on_receive(rules: Raft, server: Server, event: Receive) -> Outcome | None:
@@ -87,7 +87,7 @@ def on_receive(rules: Raft, server: Server, event: Receive) -> Outcome | None:
     return RECEIVERS[type(payload)](rules, server, sender, payload)
 
 
-def on_shared_timeout(rules: Raft, server: Server, event: SharedTimeout) -> Outcome | None:  # noqa: ARG001
+def on_shared_timeout(rules: Raft, server: Server, event: SharedTimeout) -> Outcome | None:
     return (
         Outcome(server) if server.volatile is None else on_election_timeout(rules, server, ElectionTimeout())
     )
@@ -96,11 +96,11 @@ def on_shared_timeout(rules: Raft, server: Server, event: SharedTimeout) -> Outc
 # Guards on another server's timeout. They can disable the step, but never change state.
 
 
-def on_does_not_lead(rules: Raft, server: Server, event: DoesNotLead) -> Outcome | None:  # noqa: ARG001
+def on_does_not_lead(rules: Raft, server: Server, event: DoesNotLead) -> Outcome | None:
     return None if server.leads() else Outcome(server)
 
 
-def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:  # noqa: ARG001
+def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:
     return Outcome(server) if server.volatile is None else None
 
 

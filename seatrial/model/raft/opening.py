@@ -6,8 +6,8 @@ count against budgets, but bounds do not prune them.
 
 from collections.abc import Iterable, Sequence
 
-from seatrial.core.process import Event, evolve
-from seatrial.core.system import System, World
+from seatrial.core.process import Event, replace
+from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout, SendAppendEntries
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value, Volatile
 
@@ -46,7 +46,7 @@ def with_late_server(system: System, leader: ServerId, late: ServerId) -> System
     others = tuple(peer for peer in _peers(system, leader) if peer != late)
     state = _replicate(system, state, leader, others)
     for _ in range(2):
-        state = evolve(_apply(system, state, late, ElectionTimeout()), messages=())
+        state = replace(_apply(system, state, late, ElectionTimeout()), messages=())
     return _start_from(system, _crash(system, state, leader))
 
 
@@ -73,7 +73,7 @@ def with_logs(system: System, terms: Iterable[Reign]) -> System:
     for leader, receivers in terms:
         server = _local(system, state, leader)
         if server.leads():  # a leader must restart before it can run in another election
-            state = _replace_server(system, state, evolve(server, volatile=Volatile()))
+            state = _replace_server(system, state, replace(server, volatile=Volatile()))
         state = _deliver_all(system, _apply(system, state, leader, ElectionTimeout()))
         for peers in receivers:
             value += 1
@@ -82,21 +82,25 @@ def with_logs(system: System, terms: Iterable[Reign]) -> System:
     return _start_from(system, state)
 
 
-def _start_from(system: System, state: World) -> System:
-    return evolve(system, initial_locals=state.locals)
+def _start_from(system: System, state: GlobalState) -> System:
+    return replace(system, initial_locals=state.locals)
 
 
 def _peers(system: System, leader: ServerId) -> tuple[ServerId, ...]:
     return tuple(peer for peer in system.processes if isinstance(peer, ServerId) and peer != leader)
 
 
-def _replicate(system: System, state: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
+def _replicate(
+    system: System, state: GlobalState, leader: ServerId, peers: tuple[ServerId, ...]
+) -> GlobalState:
     """Send rounds of AppendEntries to `peers` until the state stops changing."""
     successor = _send_round(system, state, leader, peers)
     return state if successor == state else _replicate(system, successor, leader, peers)
 
 
-def _send_round(system: System, state: World, leader: ServerId, peers: tuple[ServerId, ...]) -> World:
+def _send_round(
+    system: System, state: GlobalState, leader: ServerId, peers: tuple[ServerId, ...]
+) -> GlobalState:
     """Complete one AppendEntries RPC with each of `peers` that the leader tracks."""
     for peer in peers:
         if any(progress.peer == peer for progress in _local(system, state, leader).running().progress):
@@ -104,32 +108,32 @@ def _send_round(system: System, state: World, leader: ServerId, peers: tuple[Ser
     return state
 
 
-def _deliver_all(system: System, state: World) -> World:
+def _deliver_all(system: System, state: GlobalState) -> GlobalState:
     """Deliver messages until the network is empty. Messages to crashed servers are dropped."""
     while True:
         successors = (after for action, after, _ in system.actions(state) if action.kind == "deliver")
         successor = next(successors, None)
         if successor is None:
-            return evolve(state, messages=())
+            return replace(state, messages=())
         state = successor
 
 
-def _apply(system: System, state: World, server: ServerId, event: Event) -> World:
+def _apply(system: System, state: GlobalState, server: ServerId, event: Event) -> GlobalState:
     """Apply the first enabled action in which `server` handles `event`."""
     return next(after for action, after, _ in system.actions(state) if (server, event) in action.parts)
 
 
-def _crash(system: System, state: World, server: ServerId) -> World:
+def _crash(system: System, state: GlobalState, server: ServerId) -> GlobalState:
     """Crash a server without using the crash budget."""
-    return _replace_server(system, state, evolve(_local(system, state, server), volatile=None))
+    return _replace_server(system, state, replace(_local(system, state, server), volatile=None))
 
 
-def _replace_server(system: System, state: World, server: Server) -> World:
+def _replace_server(system: System, state: GlobalState, server: Server) -> GlobalState:
     index = system.processes.index(server.id)
-    return evolve(state, locals=(*state.locals[:index], server, *state.locals[index + 1 :]))
+    return replace(state, locals=(*state.locals[:index], server, *state.locals[index + 1 :]))
 
 
-def _local(system: System, state: World, server: ServerId) -> Server:
+def _local(system: System, state: GlobalState, server: ServerId) -> Server:
     local = state.locals[system.processes.index(server)]
     assert isinstance(local, Server)
     return local

@@ -3,7 +3,7 @@
 Handlers delegate every decision to `rules`, so that a subclass can override it.
 """
 
-from seatrial.core.process import Message, Outcome, evolve
+from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import (
     ChangeRequest,
     ClientRequest,
@@ -23,7 +23,7 @@ def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outc
         return None
     entry = Entry(durable.current_term, event.value)
     log = rules.log_after_request(durable.log, entry)
-    return Outcome(advance_commit(rules, evolve(server, durable=evolve(durable, log=log))))
+    return Outcome(advance_commit(rules, replace(server, durable=replace(durable, log=log))))
 
 
 def on_send_append_entries(rules: Raft, server: Server, event: SendAppendEntries) -> Outcome | None:
@@ -43,9 +43,9 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
     if not rules.accepts_leader(append.term, durable.current_term):
         return _respond(server, leader, success=not rules.refuses_old_leader())
     role = rules.role_under_leader(volatile.role)
-    volatile = evolve(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
-    durable = evolve(durable, voted_for=rules.vote_under_leader(durable.voted_for))
-    server = evolve(server, durable=durable, volatile=volatile)
+    volatile = replace(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
+    durable = replace(durable, voted_for=rules.vote_under_leader(durable.voted_for))
+    server = replace(server, durable=durable, volatile=volatile)
     if rules.is_settled(append.prev_log_index, volatile.commit_index):
         return _respond(server, leader, success=True, match_index=volatile.commit_index)
     if not rules.log_has(durable.log, append.prev_log_index, append.prev_log_term):
@@ -54,8 +54,8 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
     commit_index = rules.follower_commit_index(
         volatile.commit_index, append.leader_commit, append.prev_log_index + len(append.entries)
     )
-    server = evolve(
-        server, durable=evolve(durable, log=log), volatile=evolve(volatile, commit_index=commit_index)
+    server = replace(
+        server, durable=replace(durable, log=log), volatile=replace(volatile, commit_index=commit_index)
     )
     match_index = rules.index_to_acknowledge(append.prev_log_index, append.entries, log)
     return _respond(_record_committed(server), leader, success=True, match_index=match_index)
@@ -79,8 +79,8 @@ def on_append_entries_response(
         next_index = rules.next_index_after_refusal(before.next_index, before.match_index)
         after = Progress(follower, next_index, before.match_index)
     if after != before:
-        volatile = evolve(volatile, progress=volatile.progress - {before} | {after})
-    return Outcome(advance_commit(rules, evolve(server, volatile=volatile)))
+        volatile = replace(volatile, progress=volatile.progress - {before} | {after})
+    return Outcome(advance_commit(rules, replace(server, volatile=volatile)))
 
 
 def _send(rules: Raft, server: Server, progress: Progress, entries: tuple[Entry, ...]) -> Outcome:
@@ -106,7 +106,7 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     """Recompute a leader's commit index."""
     durable, volatile = server.durable, server.running()
     commit_index = rules.leader_commit_index(durable, volatile.commit_index, server.id, volatile.progress)
-    return _record_committed(evolve(server, volatile=evolve(volatile, commit_index=commit_index)))
+    return _record_committed(replace(server, volatile=replace(volatile, commit_index=commit_index)))
 
 
 def _record_committed(server: Server) -> Server:
@@ -121,7 +121,7 @@ def _record_committed(server: Server) -> Server:
         for index, entry in _entries_up_to(durable.log, commit_index)
         if (index, entry) not in recorded
     )
-    return evolve(server, history=evolve(history, committed=(*history.committed, *new))) if new else server
+    return replace(server, history=replace(history, committed=(*history.committed, *new))) if new else server
 
 
 def _entries_up_to(log: Log, index: int) -> list[tuple[int, Entry]]:
@@ -151,7 +151,7 @@ def on_change_request(rules: Membership, server: Server, event: ChangeRequest) -
     return _append_configuration(rules, server, rules.first_step(rules.current, event.target))
 
 
-def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> Outcome | None:  # noqa: ARG001
+def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> Outcome | None:
     if not server.leads() or not rules.current.outgoing:
         return None
     if not rules.may_leave_joint(server.durable.log, server.running().commit_index):
@@ -166,6 +166,6 @@ def _append_configuration(rules: Membership, server: Server, configuration: Conf
     rules = rules.in_force(log, volatile.commit_index)
     tracked = {progress.peer: progress for progress in volatile.progress}
     new = Progress(server.id, rules.first_next_index(durable.log), rules.first_match_index(durable.log))
-    progress = frozenset(tracked.get(peer, evolve(new, peer=peer)) for peer in rules.followed_up(server.id))
-    server = evolve(server, durable=evolve(durable, log=log), volatile=evolve(volatile, progress=progress))
+    progress = frozenset(tracked.get(peer, replace(new, peer=peer)) for peer in rules.followed_up(server.id))
+    server = replace(server, durable=replace(durable, log=log), volatile=replace(volatile, progress=progress))
     return Outcome(advance_commit(rules, server))

@@ -47,7 +47,7 @@ class Raft:
     # Cluster membership
 
     @rule(cites="§5, §6")
-    def in_force(self, log: Log, commit_index: int) -> Self:  # noqa: ARG002
+    def in_force(self, log: Log, commit_index: int) -> Self:
         """The cluster configuration is fixed, whatever the log contains."""
         return self
 
@@ -62,7 +62,7 @@ class Raft:
         return tuple(peer for peer in self.servers if peer != leader)
 
     @rule(cites="Figure 2 (leaders: upon election); for the paper's immediate heartbeats, see `Prompt`")
-    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:  # noqa: ARG002
+    def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:
         """A new leader sends its first AppendEntries in later steps, not upon election."""
         return ()
 
@@ -89,7 +89,7 @@ class Raft:
         return candidate
 
     @rule(cites="§5.2, Figure 2 (candidates)")
-    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:  # noqa: ARG002
+    def votes_to_begin_with(self, candidate: ServerId, votes: frozenset[ServerId]) -> frozenset[ServerId]:
         """A candidate starts with only its own vote, and discards votes from earlier elections."""
         return self.with_vote(frozenset(), candidate)
 
@@ -99,7 +99,7 @@ class Raft:
         return last_index(log), term_at(log, last_index(log)) or 0
 
     @rule(cites="§5.1")
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         """A server processes every message, even if it has a current leader."""
         return False
 
@@ -114,12 +114,12 @@ class Raft:
         return term > current_term
 
     @rule(cites="Figure 2 (state: votedFor)")
-    def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002
+    def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:
         """A server that adopts a newer term has not voted in it."""
         return None
 
     @rule(cites="§5.1, Figure 2 (all servers)")
-    def role_in_adopted_term(self, role: Role) -> Role:  # noqa: ARG002
+    def role_in_adopted_term(self, role: Role) -> Role:
         """A server that discovers a larger term becomes a follower."""
         return Role.FOLLOWER
 
@@ -142,12 +142,12 @@ class Raft:
         return (last_log_term, last_log_index) >= (own_term, last_index(log))
 
     @rule(cites="§5.2, §6")
-    def may_vote(self, server: ServerId) -> bool:  # noqa: ARG002
+    def may_vote(self, server: ServerId) -> bool:
         """Any server may vote, even if its own configuration does not list it as a voter."""
         return True
 
     @rule(cites="§5.2; etcd differs: see `Etcd`")
-    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:  # noqa: ARG002
+    def may_choose(self, voted_for: ServerId | None, leader: ServerId | None) -> bool:
         """A server that has not voted may do so, even if it knows the leader of its term."""
         return True
 
@@ -161,7 +161,7 @@ class Raft:
         )
 
     @rule(cites="§5.2, Figure 2 (state: votedFor)")
-    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002
+    def vote_recorded(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         """A server that grants its vote records the candidate."""
         return candidate
 
@@ -195,7 +195,7 @@ class Raft:
         return VoteResult.PENDING
 
     @rule(cites="§5.2, §8")
-    def entries_on_election(self, term: int) -> tuple[Entry, ...]:  # noqa: ARG002
+    def entries_on_election(self, term: int) -> tuple[Entry, ...]:
         """A new leader appends no entry upon election."""
         return ()
 
@@ -207,7 +207,7 @@ class Raft:
         return last_index(log) + 1
 
     @rule(cites="Figure 2 (state: matchIndex, initialized to 0)")
-    def first_match_index(self, log: Log) -> int:  # noqa: ARG002
+    def first_match_index(self, log: Log) -> int:
         """A new leader initializes matchIndex to 0."""
         return 0
 
@@ -232,7 +232,7 @@ class Raft:
         return next_index - 1, term_at(log, next_index - 1) or 0
 
     @rule(cites="§5.3, Figure 2 (AppendEntries)")
-    def commit_index_told(self, commit_index: int, match_index: int) -> int:  # noqa: ARG002
+    def commit_index_told(self, commit_index: int, match_index: int) -> int:
         """AppendEntries carries the leader's commit index, regardless of the follower's log."""
         return commit_index
 
@@ -242,7 +242,7 @@ class Raft:
         return role is Role.LEADER and response.term == current_term
 
     @rule(cites="§5.3, Figure 2 (leaders)")
-    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:  # noqa: ARG002
+    def index_acknowledged(self, response: AppendEntriesResponse, sent_up_to: int) -> int | None:
         """Only a successful response acknowledges entries, up to the index it carries."""
         return response.match_index if response.success else None
 
@@ -308,12 +308,12 @@ class Raft:
         return True
 
     @rule(cites="§5.2, Figure 2 (candidates)")
-    def role_under_leader(self, role: Role) -> Role:  # noqa: ARG002
+    def role_under_leader(self, role: Role) -> Role:
         """A candidate that discovers the leader of its term converts to follower."""
         return Role.FOLLOWER
 
     @rule(cites="§5.2")
-    def leader_remembered(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002
+    def leader_remembered(self, leader: ServerId) -> ServerId | None:
         """Basic Raft does not record the current leader."""
         return None
 
@@ -323,7 +323,7 @@ class Raft:
         return voted_for
 
     @rule(cites="§5.3; etcd differs: see `Etcd`")
-    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:  # noqa: ARG002
+    def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
         """A follower never skips the consistency check, even for committed entries."""
         return False
 
@@ -347,7 +347,7 @@ class Raft:
         return max(commit_index, min(leader_commit, last_new_index))
 
     @rule(cites="§5.3")
-    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002
+    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:
         """A follower acknowledges up to the last entry of the message, not the end of its log."""
         return prev_log_index + len(entries)
 
@@ -359,7 +359,7 @@ class Raft:
         return durable
 
     @rule(cites="Figure 2 (state: commitIndex, volatile); etcd persists it: see `Etcd`")
-    def commit_index_saved(self, commit_index: int) -> int:  # noqa: ARG002
+    def commit_index_saved(self, commit_index: int) -> int:
         """The commit index is volatile and resets to 0 after a crash."""
         return 0
 

@@ -16,8 +16,9 @@ from typing import Any
 import attrs
 
 from seatrial.core.network import order_of
-from seatrial.core.process import evolve
-from seatrial.core.system import Quotient, World
+from seatrial.core.process import replace
+from seatrial.core.renamed import renamed
+from seatrial.core.system import GlobalState, Quotient
 from seatrial.core.text import say
 from seatrial.model.raft.state import History, Server
 
@@ -25,33 +26,34 @@ TERMS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
 """Names of the fields that hold a term, in any class."""
 
 
-def normal(world: World) -> World:
+@renamed(world="state")
+def normalize(state: GlobalState) -> GlobalState:
     """Return the representative of all states that differ from this one only by a renaming of terms."""
     local_states = tuple(
-        evolve(local, history=History()) if isinstance(local, Server) else local for local in world.locals
+        replace(local, history=History()) if isinstance(local, Server) else local for local in state.locals
     )
-    renaming = _renaming(World(local_states, world.messages))
+    renaming = _renaming(GlobalState(local_states, state.messages))
     if all(old == new for old, new in renaming.items()):
-        return World(local_states, world.messages)
-    messages = tuple(_rename_terms(message, renaming) for message in world.messages)
-    return World(
+        return GlobalState(local_states, state.messages)
+    messages = tuple(_rename_terms(message, renaming) for message in state.messages)
+    return GlobalState(
         tuple(_rename_terms(local, renaming) for local in local_states), tuple(sorted(messages, key=order_of))
     )
 
 
-def told(before: World, after: World) -> str:
+def describe_difference(before: GlobalState, after: GlobalState) -> str:
     """Describe the term offset between two equivalent states. Replay compares this text exactly."""
     return say("every current term + {}", _lowest_term(after) - _lowest_term(before))
 
 
-ENDLESS_TERMS = Quotient(normal, told)
+ENDLESS_TERMS = Quotient(normalize, describe_difference)
 
 
-def _lowest_term(state: World) -> int:
+def _lowest_term(state: GlobalState) -> int:
     return min(local.durable.current_term for local in state.locals if isinstance(local, Server))
 
 
-def _renaming(state: World) -> Mapping[int, int]:
+def _renaming(state: GlobalState) -> Mapping[int, int]:
     lowest = _lowest_term(state)
     terms = frozenset[int]().union(*map(_terms_in, (*state.locals, *state.messages)))
     past = {term: number for number, term in enumerate(sorted(terms - {0}), start=1) if term < lowest}

@@ -4,8 +4,8 @@ A timeout is a joint action: the timeout event at one server, plus a guard event
 can disable the step. If links can be cut, there is one action for each set of cut links, and the environment
 process enables the one that matches its state.
 
-To make messages faster than timeouts, deliveries are marked ``urgent`` and timeouts ``patient``, that is,
-disabled while an urgent action is enabled (see `seatrial.core.system.ActionKind`).
+To make messages faster than timeouts, deliveries are marked ``urgent`` and timeouts ``waits_for_urgent``,
+that is, disabled while an urgent action is enabled (see `seatrial.core.system.ActionKind`).
 """
 
 from collections.abc import Iterator
@@ -68,7 +68,7 @@ BEGINS = {
 
 
 @frozen
-class Clockwork:
+class TimedActions:
     """Generates the timeout actions of all `servers`, including non-members.
 
     `severed` links are permanently down, and `frail` links can be cut during a run.
@@ -89,30 +89,35 @@ class Clockwork:
             else tuple(action for server in self.servers for action in self._elections(server))
         )
         patient = self.timing.outlasts_broadcast
-        yield ActionKind("time-out", "a server starts an election", timeouts, patient=patient)
+        yield ActionKind("time-out", "a server starts an election", timeouts, waits_for_urgent=patient)
         if isinstance(self.rules, CheckQuorum):
             leases = tuple(action for server in self.servers for action in self._lease_expiries(server))
             yield ActionKind(
-                "lease", "a server has not heard from its leader for a while", leases, patient=patient
+                "lease",
+                "a server has not heard from its leader for a while",
+                leases,
+                waits_for_urgent=patient,
             )
             quorums = tuple(action for server in self.servers for action in self._quorum_checks(server))
-            yield ActionKind("quorum", "a leader checks whether a quorum is active", quorums, patient=patient)
+            yield ActionKind(
+                "quorum", "a leader checks whether a quorum is active", quorums, waits_for_urgent=patient
+            )
 
     def _shared_timeout(self) -> Action:
         parts = tuple((server, SharedTimeout()) for server in self.servers)
-        return Action("time-out", parts, sentence="all servers time out at the same moment")
+        return Action("time-out", parts, description="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
         template = BEGINS[self.rules.role_to_stand_as()]
         for peer_guards, link_guard, label in self._guards(server):
             parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
-            yield Action("time-out", parts, sentence=say(template, label))
+            yield Action("time-out", parts, description=say(template, label))
 
     def _lease_expiries(self, server: ServerId) -> Iterator[Action]:
         for peer_guards, link_guard, label in self._guards(server):
             description = say("{} has not heard from its leader for the minimum election time-out", label)
             yield Action(
-                "lease", ((server, LeaderTimeout()), *link_guard, *peer_guards), sentence=description
+                "lease", ((server, LeaderTimeout()), *link_guard, *peer_guards), description=description
             )
 
     def _quorum_checks(self, leader: ServerId) -> Iterator[Action]:
@@ -122,7 +127,7 @@ class Clockwork:
                 parts = ((leader, QuorumTimeout(frozenset(heard))), *link_guard, *down_guards)
                 senders = "{}" if heard else "nobody"
                 description = say(f"{{}} has heard from {senders} during an election time-out", label, heard)
-                yield Action("quorum", parts if self._is_timed else parts[:1], sentence=description)
+                yield Action("quorum", parts if self._is_timed else parts[:1], description=description)
 
     @property
     def _is_timed(self) -> bool:

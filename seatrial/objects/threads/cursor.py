@@ -3,7 +3,7 @@
 from collections import OrderedDict, deque
 from typing import Any, Self
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.reducers import VIEWS, dict_behind
 from seatrial.objects.sets import canonical
 
@@ -25,7 +25,7 @@ class Cursor:
         if len(container) != len(self.keys):
             raise RuntimeError(f"{type(container).__name__} changed size during iteration")
         if tuple(container) != self.keys:
-            raise Mistake(
+            raise ModelError(
                 f"a {type(container).__name__} is rearranged during a loop; loop over list(...) of it"
             )
         if is_at_end:

@@ -9,18 +9,18 @@ from contextlib import suppress
 from types import GeneratorType
 from typing import Any, Never
 
-from seatrial.core.errors import Mistake
+from seatrial.core.errors import ModelError
 from seatrial.objects.layout import layout_of
 from seatrial.objects.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
 from seatrial.objects.scope import SCOPE
-from seatrial.objects.survey import Survey
+from seatrial.objects.survey import ModelSurvey
 from seatrial.objects.threads.cursor import Cursor
 from seatrial.objects.threads.resumable import Frame
 
 _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LIST_ITERATORS})
 
 
-def register_shared(shared: Iterable[object], survey: Survey) -> None:
+def register_shared(shared: Iterable[object], survey: ModelSurvey) -> None:
     """Record which fields of shared objects a thread's variables may refer to."""
     for owner in shared:
         SCOPE.get().reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
@@ -33,7 +33,9 @@ class Loan:
         self.recipe = recipe
 
     def _refuse(self, *_: object) -> Never:
-        raise Mistake("it reads a thread's variable that refers to a shared field; read that field instead")
+        raise ModelError(
+            "it reads a thread's variable that refers to a shared field; read that field instead"
+        )
 
     __eq__ = __bool__ = __iter__ = __len__ = __getitem__ = _refuse
     __hash__ = object.__hash__
@@ -68,12 +70,12 @@ class Lending(_Conversion):
         self._generators: list[Any] = []
 
     def refuse_generators(self) -> None:
-        """Raise Mistake if a converted value was a generator, which has no snapshot."""
+        """Raise ModelError if a converted value was a generator, which has no snapshot."""
         for generator in reversed(self._generators):
             with suppress(Exception):  # its cleanup would otherwise run outside the step
                 generator.close()
         if self._generators:
-            raise Mistake(
+            raise ModelError(
                 f"the generator {self._generators[0].__name__} is kept across a yield; use a list, or "
                 "replace @contextmanager with a class that has __enter__ and __exit__"
             )

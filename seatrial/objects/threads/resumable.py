@@ -10,7 +10,7 @@ from itertools import chain
 from types import CellType, CodeType, FunctionType, GeneratorType, SimpleNamespace
 from typing import Any, NamedTuple
 
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.objects.constants import register_code
 from seatrial.objects.origin import add_model_package, original_code
 from seatrial.objects.reducers import runnable
@@ -44,7 +44,7 @@ class Suspension(NamedTuple):
     variables: dict[str, Any]
 
 
-class Stop(NamedTuple):
+class YieldPoint(NamedTuple):
     """A ``yield``: its label, the text of the next statement, and its live variables."""
 
     label: str
@@ -86,13 +86,13 @@ class Resumable:
         draft = self._compile(code, tree, [])
         local = {*draft.co_varnames[1:], *draft.co_cellvars, *code.co_varnames[: _parameter_count(code)]}
         local = (local | self._captured.keys()) - {self.receiver}
-        self.stops: list[Stop] = []
+        self.stops: list[YieldPoint] = []
         for node, text in rewriting.yields.items():
             name = getattr(node.value, "value", None)
             label = name or f"yield {sum(stop.label != START for stop in self.stops) + 1}"
             kept = local if "locals" in code.co_names else map(self._mangled, live[node])
             names = {*kept} & local - {hidden("at"), hidden("saved"), hidden("runtime")}
-            self.stops.append(Stop(label, bool(name), text, tuple(sorted(names)), node))
+            self.stops.append(YieldPoint(label, bool(name), text, tuple(sorted(names)), node))
         names = {name for stop in self.stops for name in stop.live}
         self.variables = sorted({*names, *self._captured.values()})
         restored = names.union(code.co_varnames[: _parameter_count(code)]) - {self.receiver}
@@ -225,7 +225,7 @@ class Frame:
     def __init__(self, generator: Any) -> None:
         iter(generator)  # raises what ``yield from`` would
         if type(generator) is not GeneratorType or getgeneratorstate(generator) != GEN_CREATED:
-            raise Mistake("`yield from` needs a new generator; write `yield from self.helper()`")
+            raise ModelError("`yield from` needs a new generator; write `yield from self.helper()`")
         frame: Any = generator.gi_frame
         self.code, self.position = original_code(generator.gi_code), 0
         compile_helper(self.code, frame.f_globals)
@@ -236,7 +236,7 @@ class Frame:
     def _resumable(self) -> Resumable:
         helper = _helpers[id(self.code)]
         if isinstance(helper, str):
-            raise Mistake(helper)
+            raise ModelError(helper)
         return helper
 
     def advance(self) -> bool:

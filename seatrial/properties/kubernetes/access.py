@@ -1,7 +1,7 @@
 """Access control properties: all traffic goes through an API server, which authorizes each request."""
 
 from seatrial.core.process import Message, ProcessId
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import (
     Ask,
@@ -23,7 +23,7 @@ def _is_api_endpoint(process: ProcessId) -> bool:
 
 
 @always(Shape.MESSAGE, Payload, cites="Kubernetes documentation, Components")
-def apiserver_between(message: Message) -> Finding:
+def apiserver_between(message: Message) -> PropertyResult:
     """Every control-plane message is sent to or by an API server.
 
     A client's attempt to contact etcd directly is not a violation, but a response from etcd is.
@@ -46,7 +46,7 @@ def is_entitled(user: User, request: Request) -> bool:
 
 
 @always(Shape.ONE, User, cites="Kubernetes documentation, Using Node authorization")
-def unauthorised_is_refused(user: User) -> Finding:
+def unauthorised_is_refused(user: User) -> PropertyResult:
     """An unauthorized request is never acknowledged."""
     for request, result in user.outcomes:
         if result is Result.ACKNOWLEDGED and not is_entitled(user, request):
@@ -55,7 +55,7 @@ def unauthorised_is_refused(user: User) -> Finding:
 
 
 @always(Shape.ONE, Store, cites="Kubernetes documentation, Using Node authorization")
-def address_of_own_node(store: Store) -> Finding:
+def address_of_own_node(store: Store) -> PropertyResult:
     """The stored address of a pod is in the range of its node."""
     for member in store.members:
         for pod in member.data.values(Pod):
@@ -70,7 +70,7 @@ def address_of_own_node(store: Store) -> Finding:
 
 
 @each_step(Store, cites="Kubernetes documentation, Authorization")
-def nothing_is_deleted(before: Store, after: Store) -> Finding:
+def nothing_is_deleted(before: Store, after: Store) -> PropertyResult:
     """No pod is deleted without an authorized request."""
     remaining = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
     deleted = [pod for pod in before.members[0].data.values(Pod) if (pod.name, pod.uid) not in remaining]
@@ -78,14 +78,14 @@ def nothing_is_deleted(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.ONE, User)
-def request_refused(user: User) -> Finding:
+def request_refused(user: User) -> PropertyResult:
     """A request is refused."""
     refused = [request for request, result in user.outcomes if result is Result.REFUSED]
     return say("{} was refused: {}", user.id, refused[0]) if refused else None
 
 
 @sometimes(Shape.ONE, User)
-def request_allowed(user: User) -> Finding:
+def request_allowed(user: User) -> PropertyResult:
     """An authorized request is acknowledged."""
     acknowledged = [request for request, result in user.outcomes if result is Result.ACKNOWLEDGED]
     return say("{} was allowed: {}", user.id, acknowledged[0]) if acknowledged else None

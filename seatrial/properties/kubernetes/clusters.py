@@ -261,6 +261,23 @@ def topology(values: Values) -> Spec:
     )
 
 
+def highly_available(values: Values) -> Spec:
+    """A user creates a pod through a load balancer while control-plane and etcd hosts fail."""
+    layout = shape_of(values)
+    return Spec(
+        topology=layout,
+        managers=layout.control_hosts[: values["schedulers"]],
+        components=(Role.SCHEDULER,),
+        workers=(Worker(W1),),
+        stored=(Node(W1),),
+        plan=(Create(Pod("p1")),),
+        balancer=True,
+        checks_health=True,
+        mortal=layout.hosts,
+        budgets=evolve(budgets(values), revisions=4),
+    )
+
+
 def shape_of(values: Values) -> Topology:
     """Return the topology for the parameters. ``members=0`` selects stacked etcd."""
     members = values["members"]

@@ -1,6 +1,6 @@
 """Invariants that each request of a scheduler or controller is justified by the state it observed."""
 
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.component import Component
 
@@ -11,14 +11,14 @@ def _unjustified(component: Component, verb: str) -> str | None:
 
 
 @always(Shape.ONE, Component, cites="client-go, tools/leaderelection")
-def lease_is_taken_when_expired(component: Component) -> Finding:
+def lease_is_taken_when_expired(component: Component) -> PropertyResult:
     """A component takes over a lease only if it was not renewed between two list responses."""
     request = _unjustified(component, "take")
     return say("{} asks to {}, but has not seen it expire", component.id, request) if request else None
 
 
 @always(Shape.ONE, Component, cites="client-go, tools/leaderelection")
-def leads_by_the_lease(component: Component) -> Finding:
+def leads_by_the_lease(component: Component) -> PropertyResult:
     """A component that acts as the leader held the lease in its latest list response."""
     memory = component.memory
     if not component.elects or memory is None or not memory.leads:
@@ -30,14 +30,14 @@ def leads_by_the_lease(component: Component) -> Finding:
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Nodes, Heartbeats")
-def suspicion_has_a_reason(component: Component) -> Finding:
+def suspicion_has_a_reason(component: Component) -> PropertyResult:
     """A node is tainted and its pods are evicted only after it misses a heartbeat."""
     request = _unjustified(component, "taint") or _unjustified(component, "evict")
     return say("{} asks to {}, but the node is not silent", component.id, request) if request else None
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Service, EndpointSlices")
-def service_is_of_the_living(component: Component) -> Finding:
+def service_is_of_the_living(component: Component) -> PropertyResult:
     """A Service routes only to running pods that are not terminating."""
     request = _unjustified(component, "serve")
     return (
@@ -46,7 +46,7 @@ def service_is_of_the_living(component: Component) -> Finding:
 
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Taints and Tolerations")
-def no_pod_goes_to_a_tainted_node(component: Component) -> Finding:
+def no_pod_goes_to_a_tainted_node(component: Component) -> PropertyResult:
     """A scheduler never binds a pod to a node that it has observed as tainted."""
     request = _unjustified(component, "bind")
     return say("{} asks to {}, which it has seen tainted", component.id, request) if request else None

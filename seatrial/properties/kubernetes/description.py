@@ -18,8 +18,8 @@ from seatrial.model.kubernetes.store.data import Data
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
+from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
 from seatrial.properties.kubernetes.figures import hosted
-from seatrial.properties.kubernetes.refusals import deed, refusal_of
 from seatrial.properties.raft.description import RaftDescription
 
 
@@ -93,7 +93,7 @@ class KubernetesDescription(Description):
     def message(self, message: Message) -> str | None:
         match message.payload:
             case Ask(request):
-                return deed(request) if isinstance(request, Update) else str(request)
+                return describe_request(request) if isinstance(request, Update) else str(request)
             case Answer():
                 return str(message.payload)
             case Listing(is_cached=is_cached):
@@ -102,8 +102,8 @@ class KubernetesDescription(Description):
                 return say("events up to {}", data.revision)
         return None
 
-    def refusal(self, process: str, local: Any, event: Any) -> str | None:
-        return refusal_of(process, local, event)
+    def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
+        return disabled_reason(process, local, event)
 
     def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
         return [

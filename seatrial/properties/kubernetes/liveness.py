@@ -2,14 +2,14 @@
 
 from typing import Any
 
-from seatrial.core.liveness import Fairness, Lack, eventually, leads_to
+from seatrial.core.liveness import Fairness, GoalResult, eventually, leads_to
 from seatrial.core.text import say
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import State, in_order
 from seatrial.model.kubernetes.store.objects import Part, Pod
 from seatrial.model.kubernetes.store.state import Store
-from seatrial.properties.kubernetes.pods import pods_and_what_runs, what_runs
-from seatrial.properties.kubernetes.traffic import backends_and_what_runs, dead_backend
+from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
+from seatrial.properties.kubernetes.traffic import backends_and_running_pods, dead_backend
 
 RUNTIME = Fairness(
     "weak for container starts, container restarts and static pods; none for other actions",
@@ -24,7 +24,7 @@ WORKING = Fairness(
 )
 
 
-def container_failed(states: tuple[Any, ...]) -> Lack:
+def container_failed(states: tuple[Any, ...]) -> GoalResult:
     """Describe a failed container that has not been restarted, if any."""
     for kubelet in states:
         for sandbox in in_order(kubelet.sandboxes) if isinstance(kubelet, Kubelet) else ():
@@ -38,14 +38,14 @@ def container_failed(states: tuple[Any, ...]) -> Lack:
     container_failed,
     fairness=RUNTIME,
     cites="Kubernetes documentation, Container restart policy",
-    sees=what_runs,
+    projection=running_pods,
 )
-def failed_containers_are_restarted(states: tuple[Any, ...]) -> Lack:
+def failed_containers_are_restarted(states: tuple[Any, ...]) -> GoalResult:
     """A failed container is eventually restarted by its kubelet, even without a control plane."""
     return container_failed(states)
 
 
-def marked_pod_runs(states: tuple[Any, ...]) -> Lack:
+def marked_pod_runs(states: tuple[Any, ...]) -> GoalResult:
     """Describe a terminating pod that still has a sandbox, if any."""
     terminating = {
         (pod.name, pod.uid)
@@ -66,9 +66,9 @@ def marked_pod_runs(states: tuple[Any, ...]) -> Lack:
     marked_pod_runs,
     fairness=WORKING,
     cites="Kubernetes documentation, Pod lifecycle, Termination of pods",
-    sees=pods_and_what_runs,
+    projection=stored_and_running_pods,
 )
-def marked_pods_end(states: tuple[Any, ...]) -> Lack:
+def marked_pods_end(states: tuple[Any, ...]) -> GoalResult:
     """A pod that is marked for deletion eventually terminates."""
     return marked_pod_runs(states)
 
@@ -81,7 +81,7 @@ CONNECTED = Fairness(
 )
 
 
-def dead_backend_served(states: tuple[Any, ...]) -> Lack:
+def dead_backend_served(states: tuple[Any, ...]) -> GoalResult:
     """Describe a kube-proxy rule that points to an address with no pod, if any."""
     stale = dead_backend(states)
     return (
@@ -94,9 +94,9 @@ def dead_backend_served(states: tuple[Any, ...]) -> Lack:
     dead_backend_served,
     fairness=CONNECTED,
     cites="Kubernetes documentation, Virtual IPs and service proxies",
-    sees=backends_and_what_runs,
+    projection=backends_and_running_pods,
 )
-def dead_backends_are_dropped(states: tuple[Any, ...]) -> Lack:
+def dead_backends_are_dropped(states: tuple[Any, ...]) -> GoalResult:
     """kube-proxy eventually removes an endpoint whose pod is gone."""
     return dead_backend_served(states)
 
@@ -113,9 +113,9 @@ BUSY = Fairness(
     Kubelet,
     fairness=BUSY,
     cites="Kubernetes documentation, Pod lifecycle",
-    sees=what_runs,
+    projection=running_pods,
 )
-def the_pod_runs(kubelets: tuple[Kubelet, ...]) -> Lack:
+def the_pod_runs(kubelets: tuple[Kubelet, ...]) -> GoalResult:
     """A requested pod eventually runs."""
     if any(sandbox.is_running for kubelet in kubelets for sandbox in kubelet.sandboxes):
         return None

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from seatrial.core.parameter import MAX_SIZE, Parameter
-from seatrial.core.property import Finding, Shape, always, sometimes
-from seatrial.core.scenario import Scenario, hunt
+from seatrial.core.property import PropertyResult, Shape, always, sometimes
+from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
 from seatrial.core.text import say
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver, cluster_on_raft
@@ -25,8 +25,10 @@ def disks_and_apiserver(local: Any) -> Any:
     return RaftApiserver(acknowledged=local.acknowledged) if isinstance(local, RaftApiserver) else None
 
 
-@always(Shape.ALL, object, cites="etcd documentation, KV API guarantees; §5.3", sees=disks_and_apiserver)
-def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> Finding:
+@always(
+    Shape.ALL, object, cites="etcd documentation, KV API guarantees; §5.3", projection=disks_and_apiserver
+)
+def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> PropertyResult:
     """An acknowledged object is in the logs of a majority of the Raft group."""
     servers = [state for state in states if isinstance(state, Server)]
     apiservers = [state for state in states if isinstance(state, RaftApiserver)]
@@ -41,13 +43,13 @@ def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> Finding:
 
 
 @sometimes(Shape.ONE, RaftApiserver)
-def object_acknowledged(apiserver: RaftApiserver) -> Finding:
+def object_acknowledged(apiserver: RaftApiserver) -> PropertyResult:
     """The API server acknowledges an object."""
     return say("{} is acknowledged", min(apiserver.acknowledged)) if apiserver.acknowledged else None
 
 
-@sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", sees=disks_and_apiserver)
-def object_committed_unheard(states: tuple[Any, ...]) -> Finding:
+@sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", projection=disks_and_apiserver)
+def object_committed_unheard(states: tuple[Any, ...]) -> PropertyResult:
     """An object is committed but not yet acknowledged by the API server."""
     acknowledged = {v for state in states if isinstance(state, RaftApiserver) for v in state.acknowledged}
     for server in states:
@@ -68,19 +70,19 @@ def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
 
 ON_RAFT = Scenario(
     name="kubernetes-on-raft",
-    sentence="An API server writes to a Raft group whose members crash and restart.",
+    summary="An API server writes to a Raft group whose members crash and restart.",
     parameters=(
-        Parameter("servers", "etcd members", 3, least=1, most=5),
+        Parameter("servers", "etcd members", 3, minimum=1, maximum=5),
         Parameter("terms", "the highest term", 2),
         Parameter(
             "requests",
             "objects that the user creates",
             1,
-            most=MAX_SIZE,
+            maximum=MAX_SIZE,
             enables=("object-acknowledged", "object-committed-unheard"),
         ),
         Parameter("crashes", "crashes of members", 1),
-        Parameter("in-flight", "messages in flight at once", 2, least=1),
+        Parameter("in-flight", "messages in flight at once", 2, minimum=1),
     ),
     build=build,
     properties=(
@@ -92,7 +94,7 @@ ON_RAFT = Scenario(
         object_acknowledged,
         object_committed_unheard,
     ),
-    hunts=(hunt(AckBeforeFsync, acknowledged_on_majority_of_disks, {}),),
+    mutation_tests=(mutation_test(AckBeforeFsync, acknowledged_on_majority_of_disks, {}),),
     protocol=Raft,
     description=ON_RAFT_DESCRIPTION,
 )

@@ -7,7 +7,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import MAX_SIZE, NameSet, Parameter
 from seatrial.core.property import Property
 from seatrial.core.rule import Mutant, mutants_in
-from seatrial.core.scenario import Hunt, Scenario
+from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import System
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.mutants import apiserver, control, node, store
@@ -21,7 +21,7 @@ MUTANTS: Mapping[str, Mutant] = {
     mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control)
 }
 
-SAID = {
+DESCRIPTIONS = {
     "revisions": "maximum etcd revision; each write and each initial object uses one",
     "members": "etcd members",
     "deaths": "host failures",
@@ -32,7 +32,7 @@ SAID = {
     "give-ups": "user requests that time out",
     "down": "1: a host is down initially",
     "containers": "containers per pod",
-    "schedulers": "control-plane nodes, each with a scheduler",
+    "schedulers": "control-plane nodes that run a scheduler",
     "elect": "1: the schedulers use leader election",
     "kubelets": "1: the nodes have kubelets",
     "nodes": "nodes, each with capacity for one pod",
@@ -64,7 +64,7 @@ ENABLES = {
 }
 """The witnesses, properties and action kinds that may go unexercised when a parameter is 0."""
 
-LEAST = {
+MINIMUMS = {
     "members": 1,
     "containers": 1,
     "schedulers": 1,
@@ -74,7 +74,7 @@ LEAST = {
     "control-planes": 1,
 }
 
-MOST = {
+MAXIMUMS = {
     "down": 1,
     "elect": 1,
     "kubelets": 1,
@@ -95,7 +95,7 @@ NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
 }
 """The allowed elements of each set-valued parameter."""
 
-Hunted = (
+MutationSpec = (
     tuple[str, Property | LivenessProperty, Mapping[str, int | None]]
     | tuple[str, Property | LivenessProperty, Mapping[str, int | None], Mapping[str, float]]
 )
@@ -103,13 +103,13 @@ Hunted = (
 
 def scenario(
     name: str,
-    sentence: str,
+    summary: str,
     spec: Callable[[Mapping[str, Any]], Spec],
     defaults: Mapping[str, int],
     properties: tuple[Property, ...],
-    *mutation_tests: Hunted,
+    *mutation_tests: MutationSpec,
     liveness: tuple[LivenessProperty, ...] = (),
-    least: Mapping[str, int] = LEAST,
+    least: Mapping[str, int] = MINIMUMS,
     never: tuple[str, ...] = (),
 ) -> Scenario:
     """Define the scenario ``kubernetes-NAME``, or ``kubernetes`` if `name` is empty.
@@ -123,19 +123,26 @@ def scenario(
 
     return Scenario(
         name=f"kubernetes-{name}" if name else "kubernetes",
-        sentence=sentence,
+        summary=summary,
         parameters=tuple(
-            NameSet(key, SAID[key], value, names=NAMES[key], enables=ENABLES.get(key, ()))
+            NameSet(key, DESCRIPTIONS[key], value, names=NAMES[key], enables=ENABLES.get(key, ()))
             if key in NAMES
             else Parameter(
-                key, SAID[key], value, least.get(key, 0), MOST.get(key), enables=ENABLES.get(key, ())
+                key,
+                DESCRIPTIONS[key],
+                value,
+                least.get(key, 0),
+                MAXIMUMS.get(key),
+                enables=ENABLES.get(key, ()),
             )
             for key, value in defaults.items()
         ),
         build=build,
         properties=(access.apiserver_between, *properties),
         liveness=liveness,
-        hunts=tuple(Hunt(MUTANTS[mutant], prop.name, *options) for mutant, prop, *options in mutation_tests),
+        mutation_tests=tuple(
+            MutationTest(MUTANTS[mutant], prop.name, *options) for mutant, prop, *options in mutation_tests
+        ),
         protocol=Kubernetes,
         description=KUBERNETES_DESCRIPTION,
         never=never,

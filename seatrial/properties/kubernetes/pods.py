@@ -1,6 +1,6 @@
 """Safety properties of pod scheduling, execution, deletion and eviction."""
 
-from seatrial.core.property import Finding, Shape, always, each_step
+from seatrial.core.property import PropertyResult, Shape, always, each_step
 from seatrial.core.text import say
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import in_order
@@ -9,7 +9,7 @@ from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.properties.kubernetes.store import NOBODY
 
 
-def what_runs(state: Part) -> Part:
+def running_pods(state: Part) -> Part:
     """Project a local state onto a node's pod sandboxes."""
     return _node(state) if isinstance(state, Kubelet) else NOBODY
 
@@ -18,22 +18,22 @@ def _node(kubelet: Kubelet) -> Kubelet:
     return Kubelet(kubelet.id, kubelet.node, static=kubelet.static, memory=None, sandboxes=kubelet.sandboxes)
 
 
-def pods_and_what_runs(state: Part) -> Part:
+def stored_and_running_pods(state: Part) -> Part:
     """Project a local state onto pod sandboxes and committed etcd data."""
     if isinstance(state, Store):
         members = tuple(Member(member.id, data=member.data) for member in state.members)
         return Store(state.id, members)
-    return what_runs(state)
+    return running_pods(state)
 
 
 @always(
     Shape.PAIR,
     Part,
     cites="Kubernetes documentation, Force delete StatefulSet pods; kubernetes/kubernetes#59848, #54368",
-    sees=what_runs,
-    itself=True,
+    projection=running_pods,
+    include_self=True,
 )
-def at_most_one(a: Part, b: Part) -> Finding:
+def at_most_one(a: Part, b: Part) -> PropertyResult:
     """At most one pod of each name runs, on at most one node."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -45,8 +45,14 @@ def at_most_one(a: Part, b: Part) -> Finding:
     return say("{} runs on {} and on {} at once", min(both), a.node, b.node) if both else None
 
 
-@always(Shape.PAIR, Part, cites="Kubernetes documentation, Cluster networking", sees=what_runs, itself=True)
-def addresses_unique(a: Part, b: Part) -> Finding:
+@always(
+    Shape.PAIR,
+    Part,
+    cites="Kubernetes documentation, Cluster networking",
+    projection=running_pods,
+    include_self=True,
+)
+def addresses_unique(a: Part, b: Part) -> PropertyResult:
     """No two sandboxes have the same address at the same time."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -58,7 +64,7 @@ def addresses_unique(a: Part, b: Part) -> Finding:
 
 
 @always(Shape.ONE, Kubelet, cites="kubernetes/kubernetes, kubelet admission: OutOfcpu, OutOfpods")
-def node_within_capacity(kubelet: Kubelet) -> Finding:
+def node_within_capacity(kubelet: Kubelet) -> PropertyResult:
     """No node runs more pods than its capacity allows."""
     running = len(kubelet.sandboxes)
     if running <= kubelet.capacity:
@@ -67,7 +73,7 @@ def node_within_capacity(kubelet: Kubelet) -> Finding:
 
 
 @each_step(Store, cites="Kubernetes documentation, Kubernetes scheduler; Binding")
-def bound_once(before: Store, after: Store) -> Finding:
+def bound_once(before: Store, after: Store) -> PropertyResult:
     """A pod that is bound to a node is never bound to another."""
     for old_member, new_member in zip(before.members, after.members, strict=True):
         bound = {(pod.name, pod.uid): pod.node for pod in old_member.data.values(Pod)}
@@ -82,9 +88,9 @@ def bound_once(before: Store, after: Store) -> Finding:
     Shape.ALL,
     Part,
     cites="Kubernetes documentation, Static pods",
-    sees=pods_and_what_runs,
+    projection=stored_and_running_pods,
 )
-def unbound_never_runs(states: tuple[Part, ...]) -> Finding:
+def unbound_never_runs(states: tuple[Part, ...]) -> PropertyResult:
     """A kubelet runs only pods that are bound to its node, removed since then, or static."""
     stores = [state for state in states if isinstance(state, Store)]
     newest = [
@@ -105,9 +111,9 @@ def unbound_never_runs(states: tuple[Part, ...]) -> Finding:
     Shape.ALL,
     Part,
     cites="Kubernetes documentation, Termination of pods; kubernetes/kubernetes#25169",
-    sees=pods_and_what_runs,
+    projection=stored_and_running_pods,
 )
-def nothing_is_left_behind(states: tuple[Part, ...]) -> Finding:
+def nothing_is_left_behind(states: tuple[Part, ...]) -> PropertyResult:
     """Every running pod stays in etcd until its kubelet confirms termination."""
     stores = [state for state in states if isinstance(state, Store)]
     stored = {
@@ -123,7 +129,7 @@ def nothing_is_left_behind(states: tuple[Part, ...]) -> Finding:
 
 
 @always(Shape.ONE, Store, cites="Kubernetes documentation, ReplicaSet; kubernetes/kubernetes#129795")
-def never_more_than_wanted(store: Store) -> Finding:
+def never_more_than_wanted(store: Store) -> PropertyResult:
     """A ReplicaSet with one desired replica never has two non-terminating pods."""
     for member in store.members:
         active = [pod.name for pod in member.data.values(Pod) if not pod.deleting]
@@ -133,7 +139,7 @@ def never_more_than_wanted(store: Store) -> Finding:
 
 
 @each_step(Store, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
-def waiting_goes_before_running(before: Store, after: Store) -> Finding:
+def waiting_goes_before_running(before: Store, after: Store) -> PropertyResult:
     """A ReplicaSet scales down by deleting pending pods before running ones."""
     active = [pod for pod in before.members[0].data.values(Pod) if not pod.deleting]
     remaining = {(pod.name, pod.uid) for pod in after.members[0].data.values(Pod) if not pod.deleting}
@@ -145,7 +151,7 @@ def waiting_goes_before_running(before: Store, after: Store) -> Finding:
 
 
 @each_step(Kubelet, cites="Kubernetes documentation, Troubleshooting clusters")
-def silence_stops_nothing(before: Kubelet, after: Kubelet) -> Finding:
+def silence_stops_nothing(before: Kubelet, after: Kubelet) -> PropertyResult:
     """A kubelet never stops a pod because the API servers are unreachable."""
     if before.memory is None or after.memory is None or before.memory != after.memory:
         return None
@@ -159,7 +165,7 @@ def silence_stops_nothing(before: Kubelet, after: Kubelet) -> Finding:
 
 
 @always(Shape.ONE, Store, cites="Kubernetes documentation, Kubernetes scheduler, filtering")
-def never_overbooked(store: Store) -> Finding:
+def never_overbooked(store: Store) -> PropertyResult:
     """A single scheduler never binds more pods to a node than its capacity allows."""
     for member in store.members:
         bound = [pod.node for pod in member.data.values(Pod)]
@@ -177,7 +183,7 @@ def never_overbooked(store: Store) -> Finding:
 @always(
     Shape.ONE, Store, cites="Kubernetes documentation, Rate limits on eviction; kubernetes/kubernetes#105617"
 )
-def nothing_is_evicted(store: Store) -> Finding:
+def nothing_is_evicted(store: Store) -> PropertyResult:
     """No pod is evicted while every node is unreachable."""
     for member in store.members:
         for pod in member.data.values(Pod):
@@ -187,7 +193,7 @@ def nothing_is_evicted(store: Store) -> Finding:
 
 
 @each_step(Store, cites="Kubernetes documentation, Taints and Tolerations, Taint based evictions")
-def nothing_is_untainted(before: Store, after: Store) -> Finding:
+def nothing_is_untainted(before: Store, after: Store) -> PropertyResult:
     """No taint is removed while every node is unreachable."""
     for old, new in zip(before.members, after.members, strict=True):
         tainted = {node.name for node in old.data.values(Node) if node.tainted}

@@ -1,6 +1,6 @@
 """Witnesses (reachability properties) that show the safety properties do not hold vacuously."""
 
-from seatrial.core.property import Finding, Shape, sometimes
+from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -8,7 +8,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import State, in_order
 from seatrial.model.kubernetes.store.objects import Node, NodeName, Part, Pod
 from seatrial.model.kubernetes.store.state import Store
-from seatrial.properties.kubernetes.pods import pods_and_what_runs, what_runs
+from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.store import NOBODY
 
 
@@ -26,7 +26,7 @@ def _pods_before_and_after(
 
 
 @sometimes(Shape.STEP, Kubelet)
-def pod_runs(before: Kubelet, after: Kubelet) -> Finding:
+def pod_runs(before: Kubelet, after: Kubelet) -> PropertyResult:
     """A pod starts to run."""
     ran = {sandbox.uid for sandbox in before.sandboxes if sandbox.is_running}
     new = [sandbox for sandbox in in_order(after.sandboxes) if sandbox.is_running and sandbox.uid not in ran]
@@ -35,7 +35,7 @@ def pod_runs(before: Kubelet, after: Kubelet) -> Finding:
 
 
 @sometimes(Shape.STEP, Store)
-def pod_bound(before: Store, after: Store) -> Finding:
+def pod_bound(before: Store, after: Store) -> PropertyResult:
     """A pod is bound to a node."""
     old, new = _pods_before_and_after(before, after)
     bound = [pod for key, pod in new.items() if pod.node is not None and key in old and old[key].node is None]
@@ -43,7 +43,7 @@ def pod_bound(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Store)
-def pod_replaced(before: Store, after: Store) -> Finding:
+def pod_replaced(before: Store, after: Store) -> PropertyResult:
     """A new pod replaces one that is removed, or marked for deletion."""
     old, new = _pods_before_and_after(before, after)
     created = [pod for key, pod in new.items() if key not in old]
@@ -51,7 +51,7 @@ def pod_replaced(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
-def surplus_removed(before: Store, after: Store) -> Finding:
+def surplus_removed(before: Store, after: Store) -> PropertyResult:
     """A surplus pod is removed, and another stays."""
     old, new = _pods_before_and_after(before, after)
     removed = [pod for key, pod in old.items() if key not in new]
@@ -60,7 +60,7 @@ def surplus_removed(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Store, cites="kubernetes/kubernetes, kubelet admission: OutOfpods")
-def node_overbooked(before: Store, after: Store) -> Finding:
+def node_overbooked(before: Store, after: Store) -> PropertyResult:
     """More pods are bound to a node than its capacity allows, so some cannot run."""
     capacity = {node.name: node.capacity for node in after.members[0].data.values(Node)}
     for name, bound in _pods_per_node(after).items():
@@ -70,7 +70,7 @@ def node_overbooked(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Kubelet, cites="Kubernetes documentation, Container restart policy")
-def container_restarted(before: Kubelet, after: Kubelet) -> Finding:
+def container_restarted(before: Kubelet, after: Kubelet) -> PropertyResult:
     """A kubelet restarts a failed container."""
     failed = {sandbox.pod for sandbox in before.sandboxes if State.FAILED in sandbox.containers}
     restarted = {sandbox.pod for sandbox in after.sandboxes if State.STARTING in sandbox.containers}
@@ -79,14 +79,14 @@ def container_restarted(before: Kubelet, after: Kubelet) -> Finding:
 
 
 @sometimes(Shape.ONE, Kubelet, cites="Kubernetes documentation, Static pods")
-def static_pod_runs(kubelet: Kubelet) -> Finding:
+def static_pod_runs(kubelet: Kubelet) -> PropertyResult:
     """A static pod runs."""
     running = [pod for pod in kubelet.static if kubelet.runs(pod)]
     return say("{} runs on {} from its own disk", running[0], kubelet.node) if running else None
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, Taint based evictions")
-def pod_evicted(before: Store, after: Store) -> Finding:
+def pod_evicted(before: Store, after: Store) -> PropertyResult:
     """A pod on an unreachable node is marked for deletion."""
     old, new = _pods_before_and_after(before, after)
     marked = [pod for key, pod in new.items() if pod.evicted and key in old and not old[key].evicted]
@@ -94,15 +94,15 @@ def pod_evicted(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, Termination of pods")
-def evicted_pod_removed(before: Store, after: Store) -> Finding:
+def evicted_pod_removed(before: Store, after: Store) -> PropertyResult:
     """An evicted pod terminates and is removed."""
     old, new = _pods_before_and_after(before, after)
     removed = [pod for key, pod in old.items() if pod.evicted and key not in new]
     return say("{} has ended on {}, and is removed", removed[0].name, removed[0].node) if removed else None
 
 
-@sometimes(Shape.ALL, Part, cites="Kubernetes documentation, Nodes", sees=pods_and_what_runs)
-def evicted_pod_runs_on(states: tuple[Part, ...]) -> Finding:
+@sometimes(Shape.ALL, Part, cites="Kubernetes documentation, Nodes", projection=stored_and_running_pods)
+def evicted_pod_runs_on(states: tuple[Part, ...]) -> PropertyResult:
     """An evicted pod still runs on its unreachable node while its replacement runs elsewhere."""
     evicted = {
         (pod.name, pod.uid)
@@ -126,9 +126,13 @@ def evicted_pod_runs_on(states: tuple[Part, ...]) -> Finding:
 
 
 @sometimes(
-    Shape.PAIR, Part, cites="Kubernetes documentation, Cluster networking", sees=what_runs, itself=True
+    Shape.PAIR,
+    Part,
+    cites="Kubernetes documentation, Cluster networking",
+    projection=running_pods,
+    include_self=True,
 )
-def pods_have_addresses(a: Part, b: Part) -> Finding:
+def pods_have_addresses(a: Part, b: Part) -> PropertyResult:
     """Two pods run at the same time, with different addresses."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -152,9 +156,9 @@ def beliefs(state: Part) -> Part:
     Shape.PAIR,
     Part,
     cites="client-go, tools/leaderelection; kubernetes/kubernetes#23731, #89466",
-    sees=beliefs,
+    projection=beliefs,
 )
-def two_component_leaders(a: Part, b: Part) -> Finding:
+def two_component_leaders(a: Part, b: Part) -> PropertyResult:
     """Two components of one role act as the leader at the same time."""
     if not isinstance(a, Component) or not isinstance(b, Component) or a.id == b.id or a.role != b.role:
         return None
@@ -162,13 +166,13 @@ def two_component_leaders(a: Part, b: Part) -> Finding:
 
 
 @sometimes(Shape.ONE, Faults)
-def host_died(faults: Faults) -> Finding:
+def host_died(faults: Faults) -> PropertyResult:
     """A host fails."""
     return say("{} is dead", min(faults.dead)) if faults.dead else None
 
 
 @sometimes(Shape.STEP, Store, cites="Kubernetes documentation, Taint based evictions")
-def node_tainted(before: Store, after: Store) -> Finding:
+def node_tainted(before: Store, after: Store) -> PropertyResult:
     """A node is tainted as unreachable."""
     old = {node.name for node in before.members[0].data.values(Node) if node.tainted}
     new = {node.name for node in after.members[0].data.values(Node) if node.tainted}
@@ -176,7 +180,7 @@ def node_tainted(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.STEP, Component)
-def component_listed(before: Component, after: Component) -> Finding:
+def component_listed(before: Component, after: Component) -> PropertyResult:
     """A component receives a list response and reconciles."""
     if before.memory is None or after.memory is None or not before.memory.lists or after.memory.lists:
         return None

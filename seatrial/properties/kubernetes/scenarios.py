@@ -416,6 +416,16 @@ TOPOLOGY = scenario(
     never=("turn-away", "elect", "end"),
 )
 
+KUBERNETES = scenario(
+    "",
+    "A user creates a pod on a highly available cluster, while any control-plane host may fail.",
+    clusters.highly_available,
+    {"control-planes": 3, "members": 0, "schedulers": 1, "deaths": 1, "returns": 0},
+    (*RUNNING, witnesses.pod_bound, witnesses.pod_runs, witnesses.host_died),
+    least={"control-planes": 1, "schedulers": 1},
+    never=("turn-away", "end", "lose-contact"),
+)
+
 SCENARIOS: tuple[Scenario, ...] = (
     WRITES,
     PARTITION,
@@ -442,4 +452,5 @@ SCENARIOS: tuple[Scenario, ...] = (
     RETRY,
     TOPOLOGY,
     ON_RAFT,
+    KUBERNETES,
 )

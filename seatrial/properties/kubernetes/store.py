@@ -6,7 +6,7 @@ from functools import lru_cache
 from attrs import evolve
 
 from seatrial.core.process import ProcessId
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Result
@@ -20,12 +20,12 @@ from seatrial.model.raft.quorum import majority
 NOBODY = Part(ProcessId(""))
 """The projection of a process that a property does not depend on."""
 
-SEEN_AT_ONCE = 1 << 12
+CACHE_SIZE = 1 << 12
 """The number of member states to memoize. Most steps change only one member."""
 
 
-@lru_cache(SEEN_AT_ONCE)
-def things_in(data: Data) -> frozenset[str]:
+@lru_cache(CACHE_SIZE)
+def objects_in(data: Data) -> frozenset[str]:
     """Return the names of the generic objects in `data`."""
     return frozenset(obj.name for obj in data.values(Thing))
 
@@ -37,7 +37,7 @@ def store_and_user(state: Part) -> Part:
     return User(state.id, state.who, state.outcomes) if isinstance(state, User) else NOBODY
 
 
-@lru_cache(SEEN_AT_ONCE)
+@lru_cache(CACHE_SIZE)
 def _project_member(member: Member) -> Member:
     """Project a member onto its committed and pending objects, without revisions."""
     items = frozenset(Item(obj.key, obj, 0) for obj in member.data.values(Thing))
@@ -67,39 +67,41 @@ def stores_and_users(states: tuple[Part, ...]) -> Iterator[tuple[Store, User]]:
                 yield store, user
 
 
-@always(Shape.ALL, Part, cites="etcd documentation, KV API guarantees; Failure modes", sees=store_and_user)
-def acknowledged_on_majority(states: tuple[Part, ...]) -> Finding:
+@always(
+    Shape.ALL, Part, cites="etcd documentation, KV API guarantees; Failure modes", projection=store_and_user
+)
+def acknowledged_on_majority(states: tuple[Part, ...]) -> PropertyResult:
     """An acknowledged write is on the disks of a majority of etcd members."""
     for store, user in stores_and_users(states):
         for name in sorted(user.acknowledged):
-            holders = [member.id for member in store.members if name in things_in(member.all_it_has)]
+            holders = [member.id for member in store.members if name in objects_in(member.all_it_has)]
             if len(holders) < majority(len(store.members)):
                 location = "the disk of {} only" if holders else "no disk"
                 return say(f"{{}} was acknowledged, but is on {location}", name, holders)
     return None
 
 
-@always(Shape.ALL, Part, cites="etcd documentation, KV API guarantees: durability", sees=store_and_user)
-def acknowledged_survives(states: tuple[Part, ...]) -> Finding:
+@always(Shape.ALL, Part, cites="etcd documentation, KV API guarantees: durability", projection=store_and_user)
+def acknowledged_survives(states: tuple[Part, ...]) -> PropertyResult:
     """The etcd leader has every acknowledged write, even after a minority of members fails."""
     for store, user in stores_and_users(states):
         if store.leading is None:
             continue
-        lost = user.acknowledged - things_in(store.leading.all_it_has)
+        lost = user.acknowledged - objects_in(store.leading.all_it_has)
         if lost:
             return say("{} was acknowledged, but the leader on {} does not have it", min(lost), store.leader)
     return None
 
 
 @always(Shape.ONE, User, cites="etcd documentation, KV API guarantees: linearizability")
-def quorum_read_is_current(user: User) -> Finding:
+def quorum_read_is_current(user: User) -> PropertyResult:
     """A linearizable read returns every write that was acknowledged before it began."""
     missed = sorted(name for name, is_serializable in user.missed if not is_serializable)
     return say("{} was acknowledged, but a later quorum read did not show it", missed[0]) if missed else None
 
 
 @always(Shape.ONE, User, cites="Kubernetes documentation, Object names and IDs")
-def created_once(user: User) -> Finding:
+def created_once(user: User) -> PropertyResult:
     """At most one request to create the same object is acknowledged."""
     acknowledged = [request for request, result in user.outcomes if result is Result.ACKNOWLEDGED]
     duplicate = next(
@@ -113,9 +115,12 @@ def created_once(user: User) -> Finding:
 
 
 @always(
-    Shape.ALL, Part, cites="kubernetes/kubernetes#107457, #95958, #118501; etcd#16028", sees=store_and_caches
+    Shape.ALL,
+    Part,
+    cites="kubernetes/kubernetes#107457, #95958, #118501; etcd#16028",
+    projection=store_and_caches,
 )
-def cache_misses_nothing(states: tuple[Part, ...]) -> Finding:
+def cache_misses_nothing(states: tuple[Part, ...]) -> PropertyResult:
     """A watch cache at or beyond etcd's revision has the same contents as etcd."""
     stores = [state for state in states if isinstance(state, Store)]
     for store in stores:
@@ -138,9 +143,9 @@ def cache_misses_nothing(states: tuple[Part, ...]) -> Finding:
     Shape.ALL,
     Part,
     cites="Kubernetes documentation, Operating etcd clusters, Restoring",
-    sees=store_and_watchers,
+    projection=store_and_watchers,
 )
-def nobody_waits_for_the_past(states: tuple[Part, ...]) -> Finding:
+def nobody_waits_for_the_past(states: tuple[Part, ...]) -> PropertyResult:
     """No kubelet has seen a revision beyond etcd's, which would make it ignore new events."""
     for store in states:
         for state in states:
@@ -155,7 +160,7 @@ def nobody_waits_for_the_past(states: tuple[Part, ...]) -> Finding:
 
 
 @each_step(Store, cites="Kubernetes API conventions, Concurrency control; client-go, tools/leaderelection")
-def no_update_is_lost(before: Store, after: Store) -> Finding:
+def no_update_is_lost(before: Store, after: Store) -> PropertyResult:
     """Every update of a leader lease renews or takes over its latest version."""
     for old_member, new_member in zip(before.members, after.members, strict=True):
         previous = {lease.name: lease for lease in old_member.data.values(Leadership)}
@@ -169,7 +174,7 @@ def no_update_is_lost(before: Store, after: Store) -> Finding:
 
 
 @each_step(Store, cites="etcd documentation, Disaster recovery")
-def restore_is_exact(before: Store, after: Store) -> Finding:
+def restore_is_exact(before: Store, after: Store) -> PropertyResult:
     """After a restore, every member's data equals the snapshot."""
     if before.snapshot is None or after.snapshot is not None:
         return None
@@ -181,13 +186,13 @@ def restore_is_exact(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.ONE, User)
-def write_acknowledged(user: User) -> Finding:
+def write_acknowledged(user: User) -> PropertyResult:
     """A write is acknowledged."""
     return say("{} was acknowledged", min(user.acknowledged)) if user.acknowledged else None
 
 
-@sometimes(Shape.ALL, Part, cites="etcd: a failed write is indeterminate", sees=store_and_user)
-def unknown_write_applied(states: tuple[Part, ...]) -> Finding:
+@sometimes(Shape.ALL, Part, cites="etcd: a failed write is indeterminate", projection=store_and_user)
+def unknown_write_applied(states: tuple[Part, ...]) -> PropertyResult:
     """A write is committed although the request timed out."""
     for store, user in stores_and_users(states):
         for request, result in user.outcomes:
@@ -199,12 +204,12 @@ def unknown_write_applied(states: tuple[Part, ...]) -> Finding:
 
 
 @sometimes(Shape.STEP, Store, cites="etcd: a failed write is indeterminate")
-def unacknowledged_write_lost(before: Store, after: Store) -> Finding:
+def unacknowledged_write_lost(before: Store, after: Store) -> PropertyResult:
     """A write that was never acknowledged disappears from all disks."""
     if before.snapshot is not None and after.snapshot is None:
         return None
-    old_names = frozenset[str]().union(*(things_in(member.all_it_has) for member in before.members))
-    new_names = frozenset[str]().union(*(things_in(member.all_it_has) for member in after.members))
+    old_names = frozenset[str]().union(*(objects_in(member.all_it_has) for member in before.members))
+    new_names = frozenset[str]().union(*(objects_in(member.all_it_has) for member in after.members))
     return (
         say("{} was on a disk, and is on none now", min(old_names - new_names))
         if old_names - new_names
@@ -213,7 +218,7 @@ def unacknowledged_write_lost(before: Store, after: Store) -> Finding:
 
 
 @sometimes(Shape.ONE, User, cites="etcd documentation, KV API guarantees: serializable reads")
-def serializable_read_is_stale(user: User) -> Finding:
+def serializable_read_is_stale(user: User) -> PropertyResult:
     """A serializable read does not show a write that was acknowledged before."""
     stale = sorted(name for name, is_serializable in user.missed if is_serializable)
     return (
@@ -222,7 +227,7 @@ def serializable_read_is_stale(user: User) -> Finding:
 
 
 @sometimes(Shape.ONE, Store, cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741")
-def leader_is_unaware(store: Store) -> Finding:
+def leader_is_unaware(store: Store) -> PropertyResult:
     """A partitioned member still acts as the leader after another has been elected."""
     return say("{} does not know that {} leads", min(store.unaware), store.leader) if store.unaware else None
 
@@ -238,9 +243,9 @@ def deposed_and_read(state: Part) -> Part:
     Shape.ALL,
     Part,
     cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741",
-    sees=deposed_and_read,
+    projection=deposed_and_read,
 )
-def deposed_leader_answers(states: tuple[Part, ...]) -> Finding:
+def deposed_leader_answers(states: tuple[Part, ...]) -> PropertyResult:
     """A stale leader serves a read that omits an acknowledged write.
 
     This assumes that the user reads only from that member.
@@ -253,7 +258,7 @@ def deposed_leader_answers(states: tuple[Part, ...]) -> Finding:
 
 
 @sometimes(Shape.ONE, User, cites="Kubernetes documentation, Object names and IDs")
-def retry_finds_it_done(user: User) -> Finding:
+def retry_finds_it_done(user: User) -> PropertyResult:
     """A retry is rejected because the request that timed out had succeeded."""
     for index, (request, result) in enumerate(user.outcomes):
         if result is Result.REFUSED and (request, Result.UNKNOWN) in user.outcomes[:index]:
@@ -261,20 +266,20 @@ def retry_finds_it_done(user: User) -> Finding:
     return None
 
 
-@sometimes(Shape.ALL, Part, cites="etcd documentation, Disaster recovery", sees=store_and_user)
-def restore_loses_write(states: tuple[Part, ...]) -> Finding:
+@sometimes(Shape.ALL, Part, cites="etcd documentation, Disaster recovery", projection=store_and_user)
+def restore_loses_write(states: tuple[Part, ...]) -> PropertyResult:
     """An acknowledged write is lost by a restore from an older snapshot."""
     for store, user in stores_and_users(states):
         if store.leading is None:
             continue
-        lost = user.acknowledged - things_in(store.leading.all_it_has)
+        lost = user.acknowledged - objects_in(store.leading.all_it_has)
         if lost:
             return say("{} was acknowledged, but is lost", min(lost))
     return None
 
 
 @sometimes(Shape.STEP, Store, cites="kubernetes/kubernetes#107457")
-def revision_rewinds(before: Store, after: Store) -> Finding:
+def revision_rewinds(before: Store, after: Store) -> PropertyResult:
     """The etcd revision decreases."""
     old, new = before.members[0].data.revision, after.members[0].data.revision
     return say("the revision goes back from {} to {}", old, new) if new < old else None

@@ -22,13 +22,13 @@ TOPOLOGIES: tuple[Topology, ...] = (
 )
 
 
-def sets_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
+def failure_sets(topology: Topology) -> Iterator[frozenset[str]]:
     """Yield every set of hosts, smaller ones first."""
     for count in range(len(topology.hosts) + 1):
         yield from map(frozenset, combinations(topology.hosts, count))
 
 
-def sorts_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
+def failure_classes(topology: Topology) -> Iterator[frozenset[str]]:
     """Yield one set of failed hosts for each count of failed control-plane and etcd hosts.
 
     Hosts with the same role are symmetric, so every other set is a renaming of one of these.
@@ -42,7 +42,7 @@ def sorts_of_dead(topology: Topology) -> Iterator[frozenset[str]]:
 
 def survived(topology: Topology) -> int:
     """Count the sets of failed hosts, including the empty set, that leave the cluster manageable."""
-    return sum(topology.is_manageable(dead) for dead in sets_of_dead(topology))
+    return sum(topology.is_manageable(dead) for dead in failure_sets(topology))
 
 
 def availability(topology: Topology, up: Fraction) -> Fraction:
@@ -51,7 +51,7 @@ def availability(topology: Topology, up: Fraction) -> Fraction:
     return sum(
         (
             up ** (hosts - len(dead)) * (1 - up) ** len(dead)
-            for dead in sets_of_dead(topology)
+            for dead in failure_sets(topology)
             if topology.is_manageable(dead)
         ),
         start=Fraction(0),
@@ -78,7 +78,7 @@ def rows(up: Fraction) -> tuple[Mapping[str, str | int | Fraction], ...]:
 SURVEY = Survey(
     name="topology",
     plural="topologies",
-    sentence=(
+    description=(
         "Availability of each topology: the probability that a new pod can run. Tolerated is the "
         "number of arbitrary host failures that it survives."
     ),
@@ -90,7 +90,7 @@ def table(scenario: Scenario) -> Table:
     """Return the failure tolerance table, whose rows are proved and also checked in `scenario`."""
     return Table(
         name="topology",
-        sentence="The number of arbitrary host failures after which a new pod still runs.",
+        description="The number of arbitrary host failures after which a new pod still runs.",
         columns=("topology", "hosts", "tolerated", "sets survived"),
         rows=tuple(_row(scenario, topology) for topology in TOPOLOGIES if topology.kind is not Kind.SINGLE),
     )
@@ -108,7 +108,7 @@ def _row(scenario: Scenario, topology: Topology) -> Row:
         lemma=tolerance_of(topology),
         searches=tuple(
             (scenario, parameters_of(topology, dead), pod_runs.name, topology.is_manageable(dead))
-            for dead in sorts_of_dead(topology)
+            for dead in failure_classes(topology)
         ),
     )
 

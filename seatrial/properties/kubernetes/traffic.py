@@ -5,7 +5,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.process import ProcessId
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -16,20 +16,20 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.store.objects import Address, Endpoints, Part
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.pods import pods_and_what_runs, what_runs
+from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
 from seatrial.properties.kubernetes.store import NOBODY
 
 
-def backends_and_what_runs(state: Part) -> Part:
+def backends_and_running_pods(state: Part) -> Part:
     """Project a local state onto kube-proxy rules and pod sandboxes."""
-    return Proxy(state.id, state.backends) if isinstance(state, Proxy) else what_runs(state)
+    return Proxy(state.id, state.backends) if isinstance(state, Proxy) else running_pods(state)
 
 
 def backends_and_faults(state: Any) -> Any:
     """Project a local state onto kube-proxy rules, sandboxes, etcd data and partitions."""
     if isinstance(state, Faults):
         return Faults(cut=state.cut)
-    return pods_and_what_runs(state) if isinstance(state, Store) else backends_and_what_runs(state)
+    return stored_and_running_pods(state) if isinstance(state, Store) else backends_and_running_pods(state)
 
 
 def balancer_and_user(state: Part) -> Part:
@@ -42,7 +42,7 @@ def balancer_and_user(state: Part) -> Part:
 
 
 @each_step(Proxy, cites="Kubernetes documentation, Virtual IPs and service proxies")
-def proxy_keeps_its_rules(before: Proxy, after: Proxy) -> Finding:
+def proxy_keeps_its_rules(before: Proxy, after: Proxy) -> PropertyResult:
     """kube-proxy changes its rules only on receiving a list response."""
     if before.backends == after.backends or (before.lists and not after.lists):
         return None
@@ -50,7 +50,7 @@ def proxy_keeps_its_rules(before: Proxy, after: Proxy) -> Finding:
 
 
 @always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#99602")
-def check_tells_the_truth(balancer: Balancer) -> Finding:
+def check_tells_the_truth(balancer: Balancer) -> PropertyResult:
     """An API server that passes a health check is responsive."""
     if not balancer.fooled_by:
         return None
@@ -58,7 +58,7 @@ def check_tells_the_truth(balancer: Balancer) -> Finding:
 
 
 @always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#44557, #48638")
-def forwards_to_the_living(balancer: Balancer) -> Finding:
+def forwards_to_the_living(balancer: Balancer) -> PropertyResult:
     """The load balancer never forwards to an API server that failed its last health check."""
     if not balancer.astray:
         return None
@@ -76,8 +76,8 @@ def dead_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
     return None
 
 
-@sometimes(Shape.ALL, object, cites="kubernetes/kubernetes#28674, #67875", sees=backends_and_faults)
-def dead_backend_kept(states: tuple[Any, ...]) -> Finding:
+@sometimes(Shape.ALL, object, cites="kubernetes/kubernetes#28674, #67875", projection=backends_and_faults)
+def dead_backend_kept(states: tuple[Any, ...]) -> PropertyResult:
     """A partitioned kube-proxy routes traffic to an endpoint that has been removed."""
     stale = dead_backend(states)
     partitioned = [state.cut for state in states if isinstance(state, Faults)]
@@ -91,14 +91,14 @@ def dead_backend_kept(states: tuple[Any, ...]) -> Finding:
 
 
 @sometimes(Shape.STEP, Proxy, cites="Kubernetes documentation, Virtual IPs and service proxies")
-def dead_backend_dropped(before: Proxy, after: Proxy) -> Finding:
+def dead_backend_dropped(before: Proxy, after: Proxy) -> PropertyResult:
     """kube-proxy drops an endpoint that has been removed."""
     dropped = before.backends - after.backends
     return say("{} drops {}", after.id, min(dropped)) if dropped else None
 
 
-@sometimes(Shape.ALL, Part, cites="kubernetes/kubernetes#44557, #48638, #99602", sees=balancer_and_user)
-def stuck_on_dead_apiserver(states: tuple[Part, ...]) -> Finding:
+@sometimes(Shape.ALL, Part, cites="kubernetes/kubernetes#44557, #48638, #99602", projection=balancer_and_user)
+def stuck_on_dead_apiserver(states: tuple[Part, ...]) -> PropertyResult:
     """Two requests time out because the load balancer uses an unresponsive API server."""
     dead = {state.id for state in states if isinstance(state, Apiserver) and not state.answers}
     timed_out = any(
@@ -110,7 +110,7 @@ def stuck_on_dead_apiserver(states: tuple[Part, ...]) -> Finding:
 
 
 @sometimes(Shape.ONE, User, cites="kubernetes/kubernetes#44557, #48638")
-def retry_succeeds(user: User) -> Finding:
+def retry_succeeds(user: User) -> PropertyResult:
     """A request times out and its retry gets a response."""
     results = [result for _, result in user.outcomes]
     if Result.UNKNOWN in results and results[-1] is not Result.UNKNOWN:

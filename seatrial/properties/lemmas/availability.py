@@ -11,9 +11,9 @@ from z3 import And, Function, Implies, IntSort, Real, RealSort
 
 from seatrial.core.lemma import lemma
 from seatrial.model.raft import quorum
-from seatrial.properties.lemmas.symbolic import whole
+from seatrial.properties.lemmas.symbolic import symbolic_int
 
-k = whole("k")
+k = symbolic_int("k")
 p = Real("p")
 
 

@@ -22,7 +22,7 @@ WELL_FORMED = And(CHANGE.possible, CHANGE.size("old") >= 1, CHANGE.size("new") >
 
 
 def _explain(model: Mapping[str, Any]) -> str:
-    sets = CHANGE.named(model)
+    sets = CHANGE.format_sets(model)
     return f"from {sets['old']} to {sets['new']}, {sets['A']} and {sets['B']} are disjoint"
 
 

@@ -12,12 +12,12 @@ from z3 import And, ForAll, Implies, Not
 from seatrial.core.lemma import Lemma, lemma
 from seatrial.core.plural import plural
 from seatrial.model.raft import quorum
-from seatrial.properties.lemmas.symbolic import whole
+from seatrial.properties.lemmas.symbolic import symbolic_int
 from seatrial.properties.lemmas.venn import Venn
 
 Found = Mapping[str, Any]
 
-n, f, k, s = whole("N"), whole("f"), whole("k"), whole("s")
+n, f, k, s = symbolic_int("N"), symbolic_int("f"), symbolic_int("k"), symbolic_int("s")
 SETS = Venn(("A", "B"))
 
 
@@ -26,7 +26,7 @@ def _members(members: int) -> str:
 
 
 def _disjoint(model: Found) -> str:
-    sets = SETS.named(model)
+    sets = SETS.format_sets(model)
     return f"of {_members(sum(model.values()))}, {sets['A']} and {sets['B']} are disjoint"
 
 
@@ -188,7 +188,7 @@ def followers_only_tolerates_one_fewer() -> Any:
 # One row of the table `seatrial.properties.lemmas.tolerance`
 
 
-def tolerance_of(members: int, quorum_size: int, tolerated: int) -> Lemma:
+def failure_tolerance(members: int, quorum_size: int, tolerated: int) -> Lemma:
     """Return the lemma that a cluster has the given quorum size and failure tolerance."""
 
     def claim() -> Any:
@@ -210,11 +210,11 @@ def tolerance_of(members: int, quorum_size: int, tolerated: int) -> Lemma:
 
     return Lemma(
         name=f"tolerance-of-{members}",
-        sentence=(
+        description=(
             f"Of {_members(members)}, any two sets of {quorum_size} intersect, and smaller sets need not; "
             f"after f failures a majority is left exactly when f <= {tolerated}."
         ),
         cites="§5.2; etcd FAQ, What is failure tolerance?",
         claim=claim,
-        told=explain,
+        format_counterexample=explain,
     )

@@ -14,59 +14,59 @@ from typing import Any, NoReturn
 from z3 import And, ArithRef, BoolRef, Int
 
 
-class Truth(BoolRef):  # type: ignore[misc]  # z3 ships no types
+class SymbolicBool(BoolRef):  # type: ignore[misc]  # z3 ships no types
     """The result of comparing symbolic integers. It cannot be converted to bool."""
 
     def __bool__(self) -> bool:
         raise _bool_error(self)
 
 
-class Whole(ArithRef):  # type: ignore[misc]  # z3 ships no types
+class SymbolicInt(ArithRef):  # type: ignore[misc]  # z3 ships no types
     """A symbolic integer, accepted wherever Z3 accepts an integer expression."""
 
-    def __add__(self, other: object) -> "Whole":
+    def __add__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__add__(other))
 
-    def __radd__(self, other: object) -> "Whole":
+    def __radd__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__radd__(other))
 
-    def __sub__(self, other: object) -> "Whole":
+    def __sub__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__sub__(other))
 
-    def __rsub__(self, other: object) -> "Whole":
+    def __rsub__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__rsub__(other))
 
-    def __mul__(self, other: object) -> "Whole":
+    def __mul__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__mul__(other))
 
-    def __rmul__(self, other: object) -> "Whole":
+    def __rmul__(self, other: object) -> "SymbolicInt":
         return _wrap_int(super().__rmul__(other))
 
-    def __neg__(self) -> "Whole":
+    def __neg__(self) -> "SymbolicInt":
         return _wrap_int(super().__neg__())
 
-    def __floordiv__(self, divisor: object) -> "Whole":
+    def __floordiv__(self, divisor: object) -> "SymbolicInt":
         return _wrap_int(super().__div__(_positive(divisor)))
 
-    def __mod__(self, divisor: object) -> "Whole":
+    def __mod__(self, divisor: object) -> "SymbolicInt":
         return _wrap_int(super().__mod__(_positive(divisor)))
 
-    def __ge__(self, other: object) -> Truth:
+    def __ge__(self, other: object) -> SymbolicBool:
         return _wrap_bool(super().__ge__(other))
 
-    def __gt__(self, other: object) -> Truth:
+    def __gt__(self, other: object) -> SymbolicBool:
         return _wrap_bool(super().__gt__(other))
 
-    def __le__(self, other: object) -> Truth:
+    def __le__(self, other: object) -> SymbolicBool:
         return _wrap_bool(super().__le__(other))
 
-    def __lt__(self, other: object) -> Truth:
+    def __lt__(self, other: object) -> SymbolicBool:
         return _wrap_bool(super().__lt__(other))
 
-    def __eq__(self, other: object) -> Truth:  # a formula, as with z3's own
+    def __eq__(self, other: object) -> SymbolicBool:  # a formula, as with z3's own
         return _wrap_bool(super().__eq__(other))
 
-    def __ne__(self, other: object) -> Truth:  # a formula, as with z3's own
+    def __ne__(self, other: object) -> SymbolicBool:  # a formula, as with z3's own
         return _wrap_bool(super().__ne__(other))
 
     __hash__ = ArithRef.__hash__
@@ -81,22 +81,22 @@ class Whole(ArithRef):  # type: ignore[misc]  # z3 ships no types
     __pow__ = __rpow__ = __abs__ = _unsupported
 
 
-def whole(name: str) -> Whole:
+def symbolic_int(name: str) -> SymbolicInt:
     """Return an unconstrained integer variable, which may be negative."""
     return _wrap_int(Int(name))
 
 
-def at_least_none(*numbers: Whole) -> Any:
+def non_negative(*numbers: SymbolicInt) -> Any:
     """Return the formula that all `numbers` are non-negative."""
     return And(*(number >= 0 for number in numbers))
 
 
-def _wrap_int(expression: Any) -> Whole:
-    return Whole(expression.as_ast(), expression.ctx)
+def _wrap_int(expression: Any) -> SymbolicInt:
+    return SymbolicInt(expression.as_ast(), expression.ctx)
 
 
-def _wrap_bool(expression: Any) -> Truth:
-    return Truth(expression.as_ast(), expression.ctx)
+def _wrap_bool(expression: Any) -> SymbolicBool:
+    return SymbolicBool(expression.as_ast(), expression.ctx)
 
 
 def _positive(divisor: object) -> int:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from seatrial.core.lemma import Row, Table
 from seatrial.core.scenario import Scenario
 from seatrial.model.raft.quorum import majority, tolerated
-from seatrial.properties.lemmas.quorum import tolerance_of
+from seatrial.properties.lemmas.quorum import failure_tolerance
 from seatrial.properties.raft.reachability import entry_committed
 
 LARGEST = 9
@@ -24,7 +24,7 @@ def table(raft: Scenario) -> Table:
     """Return the table. Its searches use `raft`, which must accept the ``raft`` scenario's parameters."""
     return Table(
         name="tolerance",
-        sentence="How many failures a group tolerates: with one more, nothing is committed.",
+        description="How many failures a group tolerates: with one more, nothing is committed.",
         columns=("members", "quorum", "failures tolerated", "failures that stop writes"),
         rows=tuple(
             row(raft, members, majority(members), tolerated(members)) for members in range(1, LARGEST + 1)
@@ -40,7 +40,7 @@ def row(raft: Scenario, members: int, quorum_size: int, failures: int) -> Row:
     )
     return Row(
         cells=tuple(str(number) for number in (members, quorum_size, failures, failures + 1)),
-        lemma=tolerance_of(members, quorum_size, failures),
+        lemma=failure_tolerance(members, quorum_size, failures),
         searches=searches if members <= LARGEST_SEARCHED else (),
     )
 

@@ -14,11 +14,11 @@ from seatrial.core.plural import plural
 from seatrial.core.text import say
 from seatrial.model.kubernetes.topology import Kind, Topology, tolerated_by
 from seatrial.model.raft import quorum
-from seatrial.properties.lemmas.symbolic import whole
+from seatrial.properties.lemmas.symbolic import symbolic_int
 
 Found = Mapping[str, Any]
 
-m, n, f, a, b = whole("m"), whole("n"), whole("f"), whole("a"), whole("b")
+m, n, f, a, b = symbolic_int("m"), symbolic_int("n"), symbolic_int("f"), symbolic_int("a"), symbolic_int("b")
 
 DOCS = "Kubernetes documentation, Options for highly available topology"
 
@@ -28,12 +28,12 @@ def _manageable(apiservers: Any, members: Any, all_members: Any) -> Any:
     return And(apiservers >= 1, quorum.is_quorum(members, all_members))
 
 
-def stacked_bears(hosts: Any, failures: Any) -> Any:
+def stacked_survives(hosts: Any, failures: Any) -> Any:
     """Return the formula that a stacked topology survives any `failures` host failures."""
     return _manageable(hosts - failures, hosts - failures, hosts)
 
 
-def external_bears(control_planes: Any, members: Any, failures: Any) -> Any:
+def external_survives(control_planes: Any, members: Any, failures: Any) -> Any:
     """Return the formula that every split into `a` control-plane and `b` etcd failures is survived."""
     split = And(a >= 0, a <= control_planes, b >= 0, b <= members, a + b == failures)
     return ForAll([a, b], Implies(split, _manageable(control_planes - a, members - b, members)))
@@ -54,7 +54,7 @@ def _explain_external(model: Found) -> str:
 @lemma(_explain_stacked, cites=f"{DOCS}, stacked")
 def stacked_tolerates() -> Any:
     """N stacked nodes tolerate f failures if and only if f <= ceil(n / 2) - 1."""
-    return Implies(And(n >= 1, f >= 0, f <= n), stacked_bears(n, f) == (f <= (n + 1) // 2 - 1))
+    return Implies(And(n >= 1, f >= 0, f <= n), stacked_survives(n, f) == (f <= (n + 1) // 2 - 1))
 
 
 @lemma(_explain_external, cites=f"{DOCS}, external")
@@ -63,7 +63,7 @@ def external_tolerates() -> Any:
     1, ceil(n / 2) - 1).
     """
     claimed = And(f <= m - 1, f <= (n + 1) // 2 - 1)
-    return Implies(And(m >= 1, n >= 1, f >= 0, f <= m + n), external_bears(m, n, f) == claimed)
+    return Implies(And(m >= 1, n >= 1, f >= 0, f <= m + n), external_survives(m, n, f) == claimed)
 
 
 @lemma(
@@ -72,13 +72,13 @@ def external_tolerates() -> Any:
 )
 def two_and_three_bear_any_death() -> Any:
     """Two control-plane nodes with three etcd members tolerate any one host failure, but not any two."""
-    return And(external_bears(2, 3, 1), Not(external_bears(2, 3, 2)))
+    return And(external_survives(2, 3, 1), Not(external_survives(2, 3, 2)))
 
 
 @lemma(_explain_external, cites=f"{DOCS}; kubernetes/website#33033, #42691")
 def third_control_plane_adds_nothing() -> Any:
     """With three etcd members, control-plane nodes beyond the second add no failure tolerance."""
-    return Implies(And(m >= 2, f >= 0, f <= 5), external_bears(m, 3, f) == external_bears(2, 3, f))
+    return Implies(And(m >= 2, f >= 0, f <= 5), external_survives(m, 3, f) == external_survives(2, 3, f))
 
 
 @lemma(_explain_external, cites=DOCS)
@@ -86,11 +86,11 @@ def external_costs_half_as_much_again() -> Any:
     """Tolerating f failures takes 2f + 1 stacked nodes, or f + 1 control-plane and 2f + 1 etcd hosts."""
     enough = And(m >= f + 1, n >= 2 * f + 1)
     least = And(
-        stacked_bears(2 * f + 1, f),
-        Implies(And(n >= 1, n <= 2 * f), Not(stacked_bears(n, f))),
+        stacked_survives(2 * f + 1, f),
+        Implies(And(n >= 1, n <= 2 * f), Not(stacked_survives(n, f))),
     )
     sizes = And(m >= 1, n >= 1, f >= 0, f <= m + n)
-    return Implies(f >= 0, And(least, Implies(sizes, external_bears(m, n, f) == enough)))
+    return Implies(f >= 0, And(least, Implies(sizes, external_survives(m, n, f) == enough)))
 
 
 @lemma(
@@ -99,7 +99,7 @@ def external_costs_half_as_much_again() -> Any:
 )
 def two_stacked_bear_nothing() -> Any:
     """Two stacked hosts tolerate no failure, and neither does one."""
-    return And(Not(stacked_bears(2, 1)), Not(stacked_bears(1, 1)), stacked_bears(2, 0))
+    return And(Not(stacked_survives(2, 1)), Not(stacked_survives(1, 1)), stacked_survives(2, 0))
 
 
 def _any_failures(number: int) -> str:
@@ -115,17 +115,17 @@ def tolerance_of(topology: Topology) -> Lemma:
 
     def claim() -> Any:
         if topology.kind is Kind.EXTERNAL:
-            survives = external_bears(topology.control_planes, topology.members, f)
+            survives = external_survives(topology.control_planes, topology.members, f)
         else:
-            survives = stacked_bears(topology.control_planes, f)
+            survives = stacked_survives(topology.control_planes, f)
         return Implies(And(f >= 0, f <= len(topology.hosts)), survives == (f <= claimed))
 
     return Lemma(
         name=f"{topology.name}-tolerates",
-        sentence=f"The topology {topology} tolerates {_any_failures(claimed)}, and not any {claimed + 1}.",
+        description=f"The topology {topology} tolerates {_any_failures(claimed)}, and not any {claimed + 1}.",
         cites=DOCS,
         claim=claim,
-        told=lambda model: (
+        format_counterexample=lambda model: (
             f"{topology} with {plural(model['f'], 'failed host')}; the claimed tolerance is {claimed}"
         ),
     )

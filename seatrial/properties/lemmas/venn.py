@@ -13,7 +13,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.properties.lemmas.symbolic import Whole, at_least_none, whole
+from seatrial.properties.lemmas.symbolic import SymbolicInt, non_negative, symbolic_int
 
 
 @frozen
@@ -21,13 +21,13 @@ class Venn:
     """Named symbolic subsets of a common universe."""
 
     names: tuple[str, ...]
-    regions: Mapping[frozenset[str], Whole] = field(init=False, eq=False)
+    regions: Mapping[frozenset[str], SymbolicInt] = field(init=False, eq=False)
     """The number of elements in exactly each combination of sets, largest combinations first."""
 
     @regions.default
-    def _(self) -> dict[frozenset[str], Whole]:
+    def _(self) -> dict[frozenset[str], SymbolicInt]:
         return {
-            frozenset(inside): whole("&".join(inside) or "none")
+            frozenset(inside): symbolic_int("&".join(inside) or "none")
             for count in range(len(self.names), -1, -1)
             for inside in combinations(self.names, count)
         }
@@ -35,13 +35,13 @@ class Venn:
     @property
     def possible(self) -> Any:
         """The formula that no region has a negative size."""
-        return at_least_none(*self.regions.values())
+        return non_negative(*self.regions.values())
 
-    def size(self, *names: str) -> Whole:
+    def size(self, *names: str) -> SymbolicInt:
         """Return the size of the intersection of the named sets, or of the universe if none is named."""
         return self._sum(lambda inside: inside.issuperset(names))
 
-    def size_outside(self, name: str, *names: str) -> Whole:
+    def size_outside(self, name: str, *names: str) -> SymbolicInt:
         """Return the number of elements of `name` that are in none of `names`."""
         return self._sum(lambda inside: name in inside and inside.isdisjoint(names))
 
@@ -49,7 +49,7 @@ class Venn:
         """Return the formula that `name` is a subset of `other`."""
         return self.size_outside(name, other) == 0
 
-    def named(self, model: Mapping[str, Any]) -> dict[str, str]:
+    def format_sets(self, model: Mapping[str, Any]) -> dict[str, str]:
         """Return each set of a counterexample as ``{n1, n2}``."""
         sets: dict[str, list[str]] = {name: [] for name in self.names}
         number = 0
@@ -60,5 +60,5 @@ class Venn:
                     sets[name].append(f"n{number}")
         return {name: "{" + ", ".join(members) + "}" for name, members in sets.items()}
 
-    def _sum(self, predicate: Callable[[frozenset[str]], bool]) -> Whole:
+    def _sum(self, predicate: Callable[[frozenset[str]], bool]) -> SymbolicInt:
         return reduce(add, (region for inside, region in self.regions.items() if predicate(inside)))

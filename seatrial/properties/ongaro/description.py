@@ -7,7 +7,7 @@ from seatrial.core.scenario import Fields
 from seatrial.core.text import say
 from seatrial.model.ongaro.state import Server, Volatile
 from seatrial.model.raft.state import named
-from seatrial.properties.raft.description import RaftDescription, summary_of, told_log
+from seatrial.properties.raft.description import RaftDescription, format_log, summary_of
 
 FATES = {
     "drop": "lost",
@@ -37,22 +37,24 @@ class OngaroDescription(RaftDescription):
             ("role", volatile.role),
             ("term", durable.current_term),
             ("voted for", durable.voted_for or "nobody"),
-            ("log", told_log(durable.log)),
+            ("log", format_log(durable.log)),
             ("commit index", volatile.commit_index),
             ("votes", named(volatile.votes_granted)),
             ("responses", named(volatile.votes_responded)),
             *_indexes(volatile),
         ]
 
-    def is_down(self, local: Any) -> bool:  # noqa: ARG002
+    def is_down(self, local: Any) -> bool:
         """Return False, because a restart is a single step."""
         return False
 
-    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:  # noqa: ARG002
+    def explain_violation(
+        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
+    ) -> str | None:
         """Return None, because explanations need history variables that this model lacks."""
         return None
 
-    def fate(self, action: Any) -> str | None:
+    def message_status(self, action: Any) -> str | None:
         return FATES.get(action.kind, "received")
 
 

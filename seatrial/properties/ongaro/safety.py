@@ -8,7 +8,7 @@ from functools import cache
 
 from attrs import evolve
 
-from seatrial.core.property import Finding, Shape, always, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.text import say
 from seatrial.model.ongaro.state import Server, Volatile
 from seatrial.model.raft.state import Durable, Log, Role, ServerId
@@ -29,8 +29,8 @@ def _server(name: ServerId, term: int, log: Log, role: Role, commit_index: int) 
     return Server(name, Durable(current_term=term, log=log), Volatile(frozenset(), role, commit_index))
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.2", sees=_leadership_and_log)
-def election_safety(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.2", projection=_leadership_and_log)
+def election_safety(a: Server, b: Server) -> PropertyResult:
     """No two servers lead the same term at the same time."""
     if a.id == b.id or not a.leads() or not b.leads():
         return None
@@ -44,7 +44,7 @@ leader_append_only = evolve(raft_steps.leader_append_only, of=Server)
 
 
 @always(Shape.ONE, Server, cites="Figure 2 (state: commitIndex)")
-def commit_index_within_log(server: Server) -> Finding:
+def commit_index_within_log(server: Server) -> PropertyResult:
     """A server's commit index is not beyond the end of its log."""
     commit_index, last = server.volatile.commit_index, len(server.durable.log)
     if commit_index <= last:
@@ -52,8 +52,8 @@ def commit_index_within_log(server: Server) -> Finding:
     return say("{} has commit index {}, and its log ends at index {}", server.id, commit_index, last)
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", sees=_leadership_and_log, itself=True)
-def state_machine_safety(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", projection=_leadership_and_log, include_self=True)
+def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     """Two servers have the same entry at every index that both know to be committed."""
     for index, (entry_a, entry_b) in enumerate(zip(_committed(a), _committed(b), strict=False), start=1):
         if entry_a != entry_b:
@@ -68,8 +68,8 @@ def state_machine_safety(a: Server, b: Server) -> Finding:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4", sees=_leadership_and_log, itself=True)
-def leader_completeness(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.4", projection=_leadership_and_log, include_self=True)
+def leader_completeness(a: Server, b: Server) -> PropertyResult:
     """A leader's log has every entry that a server of its term, or an older one, knows to be committed.
 
     The paper requires an entry in leaders of terms above the one in which it was committed. That term is not
@@ -89,20 +89,20 @@ def leader_completeness(a: Server, b: Server) -> Finding:
 
 
 @sometimes(Shape.ONE, Server, cites="§5.2")
-def leader_elected(server: Server) -> Finding:
+def leader_elected(server: Server) -> PropertyResult:
     """A leader is elected."""
     return say("{} leads term {}", server.id, server.durable.current_term) if server.leads() else None
 
 
 @sometimes(Shape.ONE, Server, cites="§5.3")
-def entry_committed(server: Server) -> Finding:
+def entry_committed(server: Server) -> PropertyResult:
     """An entry is committed."""
     committed = _committed(server)
     return say("{} knows {} to be committed", server.id, committed[0]) if committed else None
 
 
 @sometimes(Shape.STEP, Server, cites="§5.3, Figure 7")
-def entry_removed(before: Server, after: Server) -> Finding:
+def entry_removed(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is removed."""
     if len(after.durable.log) >= len(before.durable.log):
         return None
@@ -110,7 +110,7 @@ def entry_removed(before: Server, after: Server) -> Finding:
 
 
 @sometimes(Shape.STEP, Server, cites="ongardie/raft.tla, HandleAppendEntriesRequest")
-def commit_index_goes_back(before: Server, after: Server) -> Finding:
+def commit_index_goes_back(before: Server, after: Server) -> PropertyResult:
     """A server's commit index decreases, by a restart or by a message."""
     old, new = before.volatile.commit_index, after.volatile.commit_index
     return say("{} lowers its commit index from {} to {}", after.id, old, new) if new < old else None

@@ -14,23 +14,23 @@ from seatrial.properties.ongaro.description import ONGARO_DESCRIPTION
 NEEDS_ENTRIES = ("entry-committed", "commit-index-goes-back", "append-entry", "request")
 
 PARAMETERS = (
-    Parameter("servers", "servers in the group", 3, least=1, most=7),
-    Parameter("terms", "the highest term (terms start at 1)", 2, least=1),
+    Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
+    Parameter("terms", "the highest term (terms start at 1)", 2, minimum=1),
     Parameter("entries", "maximum log length", 1, enables=NEEDS_ENTRIES),
     Parameter(
         "values",
         "distinct client values; each can be submitted repeatedly",
         1,
-        most=MAX_SIZE,
+        maximum=MAX_SIZE,
         enables=NEEDS_ENTRIES,
     ),
-    Parameter("in-flight", "maximum messages in flight, including copies", 1, least=1),
-    Parameter("copies", "copies of one message in flight", 1, least=1),
+    Parameter("in-flight", "maximum messages in flight, including copies", 1, minimum=1),
+    Parameter("copies", "copies of one message in flight", 1, minimum=1),
     Parameter(
         "restarts",
         "1 allows unlimited restarts, 0 forbids them",
         1,
-        most=1,
+        maximum=1,
         enables=("commit-index-goes-back",),
     ),
 )
@@ -44,7 +44,7 @@ def build_ongaro(parameters: Mapping[str, Any], protocol: type | None = None) ->
 
 ONGARO = Scenario(
     name="ongaro",
-    sentence="A Raft group exactly as in Diego Ongaro's TLA+ specification.",
+    summary="A Raft group exactly as in Diego Ongaro's TLA+ specification.",
     parameters=PARAMETERS,
     build=build_ongaro,
     properties=properties_in(ongaro_safety),

@@ -16,18 +16,18 @@ from seatrial.model.raft.messages import (
     RequestVoteResponse,
 )
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, named
-from seatrial.properties.raft.account import account_of
-from seatrial.properties.raft.sentences import plainly
+from seatrial.properties.raft.deliveries import describe_delivery
+from seatrial.properties.raft.explanation import explain_violation
 
 
-def told_entry(entry: Entry) -> Text:
+def format_entry(entry: Entry) -> Text:
     """Format an entry as ``term:value``."""
     return say("{}:{}", entry.term, entry.value)
 
 
-def told_log(log: Log) -> Text:
+def format_log(log: Log) -> Text:
     """Format a log as ``[1:v1 2:v2]``."""
-    return say("[{}]", joined(" ", map(told_entry, log)))
+    return say("[{}]", joined(" ", map(format_entry, log)))
 
 
 class RaftDescription(Description):
@@ -47,7 +47,7 @@ class RaftDescription(Description):
         durable, volatile = local.durable, local.volatile
         if volatile is None:
             disk = say("down; on its disk term {}", durable.current_term)
-            return clauses(disk, vote_of(durable), say("log {}", told_log(durable.log)))
+            return clauses(disk, vote_of(durable), say("log {}", format_log(durable.log)))
         return summary_of(durable, volatile.role, volatile.votes_granted, volatile.commit_index)
 
     def fields(self, local: Any) -> Fields | None:
@@ -60,14 +60,14 @@ class RaftDescription(Description):
             ("role", "down" if local.volatile is None else local.volatile.role),
             ("term", durable.current_term),
             ("voted for", durable.voted_for or "nobody"),
-            ("log", told_log(durable.log)),
+            ("log", format_log(durable.log)),
         ]
         if local.volatile is not None:
             fields += _volatile_fields(local.volatile)
         if history.elected:
             fields.append(("elected in terms", history.elected))
         if history.committed:
-            commits = [say("{} at {}", told_entry(item.entry), item.index) for item in history.committed]
+            commits = [say("{} at {}", format_entry(item.entry), item.index) for item in history.committed]
             fields.append(("known committed", commits))
         if history.pre_votes_as_leader:
             fields.append(("pre-votes granted as leader, in terms", history.pre_votes_as_leader))
@@ -82,7 +82,7 @@ class RaftDescription(Description):
             committed = set(range(1, volatile.commit_index + 1))
         role = "down" if volatile is None else volatile.role
         note: str = vote_of(durable) or ""
-        if volatile is not None and volatile.role in STANDING:
+        if volatile is not None and volatile.role in CANDIDATE_ROLES:
             note = say("votes of {}", named(volatile.votes_granted))
         return Figure(
             role=say("{}", role),
@@ -99,7 +99,7 @@ class RaftDescription(Description):
     def epoch(self, message: Message) -> int:
         return int(getattr(message.payload, "term", 0))
 
-    def look(self, value: Any) -> Any:
+    def projection(self, value: Any) -> Any:
         match value:
             case Server(durable=durable, volatile=volatile):
                 terms = tuple(entry.term for entry in durable.log)
@@ -128,24 +128,26 @@ class RaftDescription(Description):
                 return say("pre-vote granted, term {}" if granted else "pre-vote refused, term {}", term)
             case AppendEntries(term, entries=entries):
                 template = "append {1}, term {0}" if entries else "heartbeat, term {0}"
-                return say(template, term, told_log(entries))
+                return say(template, term, format_log(entries))
             case AppendEntriesResponse(term, success, match_index):
                 return say("has up to {1}, term {0}" if success else "refused, term {0}", term, match_index)
         return None
 
-    def plainly(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
+    def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
         is_running = isinstance(before, Server) and isinstance(after, Server)
-        return plainly(message, before, after, sent) if is_running else None
+        return describe_delivery(message, before, after, sent) if is_running else None
 
-    def account(self, stated: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]) -> str | None:
-        return account_of(stated, run, actions)
+    def explain_violation(
+        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
+    ) -> str | None:
+        return explain_violation(prop, run, actions)
 
     def cuts(self, local_states: tuple[Any, ...]) -> Sequence[Link]:
         cut = [link for local in local_states if isinstance(local, Environment) for link in local.cut_links]
         return [*self.severed, *cut]
 
 
-STANDING = {Role.CANDIDATE, Role.PRE_CANDIDATE}
+CANDIDATE_ROLES = {Role.CANDIDATE, Role.PRE_CANDIDATE}
 IN_OFFICE = {Role.LEADER, Role.CANDIDATE}
 
 
@@ -153,9 +155,9 @@ def summary_of(durable: Durable, role: Role, votes: frozenset[ServerId], commit_
     """Return a one-line summary of a running server."""
     return clauses(
         say("{} of term {}" if role in IN_OFFICE else "{} in term {}", role, durable.current_term),
-        say("votes of {}", named(votes)) if role in STANDING else None,
+        say("votes of {}", named(votes)) if role in CANDIDATE_ROLES else None,
         vote_of(durable) if role is Role.FOLLOWER else None,
-        say("log {}", told_log(durable.log)),
+        say("log {}", format_log(durable.log)),
         say("commit {}", commit_index),
     )
 
@@ -168,7 +170,7 @@ def vote_of(durable: Durable) -> Text | None:
 def _volatile_fields(volatile: Volatile) -> Fields:
     """Return the volatile fields that are relevant to the server's role."""
     fields: list[tuple[str, Any]] = [("commit index", volatile.commit_index)]
-    if volatile.votes_granted or volatile.role in STANDING:
+    if volatile.votes_granted or volatile.role in CANDIDATE_ROLES:
         fields.append(("votes", named(volatile.votes_granted)))
     if volatile.votes_refused:
         fields.append(("refused by", named(volatile.votes_refused)))

@@ -8,14 +8,14 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.scenario import hunt
+from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
 from seatrial.model.raft.group import raft_group
 from seatrial.model.raft.mutants.commitment import CommitOldTermByCount
 from seatrial.model.raft.opening import Reign, with_logs
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
-from seatrial.properties.raft.parameters import RAFT_PARAMETERS, Build, bounds_of, with_defaults
+from seatrial.properties.raft.parameters import RAFT_PARAMETERS, Build, make_bounds, with_defaults
 from seatrial.properties.raft.safety import leader_completeness
 from seatrial.properties.raft.scenarios import RAFT
 
@@ -39,11 +39,11 @@ FIGURE_8: tuple[Reign, ...] = ((N2, [(N1, N3, N4, N5)]), (N1, []))
 """All servers have an entry of term 1, and S1 leads term 2."""
 
 
-def drawn(terms: tuple[Reign, ...]) -> Build:
+def figure_builder(terms: tuple[Reign, ...]) -> Build:
     """Return a build function for a cluster that starts after the given terms."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        bounds = bounds_of(parameters)
+        bounds = make_bounds(parameters)
         setup = with_logs(raft_group(bounds), terms)
         return evolve(raft_group(bounds, protocol or Raft), initial_locals=setup.initial_locals)
 
@@ -53,32 +53,32 @@ def drawn(terms: tuple[Reign, ...]) -> Build:
 figure_7 = evolve(
     RAFT,
     name="figure-7",
-    sentence="A new leader's followers have missing and conflicting entries (Figure 7).",
+    summary="A new leader's followers have missing and conflicting entries (Figure 7).",
     parameters=with_defaults(
         RAFT_PARAMETERS, servers=7, terms=8, entries=12, batch=12, requests=24, in_flight=None
     ),
-    build=drawn(FIGURE_7),
-    hunts=(),
-    playing={},
+    build=figure_builder(FIGURE_7),
+    mutation_tests=(),
+    play_parameters={},
 )
 
 figure_8 = evolve(
     RAFT,
     name="figure-8",
-    sentence="An entry from an older term is overwritten although a majority stores it (Figure 8).",
+    summary="An entry from an older term is overwritten although a majority stores it (Figure 8).",
     parameters=with_defaults(
         RAFT_PARAMETERS, servers=5, terms=6, entries=3, requests=4, crashes=3, in_flight=None
     ),
-    build=drawn(FIGURE_8),
-    hunts=(hunt(CommitOldTermByCount, leader_completeness, {}),),
-    playing={},
+    build=figure_builder(FIGURE_8),
+    mutation_tests=(mutation_test(CommitOldTermByCount, leader_completeness, {}),),
+    play_parameters={},
 )
 
 figure_8_of_three = evolve(
     figure_8,
     name="figure-8-of-three",
-    sentence="Two successive leaders each have an unreplicated entry.",
+    summary="Two successive leaders each have an unreplicated entry.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=4, entries=1, requests=2),
-    build=drawn(((N1, [()]), (N3, [()]))),
+    build=figure_builder(((N1, [()]), (N3, [()]))),
 )
 """Figure 8 from stage (b), in the smallest cluster that exhibits the problem."""

@@ -5,11 +5,18 @@ Raft makes progress only under timing assumptions (§5.6). The scenario restrict
 property function returns None if its goal holds, and otherwise a message explaining why it does not.
 """
 
-from seatrial.core.liveness import Fairness, Lack, always_eventually, eventually, eventually_always, leads_to
+from seatrial.core.liveness import (
+    Fairness,
+    GoalResult,
+    always_eventually,
+    eventually,
+    eventually_always,
+    leads_to,
+)
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Configuration, Log, Role, Server, ServerId, last_index, named, term_at
-from seatrial.properties.raft import views as raft_views
+from seatrial.properties.raft import projections as raft_views
 
 DELIVERED = Fairness(
     "strong for each message delivery; weak for a leader's sends to each peer; none for other actions, "
@@ -36,14 +43,14 @@ RANDOM = Fairness(
 """Every deliverable message disables timeouts, so weak fairness alone would not force them to fire."""
 
 
-@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", sees=raft_views.office)
-def a_leader_is_elected(servers: tuple[Server, ...]) -> Lack:
+@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=raft_views.office)
+def a_leader_is_elected(servers: tuple[Server, ...]) -> GoalResult:
     """A leader is eventually elected."""
     return None if any(server.leads() for server in servers) else "no server leads"
 
 
-@eventually_always(Server, fairness=TIMELY, cites="§5.6", sees=raft_views.office)
-def a_leader_stays(servers: tuple[Server, ...]) -> Lack:
+@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=raft_views.office)
+def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     """Eventually there is always a leader, with a majority in its term.
 
     This implies a stable leader: a successor must first move a majority to a newer term.
@@ -55,8 +62,8 @@ def a_leader_stays(servers: tuple[Server, ...]) -> Lack:
     return "no server leads a term that a majority is in"
 
 
-@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", sees=raft_views.office_and_log)
-def a_majority_elects(servers: tuple[Server, ...]) -> Lack:
+@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=raft_views.office_and_log)
+def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     """There is a leader infinitely often, provided that a majority of the voters are up.
 
     The voters are taken from the most up-to-date log among the running servers.
@@ -79,7 +86,7 @@ def _voters(log: Log, servers: tuple[Server, ...]) -> frozenset[ServerId]:
     return configurations[-1].voters if configurations else frozenset(server.id for server in servers)
 
 
-def entry_waits(servers: tuple[Server, ...]) -> Lack:
+def entry_waits(servers: tuple[Server, ...]) -> GoalResult:
     """Describe an uncommitted entry from a leader's own term, or return None if there is none."""
     for server in servers:
         if server.volatile is not None and server.leads():
@@ -92,13 +99,13 @@ def entry_waits(servers: tuple[Server, ...]) -> Lack:
     return None
 
 
-@leads_to(Server, entry_waits, fairness=DELIVERED, cites="§5.3", sees=raft_views.led_log)
-def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> Lack:
+@leads_to(Server, entry_waits, fairness=DELIVERED, cites="§5.3", projection=raft_views.led_log)
+def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> GoalResult:
     """An entry that a leader appends in its own term is eventually committed, unless it stops leading."""
     return entry_waits(servers)
 
 
-def candidate_beside_leader(servers: tuple[Server, ...]) -> Lack:
+def candidate_beside_leader(servers: tuple[Server, ...]) -> GoalResult:
     """Describe a candidate whose term already has a leader, or return None if there is none."""
     for server in servers:
         if server.volatile is not None and server.volatile.role is Role.CANDIDATE:
@@ -111,7 +118,7 @@ def candidate_beside_leader(servers: tuple[Server, ...]) -> Lack:
     return None
 
 
-@leads_to(Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", sees=raft_views.office)
-def candidates_follow(servers: tuple[Server, ...]) -> Lack:
+@leads_to(Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=raft_views.office)
+def candidates_follow(servers: tuple[Server, ...]) -> GoalResult:
     """A candidate eventually follows the leader of its term, or one of the two enters another term."""
     return candidate_beside_leader(servers)

@@ -11,7 +11,7 @@ from attrs import evolve
 
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import properties_in
-from seatrial.core.scenario import hunt
+from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
 from seatrial.model.raft.group import membership_group, raft_group, servers_of
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
@@ -34,12 +34,12 @@ from seatrial.properties.raft.liveness import (
 from seatrial.properties.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
-    bounds_of,
-    building,
     invalid,
-    membership_bounds_of,
-    object_to_opening,
-    object_to_raft,
+    make_bounds,
+    make_membership_bounds,
+    raft_builder,
+    validate_opening,
+    validate_raft,
     with_defaults,
 )
 from seatrial.properties.raft.reachability import leader_elected
@@ -49,87 +49,87 @@ SPLIT = frozenset((ServerId("n1"), ServerId("n2")))
 """The failed link in a partially connected cluster. Both n1 and n2 can still reach n3."""
 
 
-def endless(correct: type[Raft], *, is_split: bool = False, **fixed: Any) -> Build:
+def unbounded_builder(correct: type[Raft], *, is_split: bool = False, **fixed: Any) -> Build:
     """Return a build function for a cluster with unbounded elections. `is_split` disconnects n1 from n2."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         severed = (SPLIT,) if is_split else ()
-        group = raft_group(bounds_of(parameters, severed=severed, **fixed), protocol or correct)
+        group = raft_group(make_bounds(parameters, severed=severed, **fixed), protocol or correct)
         return evolve(group, quotient=ENDLESS_TERMS)
 
     return build
 
 
-def migrating(parameters: Mapping[str, Any], protocol: type[Raft] | None = None) -> System:
+def build_migration(parameters: Mapping[str, Any], protocol: type[Raft] | None = None) -> System:
     """Build a cluster that has just enabled PreVote and whose last server lags behind."""
-    servers = servers_of(bounds := bounds_of(parameters, timing=Timing.BROADCAST))
-    setup = with_late_server(raft_group(bounds_of(parameters)), servers[0], servers[-1])
+    servers = servers_of(bounds := make_bounds(parameters, timing=Timing.BROADCAST))
+    setup = with_late_server(raft_group(make_bounds(parameters)), servers[0], servers[-1])
     group = raft_group(bounds, protocol or PromptPreVote)
     return evolve(group, initial_locals=setup.initial_locals)
 
 
-def promoting(parameters: Mapping[str, Any], protocol: type[Membership] | None = None) -> System:
+def build_promotion(parameters: Mapping[str, Any], protocol: type[Membership] | None = None) -> System:
     """Build a cluster whose last server has not received its promotion from learner to voter."""
     values = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
-    servers = servers_of(bounds := membership_bounds_of(values, timing=Timing.BROADCAST, targets=()))
-    correct = membership_group(membership_bounds_of(values), PromptChange)
+    servers = servers_of(bounds := make_membership_bounds(values, timing=Timing.BROADCAST, targets=()))
+    correct = membership_group(make_membership_bounds(values), PromptChange)
     setup = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
     return evolve(membership_group(bounds, protocol or PromptChange), initial_locals=setup.initial_locals)
 
 
-def object_to_partial(parameters: Mapping[str, Any]) -> str | None:
+def validate_partial(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameters are invalid for a partially connected cluster."""
     if parameters["servers"] < 3:
         return invalid(parameters, "servers", "at least 3, because n1 and n2 cannot reach each other")
-    return object_to_raft(parameters)
+    return validate_raft(parameters)
 
 
-def spread(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
+def with_term_spread(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
     """Reword the help of ``--terms`` for a scenario that normalizes terms."""
     text = "maximum gap between the servers' terms (states that differ only by an offset are merged)"
     return tuple(
-        evolve(parameter, sentence=text) if parameter.name == "terms" else parameter
+        evolve(parameter, description=text) if parameter.name == "terms" else parameter
         for parameter in parameters
     )
 
 
-def object_to_late(parameters: Mapping[str, Any]) -> str | None:
+def validate_late_server(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameters are invalid for starting with a crashed leader."""
     if parameters["servers"] < 3:
         return invalid(parameters, "servers", "at least 3, so that a majority survives the leader's crash")
     if parameters["down"]:
         return invalid(parameters, "down", "0, because only the leader is down in this scenario")
-    return object_to_raft(parameters)
+    return validate_raft(parameters)
 
 
 FOLLOWERS = evolve(
     RAFT,
     name="raft-followers",
-    sentence="With fair message delivery, candidates eventually follow the leader of their term.",
+    summary="With fair message delivery, candidates eventually follow the leader of their term.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=1, entries=0, requests=0, losses=1, in_flight=None),
     liveness=(candidates_follow,),
-    hunts=(hunt(votes.CandidateIgnoresSameTermAppend, candidates_follow, {}),),
+    mutation_tests=(mutation_test(votes.CandidateIgnoresSameTermAppend, candidates_follow, {}),),
     never=("leader-replaced", "entry-committed", "entry-overwritten"),
 )
 
 COMMITS = evolve(
     RAFT,
     name="raft-commits",
-    sentence="With fair message delivery, a leader's entries are eventually committed.",
+    summary="With fair message delivery, a leader's entries are eventually committed.",
     parameters=with_defaults(RAFT_PARAMETERS, servers=2, entries=2, requests=2, in_flight=None),
     liveness=(what_a_leader_takes_is_committed,),
-    hunts=(hunt(commitment.StopCommitScanAtOldTerm, what_a_leader_takes_is_committed, {}),),
+    mutation_tests=(mutation_test(commitment.StopCommitScanAtOldTerm, what_a_leader_takes_is_committed, {}),),
     never=("entry-overwritten",),
 )
 
 PROGRESS = evolve(
     RAFT,
     name="raft-progress",
-    sentence="A group with a connected majority elects a leader, and commits client requests.",
+    summary="A group with a connected majority elects a leader, and commits client requests.",
     parameters=with_defaults(RAFT_PARAMETERS, requests=1, in_flight=None),
-    build=building(Prompt, timing=Timing.BROADCAST),
+    build=raft_builder(Prompt, timing=Timing.BROADCAST),
     liveness=(a_leader_is_elected, a_leader_stays, what_a_leader_takes_is_committed),
-    hunts=(),
+    mutation_tests=(),
     protocol=Prompt,
     never=("leader-replaced", "entry-overwritten", "split-vote"),
 )
@@ -137,12 +137,14 @@ PROGRESS = evolve(
 SPLIT_VOTES = evolve(
     RAFT,
     name="raft-split-votes",
-    sentence="Election timeouts always fire simultaneously, so votes are split forever.",
-    parameters=spread(with_defaults(RAFT_PARAMETERS, servers=2, entries=0, requests=0, in_flight=None)),
-    build=endless(Raft, timing=Timing.TOGETHER),
+    summary="Election timeouts always fire simultaneously, so votes are split forever.",
+    parameters=with_term_spread(
+        with_defaults(RAFT_PARAMETERS, servers=2, entries=0, requests=0, in_flight=None)
+    ),
+    build=unbounded_builder(Raft, timing=Timing.TOGETHER),
     properties=(leader_elected, *properties_in(raft_steps)),
     liveness=(a_leader_is_elected,),
-    hunts=(),
+    mutation_tests=(),
     expected="violated",
     never=(),
 )
@@ -150,25 +152,25 @@ SPLIT_VOTES = evolve(
 PARTIAL = evolve(
     RAFT,
     name="raft-partial",
-    sentence="Two of three servers cannot reach each other (as in Cloudflare's outage of November 2020).",
-    parameters=spread(with_defaults(RAFT_PARAMETERS, entries=0, requests=0, in_flight=None)),
-    build=endless(Prompt, is_split=True, timing=Timing.BROADCAST),
+    summary="Two of three servers cannot reach each other (as in Cloudflare's outage of November 2020).",
+    parameters=with_term_spread(with_defaults(RAFT_PARAMETERS, entries=0, requests=0, in_flight=None)),
+    build=unbounded_builder(Prompt, is_split=True, timing=Timing.BROADCAST),
     description=RaftDescription(severed=(SPLIT,)),
     properties=(leader_elected, *properties_in(raft_steps)),
     liveness=(a_leader_is_elected, a_leader_stays),
-    hunts=(),
+    mutation_tests=(),
     protocol=Prompt,
     expected="violated",
-    objection=object_to_partial,
+    check_parameters=validate_partial,
     never=(),
 )
 
 PARTIAL_PREVOTE = evolve(
     PARTIAL,
     name="raft-partial-prevote",
-    sentence="Two of three servers cannot reach each other; all have PreVote and CheckQuorum.",
-    build=endless(PromptPreVote, is_split=True, timing=Timing.BROADCAST),
-    hunts=(hunt(leases.PartialConnectivityLivelock, a_leader_stays, {}),),
+    summary="Two of three servers cannot reach each other; all have PreVote and CheckQuorum.",
+    build=unbounded_builder(PromptPreVote, is_split=True, timing=Timing.BROADCAST),
+    mutation_tests=(mutation_test(leases.PartialConnectivityLivelock, a_leader_stays, {}),),
     protocol=PromptPreVote,
     expected="holds",
     never=("lease",),
@@ -177,13 +179,13 @@ PARTIAL_PREVOTE = evolve(
 MIGRATION = evolve(
     PROGRESS,
     name="raft-prevote-migration",
-    sentence="PreVote is enabled while one server has a higher term and a shorter log.",
+    summary="PreVote is enabled while one server has a higher term and a shorter log.",
     parameters=with_defaults(RAFT_PARAMETERS, terms=4, requests=1, in_flight=None),
-    build=migrating,
+    build=build_migration,
     liveness=(a_majority_elects,),
-    hunts=(hunt(leases.PrevoteDeadlock, a_majority_elects, {}),),
+    mutation_tests=(mutation_test(leases.PrevoteDeadlock, a_majority_elects, {}),),
     protocol=PromptPreVote,
-    objection=object_to_opening(migrating, object_to_late, requests=1),
+    check_parameters=validate_opening(build_migration, validate_late_server, requests=1),
     never=("entry-overwritten", "split-vote", "request", "lease"),
 )
 """Starts with a crashed leader. The setup prefix uses up the one client request."""
@@ -191,11 +193,11 @@ MIGRATION = evolve(
 PROMOTION = evolve(
     MIGRATION,
     name="raft-learner",
-    sentence="The leader crashes before a learner receives its promotion to voter.",
+    summary="The leader crashes before a learner receives its promotion to voter.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=4, requests=0, in_flight=None),
-    build=promoting,
-    objection=object_to_opening(promoting, object_to_late),
-    hunts=(hunt(membership.LearnerRefusesVote, a_majority_elects, {}),),
+    build=build_promotion,
+    check_parameters=validate_opening(build_promotion, validate_late_server),
+    mutation_tests=(mutation_test(membership.LearnerRefusesVote, a_majority_elects, {}),),
     protocol=PromptChange,
     never=("entry-overwritten", "split-vote"),
 )

@@ -8,7 +8,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.faults import Environment
-from seatrial.core.parameter import NameSet, Parameter, Split, parted
+from seatrial.core.parameter import NameSet, Parameter, Split, split_groups
 from seatrial.core.system import Action, System
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.group import membership_group, raft_group, servers_of
@@ -22,10 +22,10 @@ from seatrial.properties.raft.liveness import what_a_leader_takes_is_committed
 from seatrial.properties.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
-    bounds_of,
     invalid,
-    membership_bounds_of,
-    object_to_raft,
+    make_bounds,
+    make_membership_bounds,
+    validate_raft,
     with_defaults,
 )
 from seatrial.properties.raft.reachability import leader_gives_up
@@ -42,7 +42,7 @@ def chosen(servers: Sequence[ServerId], mask: int) -> tuple[ServerId, ...]:
     return tuple(server for index, server in enumerate(servers) if mask >> index & 1)
 
 
-def parting(
+def build_partitioned(
     parameters: Mapping[str, Any], protocol: type[Raft] | None = None, correct: type[Raft] = Raft
 ) -> System:
     """Build a cluster that is permanently partitioned just after electing n1.
@@ -51,8 +51,8 @@ def parting(
     """
     values = dict(parameters)
     split, dead, clients = values.pop("split"), values.pop("dead"), values.pop("clients")
-    servers = servers_of(bounds := bounds_of(values))
-    parts = parted(servers, split)
+    servers = servers_of(bounds := make_bounds(values))
+    parts = split_groups(servers, split)
     severed = tuple(
         frozenset(pair) for pair in combinations(servers, 2) if not any({*pair} <= {*part} for part in parts)
     )
@@ -80,17 +80,17 @@ def _targets_partition(part: Sequence[ServerId], request: Action) -> bool:
     return any(isinstance(event, ClientRequest) and server in part for server, event in request.parts)
 
 
-def object_to_split(parameters: Mapping[str, Any]) -> str | None:
+def validate_split(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameters do not describe a valid partition."""
-    parts = len(parted(range(parameters["servers"]), parameters["split"]))
+    parts = len(split_groups(range(parameters["servers"]), parameters["split"]))
     if parts < 2:
         return invalid({"split": parameters["servers"]}, "split", "two parts or more")
     if parameters["clients"] > parts:
         return invalid(parameters, "clients", f"at most {parts}, the number of parts")
-    return object_to_raft({**parameters, "down": 0})
+    return validate_raft({**parameters, "down": 0})
 
 
-def replacing(
+def build_replacement(
     parameters: Mapping[str, Any],
     protocol: type[Membership] | None = None,
     correct: type[Membership] = JointConsensus,
@@ -99,7 +99,7 @@ def replacing(
     """Build a cluster led by n1 that changes to the ``target`` members, with ``dead`` servers crashed."""
     values = dict(parameters)
     target, dead = values.pop("target"), values.pop("dead")
-    bounds = membership_bounds_of(values, timing=Timing.BROADCAST)
+    bounds = make_membership_bounds(values, timing=Timing.BROADCAST)
     servers = servers_of(bounds)
     bounds = evolve(bounds, targets=(Configuration(frozenset(chosen(servers, target))),))
     setup = prefix(membership_group(evolve(bounds, timing=Timing.ANY), correct), servers[0])
@@ -107,21 +107,21 @@ def replacing(
     return evolve(group, initial_locals=with_dead(setup, chosen(servers, dead)).initial_locals)
 
 
-def object_to_replacing(parameters: Mapping[str, Any]) -> str | None:
+def validate_replacement(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameters do not describe a valid membership change."""
     if parameters["members"] > parameters["servers"]:
         return invalid(parameters, "members", f"at most {parameters['servers']}, the number of servers")
     return None if parameters["target"] else invalid({"target": None}, "target", "at least one server")
 
 
-def object_to_replacing_one(parameters: Mapping[str, Any]) -> str | None:
+def validate_single_replacement(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameters do not describe a valid single-server change."""
     if parameters["requests"] < 1:
         return invalid(parameters, "requests", "at least 1, because the scenario's setup commits an entry")
     members, target = parameters["members"], parameters["target"]
     if (target ^ (1 << members) - 1).bit_count() != 1:
         return f"invalid --target: add one member to the first {members} servers, or remove one"
-    return object_to_replacing(parameters)
+    return validate_replacement(parameters)
 
 
 def without_down(parameters: Iterable[Parameter]) -> Iterator[Parameter]:
@@ -129,10 +129,10 @@ def without_down(parameters: Iterable[Parameter]) -> Iterator[Parameter]:
     return (parameter for parameter in parameters if parameter.name != "down")
 
 
-PARTED = evolve(
+PARTITIONED = evolve(
     RAFT,
     name="raft-split",
-    sentence="A group with a leader is partitioned, as between datacentres. Which side can commit?",
+    summary="A group with a leader is partitioned, as between datacentres. Which side can commit?",
     parameters=(
         *without_down(with_defaults(RAFT_PARAMETERS, servers=5, requests=1, in_flight=None)),
         Split(
@@ -142,24 +142,26 @@ PARTED = evolve(
             whole=lambda values: values["servers"],
         ),
         NameSet("dead", "servers that start crashed", 0, names=names_of),
-        Parameter("clients", "the partition that clients can reach", 1, least=1, most=7),
+        Parameter("clients", "the partition that clients can reach", 1, minimum=1, maximum=7),
     ),
-    build=parting,
+    build=build_partitioned,
     liveness=(what_a_leader_takes_is_committed,),
-    playing={},
-    objection=object_to_split,
-    hunts=(),
+    play_parameters={},
+    check_parameters=validate_split,
+    mutation_tests=(),
     never=("leader-replaced", "entry-overwritten", "split-vote"),
 )
 
-PARTED_CHECK_QUORUM = evolve(
-    PARTED,
+PARTITIONED_CHECK_QUORUM = evolve(
+    PARTITIONED,
     name="raft-split-check-quorum",
-    sentence="A group is partitioned, and a leader without a quorum steps down, as in etcd.",
-    parameters=with_defaults(PARTED.parameters, split=lambda values: 1 << max(0, values["servers"] // 2 - 1)),
-    build=partial(parting, correct=CheckQuorum),
+    summary="A group is partitioned, and a leader without a quorum steps down, as in etcd.",
+    parameters=with_defaults(
+        PARTITIONED.parameters, split=lambda values: 1 << max(0, values["servers"] // 2 - 1)
+    ),
+    build=partial(build_partitioned, correct=CheckQuorum),
     protocol=CheckQuorum,
-    properties=(*PARTED.properties, leader_gives_up),
+    properties=(*PARTITIONED.properties, leader_gives_up),
     liveness=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
 )
@@ -167,7 +169,7 @@ PARTED_CHECK_QUORUM = evolve(
 REPLACED = evolve(
     JOINT,
     name="raft-replace-members",
-    sentence="A group changes to a chosen set of members while some servers are down.",
+    summary="A group changes to a chosen set of members while some servers are down.",
     parameters=(
         *without_down(
             with_defaults(FIXED_CHANGES, servers=5, members=3, terms=1, entries=2, requests=0, in_flight=2)
@@ -177,21 +179,21 @@ REPLACED = evolve(
         ),
         NameSet("dead", "servers that start crashed", 0, names=names_of),
     ),
-    build=replacing,
-    objection=object_to_replacing,
-    hunts=(),
+    build=build_replacement,
+    check_parameters=validate_replacement,
+    mutation_tests=(),
     never=("entry-overwritten", "split-vote", "leader-replaced", "time-out"),
 )
 
 REPLACED_ONE = evolve(
     REPLACED,
     name="raft-replace-one-member",
-    sentence="A group adds or removes one member, as etcd does, while some servers are dead.",
+    summary="A group adds or removes one member, as etcd does, while some servers are dead.",
     parameters=with_defaults(REPLACED.parameters, servers=4, requests=1),
-    build=partial(replacing, correct=SingleChange, prefix=with_entry),
+    build=partial(build_replacement, correct=SingleChange, prefix=with_entry),
     protocol=SingleChange,
-    objection=object_to_replacing_one,
+    check_parameters=validate_single_replacement,
     never=(*REPLACED.never, "request"),
 )
 
-OPERATIONS = (PARTED, PARTED_CHECK_QUORUM, REPLACED, REPLACED_ONE)
+OPERATIONS = (PARTITIONED, PARTITIONED_CHECK_QUORUM, REPLACED, REPLACED_ONE)

@@ -32,12 +32,12 @@ STEP_PROPERTIES = (
 """Step properties that are never evaluated if the initial leader is never disturbed."""
 
 RAFT_PARAMETERS = (
-    Parameter("servers", "servers in the group", 3, least=1, most=7),
+    Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
     Parameter("terms", "the highest term (terms start at 0)", 2),
     Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request")),
-    Parameter("batch", "maximum entries in one AppendEntries", 1, least=1),
-    Parameter("down", "servers that start crashed", 0, most=7),
-    Parameter("requests", "client requests", 2, most=MAX_SIZE, enables=NEEDS_ENTRIES),
+    Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1),
+    Parameter("down", "servers that start crashed", 0, maximum=7),
+    Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES),
     Parameter("crashes", "server crashes; restarts are not limited", 0),
     Parameter("losses", "messages lost", 0),
     Parameter("duplicates", "messages that arrive twice", 0),
@@ -46,55 +46,55 @@ RAFT_PARAMETERS = (
         "in-flight",
         "maximum messages in flight; by default servers - 1, enough for one election",
         lambda values: max(1, values["servers"] - 1),
-        least=1,
-        none_is="no limit",
+        minimum=1,
+        none_means="no limit",
     ),
     Parameter(
         "copies",
         "maximum copies of one message in flight; with 1 the network is a set, otherwise a multiset",
         1,
-        least=1,
-        none_is="an unbounded multiset",
+        minimum=1,
+        none_means="an unbounded multiset",
     ),
 )
 
 MEMBERSHIP_PARAMETERS = (
     *RAFT_PARAMETERS,
-    Parameter("members", "initial voters", lambda values: values["servers"], least=1, most=7),
+    Parameter("members", "initial voters", lambda values: values["servers"], minimum=1, maximum=7),
     Parameter(
         "changes", "configuration changes", 1, enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "split-vote")
     ),
-    Parameter("learners", "1 allows learners, 0 forbids them", 0, most=1),
+    Parameter("learners", "1 allows learners, 0 forbids them", 0, maximum=1),
 )
 
 FIXED_CHANGES = tuple(parameter for parameter in MEMBERSHIP_PARAMETERS if parameter.name != "learners")
 """Parameters for scenarios that fix the target configurations."""
 
-Objection = Callable[[Mapping[str, Any]], str | None]
+Validator = Callable[[Mapping[str, Any]], str | None]
 
 Build = Callable[[Mapping[str, Any], type | None], System]
 
 
-def bounds_of(parameters: Mapping[str, Any], **fixed: Any) -> RaftBounds:
+def make_bounds(parameters: Mapping[str, Any], **fixed: Any) -> RaftBounds:
     """Combine parameter values with the settings that a scenario fixes."""
     return RaftBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
 
 
-def membership_bounds_of(parameters: Mapping[str, Any], **fixed: Any) -> MembershipBounds:
+def make_membership_bounds(parameters: Mapping[str, Any], **fixed: Any) -> MembershipBounds:
     """Like `make_bounds`, for a cluster with membership changes."""
     return MembershipBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
 
 
-def building(correct: type[Raft], **fixed: Any) -> Build:
+def raft_builder(correct: type[Raft], **fixed: Any) -> Build:
     """Return a scenario's build function. It uses the `correct` protocol unless it is given a mutant."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        return raft_group(bounds_of(parameters, **fixed), protocol or correct)
+        return raft_group(make_bounds(parameters, **fixed), protocol or correct)
 
     return build
 
 
-build_raft = building(Raft)
+build_raft = raft_builder(Raft)
 
 
 def invalid(parameters: Mapping[str, Any], name: str, expected: str) -> str:
@@ -103,7 +103,7 @@ def invalid(parameters: Mapping[str, Any], name: str, expected: str) -> str:
     return f"invalid --{name}: {'none' if value is None else value}. Use {expected}"
 
 
-def object_to_raft(parameters: Mapping[str, Any]) -> str | None:
+def validate_raft(parameters: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameter values are inconsistent."""
     servers, in_flight = parameters["servers"], parameters["in-flight"]
     if parameters["down"] > servers:
@@ -117,21 +117,21 @@ def object_to_raft(parameters: Mapping[str, Any]) -> str | None:
     return None
 
 
-def changing(correct: type[Membership], **fixed: Any) -> Build:
+def membership_builder(correct: type[Membership], **fixed: Any) -> Build:
     """Like `raft_builder`, for a cluster with membership changes."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        return membership_group(membership_bounds_of(parameters, **fixed), protocol or correct)
+        return membership_group(make_membership_bounds(parameters, **fixed), protocol or correct)
 
     return build
 
 
-def object_to_membership(parameters: Mapping[str, Any]) -> str | None:
+def validate_membership(parameters: Mapping[str, Any]) -> str | None:
     """Like `validate_raft`, and also check the number of initial voters."""
     members, servers = parameters["members"], parameters["servers"]
     if members > servers:
         return invalid(parameters, "members", f"at most {servers}, the number of servers")
-    return object_to_raft(parameters)
+    return validate_raft(parameters)
 
 
 def in_flight_of_two_rounds(values: Mapping[str, Any]) -> int:
@@ -140,17 +140,17 @@ def in_flight_of_two_rounds(values: Mapping[str, Any]) -> int:
     return max(1, servers - 1 + servers - majority(servers))
 
 
-def object_to_prevote(parameters: Mapping[str, Any]) -> str | None:
+def validate_prevote(parameters: Mapping[str, Any]) -> str | None:
     """Like `validate_raft`, and also check that the network has capacity for PreVote."""
     servers, in_flight = parameters["servers"], parameters["in-flight"]
     needed = in_flight_of_two_rounds(parameters)
     if in_flight is not None and servers - 1 <= in_flight < needed:
         reason = f"because a candidate sends {servers - 1} messages at once while pre-votes are in flight"
         return invalid(parameters, "in-flight", f"at least {needed}, or none for no limit, {reason}")
-    return object_to_raft(parameters)
+    return validate_raft(parameters)
 
 
-def object_to_opening(build: Build, base_validator: Objection, requests: int = 0) -> Objection:
+def validate_opening(build: Build, base_validator: Validator, requests: int = 0) -> Validator:
     """Extend a validator to check that the bounds allow the scenario's setup prefix.
 
     `requests` is the number of client requests that the prefix makes.

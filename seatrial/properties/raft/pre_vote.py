@@ -1,13 +1,13 @@
 """Properties of Raft's PreVote and CheckQuorum extensions."""
 
-from seatrial.core.property import Finding, Shape, always, each_step, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.raft.state import Role, Server
-from seatrial.properties.raft import views as raft_views
+from seatrial.properties.raft import projections as raft_views
 
 
 @always(Shape.ONE, Server, cites="dissertation §9.6; daos-stack/raft#70")
-def leader_grants_no_pre_vote(server: Server) -> Finding:
+def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
     """A leader grants no pre-vote."""
     if not server.history.pre_votes_as_leader:
         return None
@@ -15,7 +15,7 @@ def leader_grants_no_pre_vote(server: Server) -> Finding:
 
 
 @each_step(Server, cites="dissertation §9.6")
-def pre_candidate_keeps_its_term(before: Server, after: Server) -> Finding:
+def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResult:
     """A server that asks for pre-votes keeps its term, and does not vote for itself."""
     if after.volatile is None or after.volatile.role is not Role.PRE_CANDIDATE:
         return None
@@ -29,8 +29,8 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> Finding:
     return None
 
 
-@always(Shape.ALL, Server, cites="§5.2, dissertation §9.6", sees=raft_views.vote)
-def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> Finding:
+@always(Shape.ALL, Server, cites="§5.2, dissertation §9.6", projection=raft_views.vote)
+def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     """A term begins with a candidate that votes for itself, never with a pre-vote."""
     latest = max(server.durable.current_term for server in servers)
     in_latest_term = [server for server in servers if server.durable.current_term == latest]
@@ -40,7 +40,7 @@ def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> Finding:
 
 
 @sometimes(Shape.STEP, Server, cites="dissertation §9.6; etcd#8499")
-def leader_unseated(before: Server, after: Server) -> Finding:
+def leader_unseated(before: Server, after: Server) -> PropertyResult:
     """A running leader discovers a newer term and steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None

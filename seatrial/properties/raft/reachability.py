@@ -3,21 +3,21 @@
 Each function returns a description if the situation has been reached, and None otherwise.
 """
 
-from seatrial.core.property import Finding, Shape, sometimes
+from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Configuration, Server
-from seatrial.properties.raft import views as raft_views
+from seatrial.properties.raft import projections as raft_views
 
 
 @sometimes(Shape.ONE, Server, cites="§5.2")
-def leader_elected(server: Server) -> Finding:
+def leader_elected(server: Server) -> PropertyResult:
     """A leader is elected."""
     return say("{} leads term {}", server.id, server.durable.current_term) if server.leads() else None
 
 
-@sometimes(Shape.PAIR, Server, cites="§5.2", sees=raft_views.elections)
-def leader_replaced(a: Server, b: Server) -> Finding:
+@sometimes(Shape.PAIR, Server, cites="§5.2", projection=raft_views.elections)
+def leader_replaced(a: Server, b: Server) -> PropertyResult:
     """A leader is replaced by another in a later term."""
     if a.id == b.id or not a.history.elected or not b.history.elected:
         return None
@@ -28,7 +28,7 @@ def leader_replaced(a: Server, b: Server) -> Finding:
 
 
 @sometimes(Shape.ONE, Server, cites="§5.3")
-def entry_committed(server: Server) -> Finding:
+def entry_committed(server: Server) -> PropertyResult:
     """An entry is committed."""
     if not server.history.committed:
         return None
@@ -36,7 +36,7 @@ def entry_committed(server: Server) -> Finding:
 
 
 @sometimes(Shape.STEP, Server, cites="§5.3, Figure 7")
-def entry_overwritten(before: Server, after: Server) -> Finding:
+def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is overwritten."""
     if before.volatile is None or after.volatile is None:
         return None
@@ -46,8 +46,8 @@ def entry_overwritten(before: Server, after: Server) -> Finding:
     return None
 
 
-@sometimes(Shape.ALL, Server, cites="§5.2", sees=raft_views.vote)
-def split_vote(servers: tuple[Server, ...]) -> Finding:
+@sometimes(Shape.ALL, Server, cites="§5.2", projection=raft_views.vote)
+def split_vote(servers: tuple[Server, ...]) -> PropertyResult:
     """All servers have voted in one term, and no candidate has a majority."""
     terms = {server.durable.current_term for server in servers}
     votes = [server.durable.voted_for for server in servers]
@@ -65,7 +65,7 @@ def split_vote(servers: tuple[Server, ...]) -> Finding:
 
 
 @sometimes(Shape.ONE, Server, cites="§6, dissertation §4.1")
-def configuration_changed(server: Server) -> Finding:
+def configuration_changed(server: Server) -> PropertyResult:
     """A configuration change completes."""
     for committed in raft_views.commits(server).history.committed:
         configuration = committed.entry.value
@@ -75,7 +75,7 @@ def configuration_changed(server: Server) -> Finding:
 
 
 @sometimes(Shape.STEP, Server, cites="dissertation §6.2; etcd documentation, Failure modes")
-def leader_gives_up(before: Server, after: Server) -> Finding:
+def leader_gives_up(before: Server, after: Server) -> PropertyResult:
     """A leader that cannot reach a majority steps down."""
     if not before.leads() or after.volatile is None or after.leads():
         return None

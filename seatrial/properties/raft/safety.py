@@ -4,15 +4,15 @@ Each function returns a violation message, or None if the invariant holds. Leade
 transitions, so it is in `seatrial.properties.raft.steps`.
 """
 
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Log, Server, term_at
-from seatrial.properties.raft import views as raft_views
+from seatrial.properties.raft import projections as raft_views
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.2", sees=raft_views.elections, itself=True)
-def election_safety(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.2", projection=raft_views.elections, include_self=True)
+def election_safety(a: Server, b: Server) -> PropertyResult:
     """At most one leader can be elected in a given term.
 
     This also detects a stale leader that keeps its role in a term that another server won.
@@ -28,8 +28,8 @@ def election_safety(a: Server, b: Server) -> Finding:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.3", sees=raft_views.log)
-def log_matching(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.3", projection=raft_views.log)
+def log_matching(a: Server, b: Server) -> PropertyResult:
     """If two logs contain an entry with the same index and term, then the logs are identical in all
     entries up through the given index.
     """
@@ -57,8 +57,10 @@ def log_matching(a: Server, b: Server) -> Finding:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4", sees=raft_views.led_log_and_commits, itself=True)
-def leader_completeness(a: Server, b: Server) -> Finding:
+@always(
+    Shape.PAIR, Server, cites="Figure 3, §5.4", projection=raft_views.led_log_and_commits, include_self=True
+)
+def leader_completeness(a: Server, b: Server) -> PropertyResult:
     """If a log entry is committed in a given term, then that entry will be present in the logs of the
     leaders for all higher-numbered terms.
 
@@ -77,8 +79,8 @@ def leader_completeness(a: Server, b: Server) -> Finding:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", sees=raft_views.commits, itself=True)
-def state_machine_safety(a: Server, b: Server) -> Finding:
+@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", projection=raft_views.commits, include_self=True)
+def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     """If a server has applied a log entry at a given index, no other server will ever apply a different
     log entry for the same index.
 
@@ -98,8 +100,8 @@ def state_machine_safety(a: Server, b: Server) -> Finding:
     return None
 
 
-@always(Shape.ALL, Server, cites="§5.3, §5.4", sees=raft_views.log_and_commits)
-def committed_on_majority(servers: tuple[Server, ...]) -> Finding:
+@always(Shape.ALL, Server, cites="§5.3, §5.4", projection=raft_views.log_and_commits)
+def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
     """A committed entry is on the disks of a majority."""
     for server in servers:
         for committed in server.history.committed:

@@ -24,30 +24,30 @@ from seatrial.properties.raft import pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
-from seatrial.properties.raft.hunts import (
-    HEARTBEAT_HUNTS,
-    JOINT_HUNTS,
-    JOINT_TO_ONE_HUNTS,
-    PREVOTE_HUNTS,
-    RAFT_HUNTS,
-    SINGLE_CHANGE_HUNTS,
+from seatrial.properties.raft.mutation_tests import (
+    HEARTBEAT_TESTS,
+    JOINT_TESTS,
+    JOINT_TO_ONE_TESTS,
+    PREVOTE_TESTS,
+    RAFT_TESTS,
+    SINGLE_CHANGE_TESTS,
 )
 from seatrial.properties.raft.parameters import (
     FIXED_CHANGES,
     MEMBERSHIP_PARAMETERS,
     RAFT_PARAMETERS,
     Build,
-    bounds_of,
     build_raft,
-    building,
-    changing,
     disturbed_by_cuts,
     in_flight_of_two_rounds,
-    membership_bounds_of,
-    object_to_membership,
-    object_to_opening,
-    object_to_prevote,
-    object_to_raft,
+    make_bounds,
+    make_membership_bounds,
+    membership_builder,
+    raft_builder,
+    validate_membership,
+    validate_opening,
+    validate_prevote,
+    validate_raft,
     with_defaults,
 )
 
@@ -60,33 +60,33 @@ PROPERTIES = tuple(
 
 RAFT = Scenario(
     name="raft",
-    sentence="A group of Raft servers elects leaders and replicates entries.",
+    summary="A group of Raft servers elects leaders and replicates entries.",
     parameters=RAFT_PARAMETERS,
     build=build_raft,
     properties=PROPERTIES,
-    hunts=RAFT_HUNTS,
+    mutation_tests=RAFT_TESTS,
     protocol=Raft,
-    objection=object_to_raft,
+    check_parameters=validate_raft,
     description=RAFT_DESCRIPTION,
     never=("split-vote",),
-    playing={"requests": 1, "in-flight": 3},
+    play_parameters={"requests": 1, "in-flight": 3},
 )
 
 
-def returning(correct: type[Raft]) -> Build:
+def rejoin_builder(correct: type[Raft]) -> Build:
     """Return a build function for a cluster led by n1 whose last server can disconnect and rejoin."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = [ServerId(f"n{number}") for number in range(1, parameters["servers"] + 1)]
         cuttable = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
-        bounds = bounds_of(parameters, timing=Timing.HEARTBEATS, frail=cuttable)
+        bounds = make_bounds(parameters, timing=Timing.HEARTBEATS, frail=cuttable)
         setup = with_leader(raft_group(bounds, correct), servers[0])
         return evolve(raft_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
 
 
-def changing_to(
+def change_builder(
     correct: type[Membership],
     prefix: Callable[[System, ServerId], System],
     targets: Callable[[tuple[ServerId, ...]], Iterable[frozenset[ServerId]]],
@@ -94,7 +94,7 @@ def changing_to(
     """Return a build function for a cluster led by n1 that can change only to the given voter sets."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
-        servers = servers_of(bounds := membership_bounds_of(parameters))
+        servers = servers_of(bounds := make_membership_bounds(parameters))
         bounds = evolve(bounds, targets=tuple(map(Configuration, targets(servers))))
         setup = prefix(membership_group(bounds, correct), servers[0])
         return evolve(membership_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
@@ -105,46 +105,46 @@ def changing_to(
 RETURN = evolve(
     RAFT,
     name="raft-return",
-    sentence="A server is cut off from the group, and returns.",
+    summary="A server is cut off from the group, and returns.",
     parameters=with_defaults(
         disturbed_by_cuts(RAFT_PARAMETERS), entries=0, requests=0, cuts=2, in_flight=in_flight_of_two_rounds
     ),
-    build=returning(Raft),
-    objection=object_to_opening(returning(Raft), object_to_raft),
+    build=rejoin_builder(Raft),
+    check_parameters=validate_opening(rejoin_builder(Raft), validate_raft),
     properties=(*PROPERTIES, pre_vote.leader_unseated),
-    hunts=(),
+    mutation_tests=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
 )
 
 RETURN_PREVOTE = evolve(
     RETURN,
     name="raft-return-prevote",
-    sentence="A server is cut off from the group, and returns; all servers have PreVote.",
-    build=returning(PreVote),
+    summary="A server is cut off from the group, and returns; all servers have PreVote.",
+    build=rejoin_builder(PreVote),
     properties=(*PROPERTIES, *properties_in(pre_vote)),
     protocol=PreVote,
-    objection=object_to_opening(returning(PreVote), object_to_prevote),
+    check_parameters=validate_opening(rejoin_builder(PreVote), validate_prevote),
     never=("leader-replaced", "entry-committed", "entry-overwritten", "split-vote", "leader-unseated"),
 )
 
 CHANGE = evolve(
     RAFT,
     name="raft-single-change",
-    sentence="One server at a time is added to a group, removed, made a learner or promoted.",
+    summary="One server at a time is added to a group, removed, made a learner or promoted.",
     parameters=with_defaults(MEMBERSHIP_PARAMETERS, entries=2, requests=1, learners=1),
-    build=changing(SingleChange),
+    build=membership_builder(SingleChange),
     properties=(
         *(prop for prop in PROPERTIES if prop is not raft_safety.committed_on_majority),
         reachability.configuration_changed,
     ),
-    hunts=(),
+    mutation_tests=(),
     protocol=SingleChange,
-    objection=object_to_membership,
+    check_parameters=validate_membership,
     never=("entry-overwritten", "split-vote"),
 )
 """`committed_on_majority` assumes fixed membership. Leader Completeness covers durability here."""
 
-removing = changing_to(
+removing = change_builder(
     SingleChange,
     with_entry,
     lambda servers: [frozenset(servers) - {removed} for removed in reversed(servers[-2:])],
@@ -153,11 +153,11 @@ removing = changing_to(
 CHANGE_OF_FOUR = evolve(
     CHANGE,
     name="raft-single-change-of-four",
-    sentence="A group of four servers with a leader removes one of the last two.",
+    summary="A group of four servers with a leader removes one of the last two.",
     parameters=with_defaults(FIXED_CHANGES, servers=4, terms=3, entries=2, requests=1, changes=2),
     build=removing,
-    objection=object_to_opening(removing, object_to_membership, requests=1),
-    hunts=SINGLE_CHANGE_HUNTS,
+    check_parameters=validate_opening(removing, validate_membership, requests=1),
+    mutation_tests=SINGLE_CHANGE_TESTS,
     never=("entry-overwritten", "request"),
 )
 """The setup prefix commits the one client request, which allows the leader to start a change."""
@@ -165,24 +165,24 @@ CHANGE_OF_FOUR = evolve(
 JOINT = evolve(
     CHANGE,
     name="raft-joint",
-    sentence="A group changes to any other configuration by joint consensus.",
+    summary="A group changes to any other configuration by joint consensus.",
     parameters=with_defaults(MEMBERSHIP_PARAMETERS, entries=2, requests=0),
-    build=changing(JointConsensus),
-    hunts=JOINT_HUNTS,
+    build=membership_builder(JointConsensus),
+    mutation_tests=JOINT_TESTS,
     protocol=JointConsensus,
     never=("entry-overwritten", "split-vote"),
 )
 
-leaving_one = changing_to(JointConsensus, with_leader, lambda servers: [frozenset(servers[:1])])
+leaving_one = change_builder(JointConsensus, with_leader, lambda servers: [frozenset(servers[:1])])
 
 JOINT_TO_ONE = evolve(
     JOINT,
     name="raft-joint-to-one",
-    sentence="A group shrinks to just its leader by joint consensus.",
+    summary="A group shrinks to just its leader by joint consensus.",
     parameters=with_defaults(FIXED_CHANGES, entries=3, requests=1),
     build=leaving_one,
-    objection=object_to_opening(leaving_one, object_to_membership),
-    hunts=JOINT_TO_ONE_HUNTS,
+    check_parameters=validate_opening(leaving_one, validate_membership),
+    mutation_tests=JOINT_TO_ONE_TESTS,
     never=("split-vote",),
 )
 
@@ -191,73 +191,73 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
     evolve(
         RAFT,
         name="raft-election",
-        sentence="Three servers elect a leader, with any number of messages in flight.",
+        summary="Three servers elect a leader, with any number of messages in flight.",
         parameters=with_defaults(RAFT_PARAMETERS, terms=1, entries=0, requests=0, in_flight=None),
         never=("leader-replaced", "entry-committed", "entry-overwritten"),
     ),
     evolve(
         RAFT,
         name="raft-faults",
-        sentence="A group of Raft servers, with a crash, a lost message and a duplicate.",
+        summary="A group of Raft servers, with a crash, a lost message and a duplicate.",
         parameters=with_defaults(RAFT_PARAMETERS, terms=1, requests=1, crashes=1, losses=1, duplicates=1),
-        playing={"in-flight": None},
+        play_parameters={"in-flight": None},
         never=("leader-replaced", "entry-overwritten", "split-vote"),
     ),
     evolve(
         RAFT,
         name="raft-partition",
-        sentence="A link in a group of Raft servers is cut, and may be healed.",
+        summary="A link in a group of Raft servers is cut, and may be healed.",
         parameters=with_defaults(RAFT_PARAMETERS, requests=1, cuts=1),
         never=("entry-overwritten", "split-vote"),
     ),
     evolve(
         RAFT,
         name="raft-heartbeats",
-        sentence="A leader may send an empty heartbeat even to a follower that lacks entries.",
-        build=building(Raft, heartbeats=True),
-        hunts=HEARTBEAT_HUNTS,
+        summary="A leader may send an empty heartbeat even to a follower that lacks entries.",
+        build=raft_builder(Raft, heartbeats=True),
+        mutation_tests=HEARTBEAT_TESTS,
         never=("split-vote",),
     ),
     evolve(
         RAFT,
         name="raft-no-op",
-        sentence="A new leader appends an entry of its own term.",
+        summary="A new leader appends an entry of its own term.",
         parameters=with_defaults(RAFT_PARAMETERS, entries=2, requests=1),
-        build=building(NoOp),
-        hunts=(),
+        build=raft_builder(NoOp),
+        mutation_tests=(),
         protocol=NoOp,
         never=("split-vote",),
     ),
     evolve(
         RAFT,
         name="raft-etcd",
-        sentence="A group follows etcd's Raft library where it differs from the paper.",
+        summary="A group follows etcd's Raft library where it differs from the paper.",
         parameters=with_defaults(RAFT_PARAMETERS, entries=2, requests=0, crashes=1),
-        build=building(Etcd),
-        hunts=(),
+        build=raft_builder(Etcd),
+        mutation_tests=(),
         protocol=Etcd,
         never=("split-vote",),
     ),
     evolve(
         RAFT,
         name="raft-check-quorum",
-        sentence="A leader without a quorum steps down, and its followers ignore candidates (CheckQuorum).",
+        summary="A leader without a quorum steps down, and its followers ignore candidates (CheckQuorum).",
         parameters=with_defaults(RAFT_PARAMETERS, requests=1),
-        build=building(CheckQuorum),
-        hunts=(),
+        build=raft_builder(CheckQuorum),
+        mutation_tests=(),
         protocol=CheckQuorum,
         never=("entry-overwritten",),
     ),
     evolve(
         RAFT,
         name="raft-prevote",
-        sentence="A server asks for pre-votes before it becomes a candidate (PreVote, with CheckQuorum).",
+        summary="A server asks for pre-votes before it becomes a candidate (PreVote, with CheckQuorum).",
         parameters=with_defaults(RAFT_PARAMETERS, entries=0, requests=0, in_flight=in_flight_of_two_rounds),
-        build=building(PreVote),
+        build=raft_builder(PreVote),
         properties=(*PROPERTIES, *properties_in(pre_vote)),
-        hunts=PREVOTE_HUNTS,
+        mutation_tests=PREVOTE_TESTS,
         protocol=PreVote,
-        objection=object_to_prevote,
+        check_parameters=validate_prevote,
         never=("entry-committed", "entry-overwritten", "split-vote"),
     ),
     RETURN,
@@ -266,9 +266,9 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
     evolve(
         CHANGE,
         name="raft-single-change-no-op",
-        sentence="Servers are added and removed one at a time, and each leader begins with a no-op.",
+        summary="Servers are added and removed one at a time, and each leader begins with a no-op.",
         parameters=with_defaults(MEMBERSHIP_PARAMETERS, entries=2, requests=0, learners=1),
-        build=changing(NoOpChange),
+        build=membership_builder(NoOpChange),
         protocol=NoOpChange,
         never=("split-vote",),
     ),

@@ -3,13 +3,13 @@
 Each function compares a server before and after a step, and returns a violation message or None.
 """
 
-from seatrial.core.property import Finding, each_step
+from seatrial.core.property import PropertyResult, each_step
 from seatrial.core.text import say
 from seatrial.model.raft.state import Server
 
 
 @each_step(Server, cites="Figure 3, §5.3")
-def leader_append_only(before: Server, after: Server) -> Finding:
+def leader_append_only(before: Server, after: Server) -> PropertyResult:
     """A leader never overwrites or deletes entries in its log; it only appends new entries."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:
         return None
@@ -20,7 +20,7 @@ def leader_append_only(before: Server, after: Server) -> Finding:
 
 
 @each_step(Server, cites="§5.2, Figure 2 (state: votedFor)")
-def one_vote_per_term(before: Server, after: Server) -> Finding:
+def one_vote_per_term(before: Server, after: Server) -> PropertyResult:
     """A server votes for at most one candidate in a term, and remembers it across crashes."""
     voted_for, term = before.durable.voted_for, before.durable.current_term
     if voted_for is None or after.durable.current_term > term:
@@ -37,7 +37,7 @@ def one_vote_per_term(before: Server, after: Server) -> Finding:
 
 
 @each_step(Server, cites="§5.1, Figure 2 (state: currentTerm)")
-def term_never_goes_back(before: Server, after: Server) -> Finding:
+def term_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A server's current term increases monotonically, even across crashes."""
     if after.durable.current_term >= before.durable.current_term:
         return None
@@ -47,7 +47,7 @@ def term_never_goes_back(before: Server, after: Server) -> Finding:
 
 
 @each_step(Server, cites="Figure 2 (state: commitIndex)")
-def commit_index_never_goes_back(before: Server, after: Server) -> Finding:
+def commit_index_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A server's commit index increases monotonically between crashes."""
     if before.volatile is None or after.volatile is None:
         return None
@@ -62,7 +62,7 @@ def commit_index_never_goes_back(before: Server, after: Server) -> Finding:
 
 
 @each_step(Server, cites="Figure 2 (state: matchIndex)")
-def match_index_never_goes_back(before: Server, after: Server) -> Finding:
+def match_index_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A leader's match index of a follower increases monotonically within a term."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:
         return None

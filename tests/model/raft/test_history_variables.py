@@ -7,7 +7,7 @@ import pytest
 from attrs import evolve
 from hypothesis import given
 from hypothesis import strategies as st
-from scenes import RULES, follower
+from raft_helpers import RULES, follower
 
 from seatrial.checker.search.reference import search
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, React

@@ -3,7 +3,7 @@
 from itertools import combinations
 
 import pytest
-from scenes import group_of
+from raft_helpers import make_server_ids
 
 from seatrial.model.raft.quorum import VoteResult, is_quorum, majority, tolerated
 from seatrial.model.raft.rules import Raft
@@ -57,7 +57,7 @@ def test_tolerated_is_the_most_failures_that_leave_a_quorum(members: int) -> Non
 @each_size
 def test_vote_result(members: int) -> None:
     """An election is won once a majority grants, lost once no majority can, and pending otherwise."""
-    group = group_of(members)
+    group = make_server_ids(members)
     rules = Raft(group)
     for granted in subsets(members):
         for refused in subsets(members):
@@ -76,7 +76,7 @@ def test_vote_result(members: int) -> None:
 
 @each_size
 def test_entry_is_replicated_once_a_majority_has_it(members: int) -> None:
-    group = group_of(members)
+    group = make_server_ids(members)
     rules = Raft(group)
     leader, *peers = group
     for matching in range(members):

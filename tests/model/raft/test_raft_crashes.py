@@ -2,25 +2,25 @@
 
 import pytest
 from attrs import evolve
-from scenes import (
+from raft_helpers import (
     N1,
     N2,
     N3,
+    action_by_prefix,
     after,
-    answer,
+    after_receiving,
     candidate,
     commit_index_of,
     crashed,
+    event_outcome,
     follower,
-    group_of,
-    hears,
     leader,
-    named,
+    make_server_ids,
     play,
     receive,
+    reply_to,
     role_of,
     server_in,
-    takes,
 )
 
 from seatrial.core.process import Event
@@ -56,14 +56,14 @@ each_running = pytest.mark.parametrize("server", RUNNING, ids=role_of)
 @each_running
 def test_crash_loses_only_volatile_state(server: Server) -> None:
     """The term, vote and log are persistent (Figure 2)."""
-    outcome = takes(server, Crash())
+    outcome = event_outcome(server, Crash())
     assert outcome is not None
     assert evolve(server, volatile=None) == outcome.local
     assert outcome.sends == ()
 
 
 def test_crashed_server_cannot_crash_again() -> None:
-    assert takes(crashed(), Crash()) is None
+    assert event_outcome(crashed(), Crash()) is None
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_crashed_server_cannot_crash_again() -> None:
     ids=lambda event: type(getattr(event, "message", event)).__name__,
 )
 def test_crashed_server_handles_no_events(event: Event) -> None:
-    assert takes(crashed(), event) is None
+    assert event_outcome(crashed(), event) is None
 
 
 @each_running
@@ -93,30 +93,30 @@ def test_restarts_from_persistent_state(server: Server) -> None:
 
 @each_running
 def test_running_server_cannot_restart(server: Server) -> None:
-    assert takes(server, Restart()) is None
+    assert event_outcome(server, Restart()) is None
 
 
 @each_running
 def test_restarted_server_does_not_vote_twice_in_a_term(server: Server) -> None:
     restarted = after(after(server, Crash()), Restart())
     other_candidate = N3 if server.durable.voted_for != N3 else N2
-    assert RequestVoteResponse(3, vote_granted=False) == answer(
+    assert RequestVoteResponse(3, vote_granted=False) == reply_to(
         restarted, RequestVote(3, 9, 3), other_candidate
     )
 
 
 def test_restarted_candidate_ignores_late_votes() -> None:
     restarted = after(after(candidate(), Crash()), Restart())
-    assert restarted == hears(restarted, RequestVoteResponse(1, vote_granted=True))
+    assert restarted == after_receiving(restarted, RequestVoteResponse(1, vote_granted=True))
 
 
 def test_restarted_server_relearns_the_commit_index() -> None:
     """The history does not record the entries a second time."""
     heartbeat = AppendEntries(1, 2, 1, (), 2)
-    server = hears(follower(log=[1, 1]), heartbeat)
+    server = after_receiving(follower(log=[1, 1]), heartbeat)
     restarted = after(after(server, Crash()), Restart())
     assert commit_index_of(restarted) == 0
-    assert server == hears(restarted, heartbeat)
+    assert server == after_receiving(restarted, heartbeat)
 
 
 # Multi-server runs
@@ -125,9 +125,9 @@ def test_restarted_server_relearns_the_commit_index() -> None:
 def test_message_to_a_crashed_server_can_arrive_after_restart() -> None:
     system = raft_group(RaftBounds(terms=1, crashes=1))
     state = play(system, "n1 times out", "n2 crashes")
-    delivery = named(system, state, "n2 receives RequestVote(")
+    delivery = action_by_prefix(system, state, "n2 receives RequestVote(")
     assert system.step(state, delivery) is None
-    state = play(system, "n2 restarts", str(delivery), world=state)
+    state = play(system, "n2 restarts", str(delivery), state=state)
     assert server_in(state, N2).durable.voted_for == N1
 
 
@@ -150,11 +150,11 @@ def test_committed_entry_survives_a_leader_crash() -> None:
         *("n1 receives AppendEntriesResponse", "n1 crashes"),
     )
     assert [Value("v1")] == [record.entry.value for record in server_in(state, N1).history.committed]
-    stale_election = play(system, "n3 times out", "n2 receives RequestVote(", world=state)
+    stale_election = play(system, "n3 times out", "n2 receives RequestVote(", state=state)
     assert "n3 receives RequestVoteResponse(term 2, refused) from n2" in map(
         str, system.candidates(stale_election)
     )
-    state = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", world=state)
+    state = play(system, "n2 times out", "n3 receives RequestVote(", "n2 receives", state=state)
     assert role_of(server_in(state, N2)) is Role.LEADER
     assert [Value("v1")] == [entry.value for entry in server_in(state, N2).durable.log]
 
@@ -163,7 +163,7 @@ def test_committed_entry_survives_a_leader_crash() -> None:
 def test_last_servers_can_start_crashed(size: int) -> None:
     for down in range(size + 1):
         system = raft_group(RaftBounds(servers=size, down=down))
-        servers = [server_in(system.initial(), name) for name in group_of(size)]
+        servers = [server_in(system.initial(), name) for name in make_server_ids(size)]
         assert [True] * (size - down) + [False] * down == [server.volatile is not None for server in servers]
 
 

@@ -1,7 +1,7 @@
 """Initial states that are built by running a scripted prefix on the correct protocol."""
 
 import pytest
-from scenes import N1, N2, N3, group_of, server_in
+from raft_helpers import N1, N2, N3, make_server_ids, server_in
 
 from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
@@ -59,7 +59,7 @@ def test_start_with_a_lagging_server() -> None:
 def test_start_with_a_learner_unaware_of_its_promotion() -> None:
     bounds = MembershipBounds(members=2, changes=2, learners=True)
     system = with_promotion(membership_group(bounds, PromptChange), N1, N3, frozenset((N1, N2)))
-    assert Configuration(frozenset(group_of(3))) == configuration_of(system, N2)
+    assert Configuration(frozenset(make_server_ids(3))) == configuration_of(system, N2)
     assert Configuration(frozenset((N1, N2)), learners=frozenset((N3,))) == configuration_of(system, N3)
     assert [True, False, False] == [
         server_in(system.initial(), name).volatile is None for name in (N1, N2, N3)

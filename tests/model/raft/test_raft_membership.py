@@ -2,7 +2,7 @@
 
 import pytest
 from attrs import evolve
-from scenes import N1, N2, N3, answer, entry, follower, group_of, leader, sent, takes
+from raft_helpers import N1, N2, N3, entry, event_outcome, follower, leader, make_server_ids, reply_to, sent
 
 from seatrial.model.raft.events import ChangeRequest, ElectionTimeout, LeaveJoint
 from seatrial.model.raft.group import MembershipBounds, membership_group
@@ -13,7 +13,7 @@ from seatrial.model.raft.state import Configuration, Entry, Server, ServerId
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.new_leader import PromptChange
 
-N4, N5 = group_of(5)[3:]
+N4, N5 = make_server_ids(5)[3:]
 OLD = (N1, N2, N3)
 SINGLE, JOINT = SingleChange(OLD), JointConsensus(OLD)
 
@@ -35,7 +35,7 @@ def with_configurations(server: Server, *configurations: Configuration, commit: 
 
 def appended_configuration(rules: Membership, server: Server, target: Configuration) -> Configuration | None:
     """Return the configuration that a leader appends for a change request, or None if it rejects it."""
-    outcome = takes(server, ChangeRequest(target), rules)
+    outcome = event_outcome(server, ChangeRequest(target), rules)
     return None if outcome is None else outcome.local.durable.log[-1].value
 
 
@@ -100,22 +100,22 @@ def test_joint_configuration_precedes_the_new_one() -> None:
     """A change begins with the joint configuration; the new one follows once that is committed (§6)."""
     joint = voters(N1, outgoing=OLD)
     assert joint == appended_configuration(JOINT, leader(), voters(N1))
-    assert takes(with_configurations(leader(), joint), LeaveJoint(), JOINT) is None
-    outcome = takes(with_configurations(leader(), joint, commit=1), LeaveJoint(), JOINT)
+    assert event_outcome(with_configurations(leader(), joint), LeaveJoint(), JOINT) is None
+    outcome = event_outcome(with_configurations(leader(), joint, commit=1), LeaveJoint(), JOINT)
     assert outcome is not None
     assert voters(N1) == outcome.local.durable.log[-1].value
     assert outcome.local.running().commit_index == 2
 
 
 def test_leader_tracks_the_progress_of_new_learners() -> None:
-    outcome = takes(leader(log=[1], commit=1), ChangeRequest(voters(*OLD, learners=(N4,))), SINGLE)
+    outcome = event_outcome(leader(log=[1], commit=1), ChangeRequest(voters(*OLD, learners=(N4,))), SINGLE)
     assert outcome is not None
     assert {N2, N3, N4} == {progress.peer for progress in outcome.local.running().progress}
 
 
 def test_learner_takes_no_part_in_elections() -> None:
     with_learner = voters(N1, N2, learners=(N3,))
-    assert takes(with_configurations(follower(N3), with_learner), ElectionTimeout(), SINGLE) is None
+    assert event_outcome(with_configurations(follower(N3), with_learner), ElectionTimeout(), SINGLE) is None
     outgoing = sent(with_configurations(follower(N1), with_learner), ElectionTimeout(), SINGLE)
     assert [N2] == [message.destination for message in outgoing]
     assert not SINGLE.in_force((Entry(1, with_learner),), 0).has_quorum(frozenset({N1, N3}))
@@ -125,11 +125,13 @@ def test_learner_votes_on_request() -> None:
     """A learner that gets a vote request has been promoted but does not know it yet (etcd#10998)."""
     learner = with_configurations(follower(N3), voters(N1, N2, learners=(N3,)))
     request = RequestVote(2, 9, 2)
-    assert RequestVoteResponse(2, vote_granted=True) == answer(learner, request, N1, SINGLE)
-    assert RequestVoteResponse(2, vote_granted=False) == answer(learner, request, N1, LearnerRefusesVote(OLD))
+    assert RequestVoteResponse(2, vote_granted=True) == reply_to(learner, request, N1, SINGLE)
+    assert RequestVoteResponse(2, vote_granted=False) == reply_to(
+        learner, request, N1, LearnerRefusesVote(OLD)
+    )
     pre_vote = RequestPreVote(2, 9, 2)
-    assert PreVoteResponse(2, vote_granted=True) == answer(learner, pre_vote, N1, PromptChange(OLD))
-    assert PreVoteResponse(1, vote_granted=False) == answer(learner, pre_vote, N1, LearnerRefusesVote(OLD))
+    assert PreVoteResponse(2, vote_granted=True) == reply_to(learner, pre_vote, N1, PromptChange(OLD))
+    assert PreVoteResponse(1, vote_granted=False) == reply_to(learner, pre_vote, N1, LearnerRefusesVote(OLD))
 
 
 def test_configuration_and_entry_formatting() -> None:

@@ -1,28 +1,28 @@
 """The log replication rules of Figure 2 (§5.3), for leaders and followers."""
 
 import pytest
-from scenes import (
+from raft_helpers import (
     N1,
     N2,
     N3,
     THREE,
     after,
-    answer,
+    after_receiving,
     append,
     candidate,
     commit_index_of,
     crashed,
+    event_outcome,
     follower,
-    group_of,
-    hears,
     leader,
     log_of,
+    make_server_ids,
     play,
     progress_of,
+    reply_to,
     role_of,
     sent,
     server_in,
-    takes,
 )
 
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
@@ -45,7 +45,7 @@ each_size = pytest.mark.parametrize("size", range(1, 8))
 
 def test_leader_appends_the_command() -> None:
     """The leader appends the command to its log with its current term (§5.3). Sending is a separate step."""
-    outcome = takes(leader(term=3, log=[1, 2]), REQUEST)
+    outcome = event_outcome(leader(term=3, log=[1, 2]), REQUEST)
     assert outcome is not None
     assert (*log_of(1, 2), Entry(3, Value("v9"))) == outcome.local.durable.log
     assert outcome.sends == ()
@@ -56,7 +56,7 @@ def test_leader_appends_the_command() -> None:
     "server", [follower(), candidate(), crashed()], ids=["follower", "candidate", "down"]
 )
 def test_only_a_leader_accepts_requests(server: Server) -> None:
-    assert takes(server, REQUEST) is None
+    assert event_outcome(server, REQUEST) is None
 
 
 # Sending AppendEntries
@@ -101,11 +101,11 @@ def test_each_follower_has_its_own_next_index() -> None:
     "server", [follower(), candidate(), crashed()], ids=["follower", "candidate", "down"]
 )
 def test_only_a_leader_sends_entries(server: Server) -> None:
-    assert takes(server, SendAppendEntries(N2)) is None
+    assert event_outcome(server, SendAppendEntries(N2)) is None
 
 
 def test_leader_does_not_send_to_itself() -> None:
-    assert takes(leader(), SendAppendEntries(N1)) is None
+    assert event_outcome(leader(), SendAppendEntries(N1)) is None
 
 
 # Handling AppendEntries
@@ -115,8 +115,8 @@ def test_rejects_a_stale_leader() -> None:
     """Reply false if term < currentTerm (AppendEntries 1). The reply carries the newer term."""
     server = follower(term=3, voted_for=N3, log=[1], commit=1)
     stale = append(2, term=2, after_index=1, after_term=1, commit=2)
-    assert AppendEntriesResponse(3, success=False) == answer(server, stale)
-    assert server == hears(server, stale)
+    assert AppendEntriesResponse(3, success=False) == reply_to(server, stale)
+    assert server == after_receiving(server, stale)
 
 
 @pytest.mark.parametrize(
@@ -132,8 +132,8 @@ def test_rejects_a_log_mismatch(log: tuple[int, ...], index: int, term: int) -> 
         follower(term=3, log=log),
         append(3, term=3, after_index=index, after_term=term, commit=9),
     )
-    assert AppendEntriesResponse(3, success=False) == answer(server, mismatched)
-    assert server == hears(server, mismatched)
+    assert AppendEntriesResponse(3, success=False) == reply_to(server, mismatched)
+    assert server == after_receiving(server, mismatched)
 
 
 @pytest.mark.parametrize(
@@ -153,7 +153,7 @@ def test_conflicting_entries_are_deleted(
     """If an existing entry conflicts with a new one (same index but different terms), delete the existing
     entry and all that follow it (AppendEntries 3).
     """
-    server = hears(follower(term=3, log=log), message)
+    server = after_receiving(follower(term=3, log=log), message)
     assert log_of(*expected) == server.durable.log
 
 
@@ -177,7 +177,7 @@ def test_new_entries_are_appended(
 
     Entries that do not conflict are preserved, so a delayed message never truncates the log.
     """
-    server = hears(follower(log=log), message)
+    server = after_receiving(follower(log=log), message)
     assert log_of(*expected) == server.durable.log
 
 
@@ -196,22 +196,22 @@ def test_acknowledges_only_the_verified_prefix(
     log: tuple[int, ...], message: AppendEntries, match_index: int
 ) -> None:
     """The rest of the follower's log may come from another leader."""
-    assert AppendEntriesResponse(1, success=True, match_index=match_index) == answer(
+    assert AppendEntriesResponse(1, success=True, match_index=match_index) == reply_to(
         follower(log=log), message
     )
 
 
 def test_newer_term_and_entries_are_adopted_in_one_step() -> None:
-    server = hears(follower(term=1, voted_for=N3, log=[1]), append(2, term=2))
+    server = after_receiving(follower(term=1, voted_for=N3, log=[1]), append(2, term=2))
     assert follower(term=2, log=[2]) == server
 
 
 def test_duplicate_message_changes_nothing() -> None:
     """Raft RPCs are idempotent, so this causes no harm (§5.5)."""
     message = append(1, 1, commit=1)
-    server = hears(follower(), message)
-    assert server == hears(server, message)
-    assert answer(follower(), message) == answer(server, message)
+    server = after_receiving(follower(), message)
+    assert server == after_receiving(server, message)
+    assert reply_to(follower(), message) == reply_to(server, message)
 
 
 # Handling responses
@@ -219,7 +219,9 @@ def test_duplicate_message_changes_nothing() -> None:
 
 def test_acknowledgement() -> None:
     """If successful: update nextIndex and matchIndex for follower (Figure 2, leaders)."""
-    server = hears(leader(term=2, log=[1, 1, 2]), AppendEntriesResponse(2, success=True, match_index=2))
+    server = after_receiving(
+        leader(term=2, log=[1, 1, 2]), AppendEntriesResponse(2, success=True, match_index=2)
+    )
     assert progress_of(server, N2) == (3, 2)
     assert progress_of(server, N3) == (4, 0)
 
@@ -231,18 +233,21 @@ def test_acknowledgement() -> None:
 def test_rejection_decrements_next_index(before: tuple[int, int], expected: tuple[int, int]) -> None:
     """After a rejection, the leader decrements nextIndex (§5.3), but keeps it above matchIndex."""
     server = leader(term=1, log=[1, 1, 1], progress={N2: before})
-    assert expected == progress_of(hears(server, REJECTED), N2)
+    assert expected == progress_of(after_receiving(server, REJECTED), N2)
 
 
 def test_late_acknowledgement_does_not_lower_match_index() -> None:
     """A follower's matchIndex increases monotonically (Figure 2)."""
     server = leader(log=[1, 1], commit=2, progress={N2: (3, 2)})
-    assert server.volatile == hears(server, AppendEntriesResponse(1, success=True, match_index=1)).volatile
+    assert (
+        server.volatile
+        == after_receiving(server, AppendEntriesResponse(1, success=True, match_index=1)).volatile
+    )
 
 
 def test_late_rejection_does_not_change_progress() -> None:
     server = leader(log=[1, 1], commit=2, progress={N2: (3, 2)})
-    assert server.volatile == hears(server, REJECTED).volatile
+    assert server.volatile == after_receiving(server, REJECTED).volatile
 
 
 @pytest.mark.parametrize("response", [OK, REJECTED], ids=str)
@@ -251,13 +256,13 @@ def test_late_rejection_does_not_change_progress() -> None:
 )
 def test_response_from_an_older_term_is_ignored(server: Server, response: AppendEntriesResponse) -> None:
     """The follower's log may have changed since it responded."""
-    assert server == hears(server, response)
+    assert server == after_receiving(server, response)
 
 
 @pytest.mark.parametrize("response", [OK, REJECTED], ids=str)
 @pytest.mark.parametrize("server", [candidate(log=[1]), follower(log=[1])], ids=role_of)
 def test_non_leader_ignores_responses(server: Server, response: AppendEntriesResponse) -> None:
-    assert server == hears(server, response)
+    assert server == after_receiving(server, response)
 
 
 # Figure 7
@@ -287,9 +292,9 @@ def test_figure_7(log: tuple[int, ...], batch: int) -> None:
     while progress_of(new_leader, N2) != (12, 11):
         (message,) = sent(new_leader, SendAppendEntries(N2), rules)
         assert isinstance(message.payload, AppendEntries)
-        response = answer(server, message.payload, N1, rules)
-        server = hears(server, message.payload, N1, rules)
-        new_leader = hears(new_leader, response, N2, rules)
+        response = reply_to(server, message.payload, N1, rules)
+        server = after_receiving(server, message.payload, N1, rules)
+        new_leader = after_receiving(new_leader, response, N2, rules)
         exchanges += 1
         assert exchanges < 20, "every exchange must move nextIndex"
     assert new_leader.durable.log == server.durable.log
@@ -301,7 +306,7 @@ def test_figure_7(log: tuple[int, ...], batch: int) -> None:
 
 @each_size
 def test_entry_is_replicated_and_committed_in_a_group_of_any_size(size: int) -> None:
-    group = group_of(size)
+    group = make_server_ids(size)
     system = raft_group(RaftBounds(servers=size, terms=1))
     steps = ["n1 times out"]
     for peer in group[1:]:
@@ -328,8 +333,8 @@ def test_uncommitted_entry_can_be_overwritten() -> None:
     elected = ["n2 receives RequestVote(", "n1 receives RequestVoteResponse(term 1, granted)"]
     state = play(system, "n1 times out", *elected, "a client asks n1 to store v1")
     later = ["n3 receives RequestVote(term 2", "n2 receives RequestVoteResponse(term 2, granted)"]
-    state = play(system, "n2 times out", *later, world=state)
-    state = play(system, "a client asks n2 to store v2", "n2 sends AppendEntries to n1", world=state)
+    state = play(system, "n2 times out", *later, state=state)
+    state = play(system, "a client asks n2 to store v2", "n2 sends AppendEntries to n1", state=state)
     assert [Value("v1")] == [entry.value for entry in server_in(state, N1).durable.log]
-    state = play(system, "n1 receives AppendEntries(", world=state)
+    state = play(system, "n1 receives AppendEntries(", state=state)
     assert [Value("v2")] == [entry.value for entry in server_in(state, N1).durable.log]

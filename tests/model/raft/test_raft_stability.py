@@ -2,22 +2,22 @@
 
 import pytest
 from attrs import evolve
-from scenes import (
+from raft_helpers import (
     N1,
     N2,
     N3,
     THREE,
     after,
-    answer,
+    after_receiving,
     candidate,
     entry,
+    event_outcome,
     follower,
-    hears,
     leader,
     receive,
+    reply_to,
     role_of,
     sent,
-    takes,
 )
 
 from seatrial.checker.search.reference import search
@@ -66,8 +66,8 @@ def pre_candidate(
 
 
 def test_follower_records_its_leader_only_with_check_quorum() -> None:
-    assert hears(follower(), HEARTBEAT, N2, CHECK_QUORUM).running().leader == N2
-    assert hears(follower(), HEARTBEAT, N2).running().leader is None
+    assert after_receiving(follower(), HEARTBEAT, N2, CHECK_QUORUM).running().leader == N2
+    assert after_receiving(follower(), HEARTBEAT, N2).running().leader is None
 
 
 @pytest.mark.parametrize("event", [LeaderTimeout(), ElectionTimeout()], ids=str)
@@ -76,7 +76,7 @@ def test_timeout_ends_a_lease(event: object) -> None:
 
 
 def test_lease_timeout_is_disabled_without_a_lease() -> None:
-    assert takes(follower(), LeaderTimeout(), CHECK_QUORUM) is None
+    assert event_outcome(follower(), LeaderTimeout(), CHECK_QUORUM) is None
 
 
 @pytest.mark.parametrize("server", [in_lease(follower()), leader()], ids=["follower", "leader"])
@@ -87,17 +87,19 @@ def test_vote_requests_are_ignored_during_a_lease(
     server: Server, request_: RequestVote | RequestPreVote
 ) -> None:
     """The server neither replies nor adopts the newer term."""
-    assert server == hears(server, request_, N3, PRE_VOTE)
+    assert server == after_receiving(server, request_, N3, PRE_VOTE)
     assert sent(server, receive(request_, N3), PRE_VOTE) == ()
 
 
 def test_newer_leader_is_accepted_during_a_lease() -> None:
-    server = hears(in_lease(follower()), AppendEntries(2, 0, 0, (), 0), N3, CHECK_QUORUM)
+    server = after_receiving(in_lease(follower()), AppendEntries(2, 0, 0, (), 0), N3, CHECK_QUORUM)
     assert (server.durable.current_term, server.running().leader) == (2, N3)
 
 
 def test_newer_term_ends_a_lease() -> None:
-    server = hears(in_lease(follower()), RequestVoteResponse(2, vote_granted=False), N3, CHECK_QUORUM)
+    server = after_receiving(
+        in_lease(follower()), RequestVoteResponse(2, vote_granted=False), N3, CHECK_QUORUM
+    )
     assert server.running().leader is None
 
 
@@ -119,7 +121,7 @@ def test_leader_steps_down_without_a_quorum(responders: tuple[ServerId, ...], ro
 
 
 def test_only_a_leader_checks_its_quorum() -> None:
-    assert takes(follower(), QuorumTimeout(frozenset()), CHECK_QUORUM) is None
+    assert event_outcome(follower(), QuorumTimeout(frozenset()), CHECK_QUORUM) is None
 
 
 # Requesting pre-votes
@@ -140,7 +142,7 @@ def test_pre_vote_request_carries_the_next_term_and_last_log_entry() -> None:
 
 
 def test_majority_of_pre_votes_starts_an_election() -> None:
-    outcome = takes(pre_candidate(), receive(PreVoteResponse(2, vote_granted=True)), PRE_VOTE)
+    outcome = event_outcome(pre_candidate(), receive(PreVoteResponse(2, vote_granted=True)), PRE_VOTE)
     assert outcome is not None
     assert Durable(2, N1) == outcome.local.durable
     assert role_of(outcome.local) is Role.CANDIDATE
@@ -165,7 +167,7 @@ def test_which_pre_votes_count(response: PreVoteResponse, *, counted: bool) -> N
 
 
 def test_pre_candidate_adopts_the_newer_term_of_a_rejection() -> None:
-    server = hears(pre_candidate(), PreVoteResponse(5, vote_granted=False), N2, PRE_VOTE)
+    server = after_receiving(pre_candidate(), PreVoteResponse(5, vote_granted=False), N2, PRE_VOTE)
     assert (5, Role.FOLLOWER) == (server.durable.current_term, role_of(server))
 
 
@@ -178,8 +180,8 @@ def test_single_server_becomes_leader_in_one_step() -> None:
 
 def test_granting_a_pre_vote_changes_no_state() -> None:
     server = follower(term=1, voted_for=N3)
-    assert PreVoteResponse(2, vote_granted=True) == answer(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
-    assert server == hears(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
+    assert PreVoteResponse(2, vote_granted=True) == reply_to(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
+    assert server == after_receiving(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
 
 
 @pytest.mark.parametrize(
@@ -196,14 +198,14 @@ def test_granting_a_pre_vote_changes_no_state() -> None:
     ids=["older", "same", "same vote", "another vote", "newer", "longer log", "candidate"],
 )
 def test_pre_vote_is_granted_if_a_vote_could_be(server: Server, *, granted: bool) -> None:
-    response = answer(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
+    response = reply_to(server, RequestPreVote(2, 0, 0), N2, PRE_VOTE)
     assert granted == response.vote_granted  # type: ignore[union-attr]  # a PreVoteResponse
     assert (2 if granted else server.durable.current_term) == response.term
 
 
 def test_stale_pre_vote_request_is_rejected_with_the_newer_term() -> None:
     """Dropping the request silently can deadlock the group (etcd#8501)."""
-    assert PreVoteResponse(7, vote_granted=False) == answer(
+    assert PreVoteResponse(7, vote_granted=False) == reply_to(
         follower(term=7), RequestPreVote(2, 0, 0), N2, PRE_VOTE
     )
     assert sent(follower(term=7), receive(RequestPreVote(2, 0, 0)), PrevoteDeadlock(THREE)) == ()
@@ -243,7 +245,7 @@ class IncrementsTerm(PreVote):
     ids=lambda value: getattr(value, "name", ""),
 )
 def test_each_property_kills_a_mutant_and_holds_for_the_correct_protocol(
-    protocol: type[PreVote], prop: pre_vote.Finding, steps: int
+    protocol: type[PreVote], prop: pre_vote.PropertyResult, steps: int
 ) -> None:
     bounds = RaftBounds(servers=2, terms=1, entries=0, requests=0, in_flight=2)
     result = search(raft_group(bounds, protocol), [prop])  # type: ignore[list-item]  # a property
@@ -282,7 +284,9 @@ def test_leader_unseated() -> None:
 
 def test_new_leader_appends_a_no_op() -> None:
     """The entry has the leader's term, and replication starts with it."""
-    elected = hears(candidate(term=2, log=[1]), RequestVoteResponse(2, vote_granted=True), N2, NoOp(THREE))
+    elected = after_receiving(
+        candidate(term=2, log=[1]), RequestVoteResponse(2, vote_granted=True), N2, NoOp(THREE)
+    )
     assert (entry(1, 1), Entry(2, NO_OP)) == elected.durable.log
     progress = elected.progress_of(N3)
     assert progress is not None

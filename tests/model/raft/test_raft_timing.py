@@ -2,9 +2,9 @@
 
 import pytest
 from attrs import evolve
-from scenes import N1, N2, N3, named, play, server_in
+from raft_helpers import N1, N2, N3, action_by_prefix, play, server_in
 
-from seatrial.core.system import System, World
+from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.opening import with_leader
@@ -24,7 +24,7 @@ def group(timing: Timing, protocol: type = CheckQuorum, **bounds: object) -> Sys
     return raft_group(RaftBounds(terms=3, timing=timing, **bounds), protocol)  # type: ignore[arg-type]
 
 
-def servers_that_can_time_out(system: System, state: World) -> set[ServerId]:
+def servers_that_can_time_out(system: System, state: GlobalState) -> set[ServerId]:
     """Return the servers whose election timeout is enabled."""
     servers = set()
     for action, _, _ in system.actions(state):
@@ -69,7 +69,10 @@ def test_simultaneous_timeout_skips_crashed_servers_and_requires_no_leader() -> 
     with_elected_leader = play(group(Timing.HEARTBEATS), *ELECT_N1)
     system = group(Timing.TOGETHER)
     assert (
-        system.step(with_elected_leader, named(system, with_elected_leader, "all servers time out")) is None
+        system.step(
+            with_elected_leader, action_by_prefix(system, with_elected_leader, "all servers time out")
+        )
+        is None
     )
 
 
@@ -87,7 +90,7 @@ def test_cut_link_enables_timeouts_until_it_heals() -> None:
     state = play(system, *ELECT_N1, "the link between n1 and n3 is cut")
     assert {N3} == servers_that_can_time_out(system, state)
     assert set() == servers_that_can_time_out(
-        system, play(system, "the link between n1 and n3 is healed", world=state)
+        system, play(system, "the link between n1 and n3 is healed", state=state)
     )
 
 
@@ -98,7 +101,7 @@ def test_only_designated_links_can_be_cut() -> None:
     }
 
 
-def responder_sets(system: System, state: World) -> set[frozenset[ServerId]]:
+def responder_sets(system: System, state: GlobalState) -> set[frozenset[ServerId]]:
     return {action.parts[0][1].heard for action, _, _ in system.actions(state) if action.kind == "quorum"}
 
 
@@ -109,9 +112,9 @@ def test_responders_in_a_quorum_check() -> None:
     timed = group(Timing.HEARTBEATS, cuts=2, crashes=1)
     state = play(timed, *ELECT_N1)
     assert {frozenset((N2, N3))} == responder_sets(timed, state)
-    state = play(timed, "the link between n1 and n3 is cut", world=state)
+    state = play(timed, "the link between n1 and n3 is cut", state=state)
     assert {frozenset((N2,))} == responder_sets(timed, state)
-    state = play(timed, "n2 crashes", world=state)
+    state = play(timed, "n2 crashes", state=state)
     assert {frozenset((N2,)), frozenset()} == responder_sets(timed, state)
 
 
@@ -120,6 +123,6 @@ def test_lease_expires_only_when_cut_off_from_the_leader() -> None:
     state = evolve(system.initial(), locals=with_leader(system, N1).initial_locals)
     lease_expiry = "n3, cut off from n1, has not heard"
     assert not [action for action, _, _ in system.actions(state) if action.kind == "lease"]
-    state = play(system, "the link between n1 and n3 is cut", lease_expiry, world=state)
+    state = play(system, "the link between n1 and n3 is cut", lease_expiry, state=state)
     assert server_in(state, N3).running().leader is None
     assert server_in(state, N2).running().leader == N1

@@ -2,19 +2,8 @@
 
 import pytest
 from attrs import evolve
-from broken import FreesVoteUnderLeader
-from scenes import (
-    N1,
-    N2,
-    N3,
-    THREE,
-    answer,
-    candidate,
-    follower,
-    hears,
-    leader,
-    role_of,
-)
+from raft_helpers import N1, N2, N3, THREE, after_receiving, candidate, follower, leader, reply_to, role_of
+from raft_mutants import FreesVoteUnderLeader
 
 from seatrial.model.raft.messages import (
     AppendEntries,
@@ -35,22 +24,22 @@ HEARTBEAT = AppendEntries(1, 0, 0, (), 0)
 def test_rejects_an_older_term() -> None:
     """Reply false if term < currentTerm (RequestVote 1). The reply carries the voter's term."""
     voter, request = follower(term=3, voted_for=N3), RequestVote(2, 9, 2)
-    assert RequestVoteResponse(3, vote_granted=False) == answer(voter, request)
-    assert voter == hears(voter, request)
+    assert RequestVoteResponse(3, vote_granted=False) == reply_to(voter, request)
+    assert voter == after_receiving(voter, request)
 
 
 def test_grants_and_records_its_first_vote() -> None:
     """If votedFor is null, grant the vote (RequestVote 2)."""
     voter, request = follower(term=3), RequestVote(3, 0, 0)
-    assert RequestVoteResponse(3, vote_granted=True) == answer(voter, request)
-    assert follower(term=3, voted_for=N2) == hears(voter, request)
+    assert RequestVoteResponse(3, vote_granted=True) == reply_to(voter, request)
+    assert follower(term=3, voted_for=N2) == after_receiving(voter, request)
 
 
 def test_grants_its_vote_again_to_the_same_candidate() -> None:
     """If votedFor is candidateId, grant the vote (RequestVote 2): a request may arrive twice."""
     voter, request = follower(term=3, voted_for=N2), RequestVote(3, 0, 0)
-    assert RequestVoteResponse(3, vote_granted=True) == answer(voter, request)
-    assert voter == hears(voter, request)
+    assert RequestVoteResponse(3, vote_granted=True) == reply_to(voter, request)
+    assert voter == after_receiving(voter, request)
 
 
 @pytest.mark.parametrize(
@@ -59,8 +48,8 @@ def test_grants_its_vote_again_to_the_same_candidate() -> None:
 def test_votes_once_in_a_term(voter: Server) -> None:
     """Each server will vote for at most one candidate in a given term, first-come-first-served (§5.2)."""
     request = RequestVote(3, 9, 3)
-    assert RequestVoteResponse(3, vote_granted=False) == answer(voter, request)
-    assert voter == hears(voter, request)
+    assert RequestVoteResponse(3, vote_granted=False) == reply_to(voter, request)
+    assert voter == after_receiving(voter, request)
 
 
 @pytest.mark.parametrize(
@@ -88,18 +77,18 @@ def test_log_is_up_to_date(
     date. If the logs end with the same term, then whichever log is longer is more up to date (§5.4.1).
     """
     request = RequestVote(4, last_index, last_term)
-    assert RequestVoteResponse(4, granted) == answer(follower(term=4, log=voter_log), request)
+    assert RequestVoteResponse(4, granted) == reply_to(follower(term=4, log=voter_log), request)
 
 
 def test_stale_log_is_rejected_but_newer_term_is_adopted() -> None:
     voter = follower(term=3, voted_for=N3, log=[1, 2])
-    assert RequestVoteResponse(4, vote_granted=False) == answer(voter, RequestVote(4, 1, 1))
-    assert follower(term=4, log=[1, 2]) == hears(voter, RequestVote(4, 1, 1))
+    assert RequestVoteResponse(4, vote_granted=False) == reply_to(voter, RequestVote(4, 1, 1))
+    assert follower(term=4, log=[1, 2]) == after_receiving(voter, RequestVote(4, 1, 1))
 
 
 def test_newer_term_resets_the_vote() -> None:
     voter = follower(term=3, voted_for=N3)
-    assert follower(term=4, voted_for=N2) == hears(voter, RequestVote(4, 0, 0))
+    assert follower(term=4, voted_for=N2) == after_receiving(voter, RequestVote(4, 0, 0))
 
 
 # Discovering a leader or a newer term
@@ -111,13 +100,13 @@ def test_candidate_steps_down_for_a_leader(server: Server) -> None:
 
     The server keeps the vote that it cast in this term.
     """
-    assert follower(voted_for=server.durable.voted_for) == hears(server, HEARTBEAT)
+    assert follower(voted_for=server.durable.voted_for) == after_receiving(server, HEARTBEAT)
 
 
 def test_candidate_steps_down_despite_a_log_mismatch() -> None:
     server, mismatched = candidate(), AppendEntries(1, 7, 1, (), 0)
-    assert role_of(hears(server, mismatched)) is Role.FOLLOWER
-    assert AppendEntriesResponse(1, success=False) == answer(server, mismatched)
+    assert role_of(after_receiving(server, mismatched)) is Role.FOLLOWER
+    assert AppendEntriesResponse(1, success=False) == reply_to(server, mismatched)
 
 
 def test_candidate_rejects_a_stale_leader() -> None:
@@ -125,8 +114,8 @@ def test_candidate_rejects_a_stale_leader() -> None:
     RPC and continues in candidate state (§5.2).
     """
     server = candidate(term=2, granted=[N1])
-    assert server == hears(server, HEARTBEAT)
-    assert AppendEntriesResponse(2, success=False) == answer(server, HEARTBEAT)
+    assert server == after_receiving(server, HEARTBEAT)
+    assert AppendEntriesResponse(2, success=False) == reply_to(server, HEARTBEAT)
 
 
 @pytest.mark.parametrize(
@@ -156,11 +145,11 @@ def test_newer_term(server: Server, payload: Payload) -> None:
     See Figure 2, all servers. The log and the commit index are preserved.
     """
     expected = evolve(follower(term=5, log=[1, 4], commit=1), history=server.history)
-    assert expected == hears(server, payload)
+    assert expected == after_receiving(server, payload)
 
 
 def test_equal_term_does_not_depose_a_leader() -> None:
-    assert leader(term=4) == hears(leader(term=4), RequestVoteResponse(4, vote_granted=True))
+    assert leader(term=4) == after_receiving(leader(term=4), RequestVoteResponse(4, vote_granted=True))
 
 
 # Handlers honour overridden voting rules
@@ -171,7 +160,7 @@ def test_overridden_rule_can_keep_the_vote_in_a_new_term() -> None:
         def vote_in_adopted_term(self, voted_for: ServerId | None) -> ServerId | None:
             return voted_for
 
-    voter = hears(follower(term=1, voted_for=N3), RequestVote(2, 0, 0), N2, KeepsVote(THREE))
+    voter = after_receiving(follower(term=1, voted_for=N3), RequestVote(2, 0, 0), N2, KeepsVote(THREE))
     assert follower(term=2, voted_for=N3) == voter
 
 
@@ -179,5 +168,5 @@ def test_overridden_rule_can_keep_the_vote_in_a_new_term() -> None:
     "message", [HEARTBEAT, AppendEntries(1, 7, 1, (), 0)], ids=["matching log", "mismatched log"]
 )
 def test_overridden_rule_can_reset_the_vote_on_append_entries(message: AppendEntries) -> None:
-    server = hears(follower(voted_for=N3), message, N2, FreesVoteUnderLeader(THREE))
+    server = after_receiving(follower(voted_for=N3), message, N2, FreesVoteUnderLeader(THREE))
     assert follower() == server

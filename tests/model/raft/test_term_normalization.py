@@ -8,18 +8,18 @@ from random import Random
 import pytest
 from attrs import evolve
 
-from seatrial.checker.search.inspection import Inspector, seen_by
+from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import lifted
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.property import properties_in, stated_in
+from seatrial.core.property import instances_in, properties_in
 from seatrial.core.scenario import Scenario
-from seatrial.core.system import World
+from seatrial.core.system import GlobalState
 from seatrial.model.raft import messages
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Entry, History, Server, ServerId, Value
-from seatrial.model.raft.term_renaming import ENDLESS_TERMS, TERMS, normal, told
+from seatrial.model.raft.term_renaming import ENDLESS_TERMS, TERMS, describe_difference, normalize
 from seatrial.properties.raft import liveness as raft_liveness
 from seatrial.properties.raft import reachability
 from seatrial.properties.raft import safety as raft_safety
@@ -45,7 +45,7 @@ def defaults(scenario: Scenario, **overrides: int) -> Mapping[str, int | None]:
 
 
 @cache
-def walk(name: str, seed: int) -> list[tuple[World, int]]:
+def walk(name: str, seed: int) -> list[tuple[GlobalState, int]]:
     """Return a random walk as (state, index of the action taken) pairs."""
     system = SYSTEMS[name]
     random, state, run = Random(seed), system.initial(), []  # noqa: S311  # not cryptographic
@@ -63,9 +63,9 @@ def walk(name: str, seed: int) -> list[tuple[World, int]]:
     return run
 
 
-def without_history(state: World) -> World:
+def without_history(state: GlobalState) -> GlobalState:
     """Return the state with every server's history cleared."""
-    return World(
+    return GlobalState(
         tuple(
             evolve(local, history=History()) if isinstance(local, Server) else local for local in state.locals
         ),
@@ -85,7 +85,7 @@ SYSTEMS = {"raft": raft_group(BOUNDS)} | {
         defaults(scenario, terms=20), selected[0].mutant.protocol if selected else scenario.protocol
     )
     for scenario in NORMALIZED_SCENARIOS
-    for selected in ((), *((mutation_test,) for mutation_test in scenario.hunts))
+    for selected in ((), *((mutation_test,) for mutation_test in scenario.mutation_tests))
 }
 """A group with faults, plus each scenario that uses normalization and each of its mutants."""
 
@@ -98,11 +98,11 @@ def test_normalization_preserves_transitions(name: str, seed: int) -> None:
     """A state and its canonical form have the same enabled actions and equivalent successors."""
     system = SYSTEMS[name]
     for state, _ in walk(name, seed)[::3]:
-        canonical = normal(state)
+        canonical = normalize(state)
         original_steps = [system.step(state, action) for action in system.candidates(state)]
         canonical_steps = [system.step(canonical, action) for action in system.candidates(canonical)]
-        assert [step and normal(step[0]) for step in original_steps] == [
-            step and normal(step[0]) for step in canonical_steps
+        assert [step and normalize(step[0]) for step in original_steps] == [
+            step and normalize(step[0]) for step in canonical_steps
         ]
 
 
@@ -121,24 +121,24 @@ def test_normalization_preserves_safety_properties(name: str, seed: int) -> None
     inspector, system = Inspector(properties), SYSTEMS[name]
     run = walk(name, seed)
     for (state, index), (successor, _) in pairwise(run):
-        expected = [hit.stated.name for hit in inspector.of_world(without_history(state))]
-        assert expected == [hit.stated.name for hit in inspector.of_world(normal(state))]
-        canonical = normal(state)
+        expected = [hit.prop.name for hit in inspector.of_state(without_history(state))]
+        assert expected == [hit.prop.name for hit in inspector.of_state(normalize(state))]
+        canonical = normalize(state)
         result = system.step(canonical, next(islice(system.candidates(canonical), index, None)))
         assert result is not None
-        expected = [hit.stated.name for hit in inspector.of_step(state, successor)]
-        assert expected == [hit.stated.name for hit in inspector.of_step(canonical, result[0])]
+        expected = [hit.prop.name for hit in inspector.of_step(state, successor)]
+        assert expected == [hit.prop.name for hit in inspector.of_step(canonical, result[0])]
 
 
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: int) -> None:
-    liveness = stated_in((raft_liveness,), LivenessProperty)
+    liveness = instances_in((raft_liveness,), LivenessProperty)
     assert liveness
     for state, _ in walk(name, seed):
         for prop in liveness:
-            views = [seen_by(prop, variant.locals) for variant in (state, normal(state))]
-            for predicate in (prop.lack, prop.trigger or prop.lack):
+            views = [goal_argument(prop, variant.locals) for variant in (state, normalize(state))]
+            for predicate in (prop.unmet_goal, prop.trigger or prop.unmet_goal):
                 original, normalized = map(predicate, views)
                 assert (original is None) == (normalized is None)
 
@@ -161,39 +161,41 @@ def test_walks_reach_normalized_terms_in_every_system() -> None:
     renamed = {
         name
         for name in SYSTEMS
-        if any(normal(state) != without_history(state) for seed in range(6) for state, _ in walk(name, seed))
+        if any(
+            normalize(state) != without_history(state) for seed in range(6) for state, _ in walk(name, seed)
+        )
     }
     assert set(SYSTEMS) - renamed == {"raft-partial-prevote"}
 
 
-def group(*terms: int, log: tuple[Entry, ...] = ()) -> World:
+def group(*terms: int, log: tuple[Entry, ...] = ()) -> GlobalState:
     servers = [
         Server(ServerId(f"n{number}"), Durable(term, log=log)) for number, term in enumerate(terms, start=1)
     ]
-    return World(tuple(servers))
+    return GlobalState(tuple(servers))
 
 
 def test_shifted_terms_are_equivalent() -> None:
-    assert normal(group(4, 6, 5)) == normal(group(2, 4, 3)) == group(1, 3, 2)
-    assert told(group(2, 4, 3), group(4, 6, 5)) == "every current term + 2"
+    assert normalize(group(4, 6, 5)) == normalize(group(2, 4, 3)) == group(1, 3, 2)
+    assert describe_difference(group(2, 4, 3), group(4, 6, 5)) == "every current term + 2"
 
 
 def test_gaps_between_current_terms_are_preserved() -> None:
     """A server that is two terms behind can start one more election before it catches up."""
-    assert normal(group(2, 4, 4)) != normal(group(2, 3, 3))
+    assert normalize(group(2, 4, 4)) != normalize(group(2, 3, 3))
 
 
 def test_term_zero_is_preserved() -> None:
     """Term 0 is special because it never has a leader."""
-    assert normal(group(0, 1, 1)) == group(0, 1, 1)
-    assert normal(group(0, 0, 0)) != normal(group(1, 1, 1))
+    assert normalize(group(0, 1, 1)) == group(0, 1, 1)
+    assert normalize(group(0, 0, 0)) != normalize(group(1, 1, 1))
 
 
 def test_past_terms_preserve_only_their_order() -> None:
     """Terms that no server can enter again are only ever compared."""
     old = (Entry(2, Value("v1")), Entry(5, Value("v2")))
     new = (Entry(1, Value("v1")), Entry(2, Value("v2")))
-    assert normal(group(9, 9, 9, log=old)) == group(3, 3, 3, log=new)
+    assert normalize(group(9, 9, 9, log=old)) == group(3, 3, 3, log=new)
 
 
 def test_every_term_field_of_a_message_is_normalized() -> None:
@@ -207,7 +209,12 @@ def test_every_term_field_of_a_message_is_normalized() -> None:
 
 def test_normalized_run_is_lifted_to_a_concrete_run() -> None:
     system = evolve(raft_group(evolve(BOUNDS, terms=3)), quotient=ENDLESS_TERMS)
-    state, canonical, canonical_actions, concrete_actions = system.initial(), normal(system.initial()), [], []
+    state, canonical, canonical_actions, concrete_actions = (
+        system.initial(),
+        normalize(system.initial()),
+        [],
+        [],
+    )
     random = Random(3)  # noqa: S311  # not cryptographic
     for _ in range(80):
         enabled = [
@@ -219,8 +226,8 @@ def test_normalized_run_is_lifted_to_a_concrete_run() -> None:
         canonical_actions.append(next(islice(system.candidates(canonical), index, None)))
         concrete_actions.append(next(islice(system.candidates(state), index, None)))
         state = system.step(state, concrete_actions[-1])[0]  # type: ignore[index]  # enabled
-        canonical = normal(system.step(canonical, canonical_actions[-1])[0])  # type: ignore[index]  # enabled
-        assert normal(state) == canonical
+        canonical = normalize(system.step(canonical, canonical_actions[-1])[0])  # type: ignore[index]  # enabled
+        assert normalize(state) == canonical
     assert tuple(concrete_actions) == lifted(system, canonical_actions)
     assert max(server.durable.current_term for server in state.locals[:3]) > 3, (
         "the run must exceed the term bound"

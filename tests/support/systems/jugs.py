@@ -6,7 +6,7 @@ Both jugs must agree on the amount poured, so there is one joint action per amou
 from attrs import evolve, frozen
 
 from seatrial.core.process import Event, Local, Outcome, ProcessId
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.system import Action, ActionKind, System
 
 SMALL, BIG = ProcessId("small"), ProcessId("big")
@@ -47,7 +47,7 @@ class Get:
 
 
 @always(Shape.ONE, Jug, cites="tlaplus/Examples, DieHard.tla, NotSolved")
-def not_solved(jug: Jug) -> Finding:
+def not_solved(jug: Jug) -> PropertyResult:
     """The big jug never holds 4 gallons."""
     return "the big jug holds 4 gallons" if (jug.size, jug.holds) == (5, 4) else None
 
@@ -77,11 +77,11 @@ def jugs() -> System:
                 (source, Give(gallons, everything)),
                 (destination, Get(gallons, to_the_brim=not everything)),
             ),
-            sentence=f"pour {gallons} from the {source} jug into the {destination} one",
+            description=f"pour {gallons} from the {source} jug into the {destination} one",
         )
 
     def at_tap(kind: str, event: Event) -> ActionKind:
-        actions = (Action(kind, ((jug, event),), sentence=f"{kind} the {jug} jug") for jug in (SMALL, BIG))
+        actions = (Action(kind, ((jug, event),), description=f"{kind} the {jug} jug") for jug in (SMALL, BIG))
         return ActionKind(kind, f"{kind} a jug", tuple(actions))
 
     pours = tuple(

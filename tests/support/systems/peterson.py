@@ -7,7 +7,7 @@ A process's flag is derived from its program counter. The turn variable is a sep
 from attrs import evolve, frozen
 
 from seatrial.core.process import Event, Local, Outcome, ProcessId
-from seatrial.core.property import Finding, Shape, always
+from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.system import Action, ActionKind, System
 
 P1, P2 = ProcessId("p1"), ProcessId("p2")
@@ -56,7 +56,7 @@ class BeOf:
 
 
 @always(Shape.PAIR, Process, cites="Peterson 1981")
-def mutual_exclusion(a: Process, b: Process) -> Finding:
+def mutual_exclusion(a: Process, b: Process) -> PropertyResult:
     """Two processes are never in the critical section at once."""
     inside = {"enter", "leave"}
     return f"{a.id} and {b.id} are both inside" if {a.at, b.at} <= inside else None
@@ -81,7 +81,7 @@ def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
 def peterson() -> System:
     def actions(process: ProcessId, other: ProcessId) -> list[Action]:
         def action(step: str, *others: tuple[ProcessId, object]) -> Action:
-            return Action("step", ((process, Take(step)), *others), sentence=f"{process}: {step}")
+            return Action("step", ((process, Take(step)), *others), description=f"{process}: {step}")
 
         return [
             action("rest"),

@@ -53,7 +53,7 @@ def transaction_commit(count: int) -> System:
         before, others = map(frozenset, CHANGES[state])
         rest = tuple((other, Be(others)) for other in resources if other != resource)
         parts = ((resource, Become(state, before)), *rest)
-        return Action(state, parts, sentence=f"{resource} has {state}")
+        return Action(state, parts, description=f"{resource} has {state}")
 
     return System(
         processes=resources,

@@ -8,7 +8,7 @@ after delivery, because ``msgs`` only grows in the TLA+ specification.
 from attrs import evolve, frozen
 
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
-from seatrial.core.property import Finding, Shape, always, sometimes
+from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.system import Action, ActionKind, System
 
 MANAGER = ProcessId("manager")
@@ -45,14 +45,14 @@ class Decide:
 
 
 @always(Shape.PAIR, Resource, cites="Gray and Lamport 2004, TCConsistent")
-def consistent(a: Resource, b: Resource) -> Finding:
+def consistent(a: Resource, b: Resource) -> PropertyResult:
     """No resource manager commits and another aborts."""
     opposed = (a.state, b.state) == ("committed", "aborted")
     return f"{a.id} has committed and {b.id} has aborted" if opposed else None
 
 
 @sometimes(Shape.ALL, Resource)
-def all_committed(resources: tuple[Resource, ...]) -> Finding:
+def all_committed(resources: tuple[Resource, ...]) -> PropertyResult:
     """All resource managers commit."""
     return "all have committed" if {resource.state for resource in resources} == {"committed"} else None
 
@@ -95,11 +95,11 @@ def two_phase_commit(count: int) -> System:
 
     def deliver(message: Message) -> Action:
         parts = ((message.destination, Receive(message)),)
-        return Action("deliver", parts, message, consumes=False, sentence=f"{message} arrives")
+        return Action("deliver", parts, message, consumes=False, description=f"{message} arrives")
 
     def decisions(process: ProcessId, *choices: str) -> tuple[Action, ...]:
         return tuple(
-            Action("decide", ((process, Decide(choice)),), sentence=f"{process}: {choice}")
+            Action("decide", ((process, Decide(choice)),), description=f"{process}: {choice}")
             for choice in choices
         )
 
@@ -111,7 +111,7 @@ def two_phase_commit(count: int) -> System:
         initial_locals=(*map(Resource, resources), Manager(frozenset(resources))),
         react=react,
         kinds=(
-            ActionKind("deliver", "a message arrives, and stays", about=deliver),
+            ActionKind("deliver", "a message arrives, and stays", for_message=deliver),
             ActionKind("decide", "a process decides", decide),
         ),
         symmetries=(resources,),

@@ -10,9 +10,9 @@ from typing import Literal
 
 from attrs import frozen
 
-from seatrial.checker.trace.narrative import Flight, Moment, Process
+from seatrial.checker.trace.narrative import Flight, Moment, ProcessView
 
-Fate = Literal["received", "lost", "still", "copy"]
+MessageStatus = Literal["received", "lost", "still", "copy"]
 
 
 @frozen
@@ -51,7 +51,7 @@ class Lane:
 class Arrow:
     """A message, sent at step `since` and delivered or lost at step `at`."""
 
-    fate: Fate
+    fate: MessageStatus
     text: str
     since: int
     at: int
@@ -88,7 +88,7 @@ class Mark:
 
 
 @frozen
-class Line:
+class Connector:
     """A line between two lanes: a ``joint`` action, or a link that is ``cut`` or ``healed``."""
 
     kind: str
@@ -99,7 +99,7 @@ class Line:
 
 
 @frozen
-class Row:
+class StepRow:
     """A step's position, and whether it violates the property or is part of the loop."""
 
     number: int
@@ -116,18 +116,18 @@ class Diagram:
     width: float
     height: float
     lanes: tuple[Lane, ...]
-    rows: tuple[Row, ...]
+    rows: tuple[StepRow, ...]
     arrows: tuple[Arrow, ...]
     marks: tuple[Mark, ...]
-    lines: tuple[Line, ...]
+    lines: tuple[Connector, ...]
     loop: tuple[float, float] | None = None
 
 
 @frozen
-class Run:
+class DiagramRun:
     """The run to lay out. `loop` is the step it returns to and `breaks` the violating step."""
 
-    processes: Sequence[Process]
+    processes: Sequence[ProcessView]
     moments: Sequence[Moment]
     flights: Sequence[Flight]
     loop: int | None = None
@@ -136,7 +136,7 @@ class Run:
     """Whether idle processes also get a lane."""
 
 
-def lanes_of(*runs: Run) -> tuple[Process, ...]:
+def lanes_of(*runs: DiagramRun) -> tuple[ProcessView, ...]:
     """Return the processes that act, send or receive in any of the runs; all if none does."""
     busy = {
         name
@@ -152,7 +152,7 @@ def lanes_of(*runs: Run) -> tuple[Process, ...]:
     return visible or tuple(processes)
 
 
-def flights_of(run: Run) -> Iterator[Flight]:
+def flights_of(run: DiagramRun) -> Iterator[Flight]:
     """Yield the messages that are sent, read, delivered or lost during the run."""
     first, last = run.moments[0].number, run.moments[-1].number
     read = {moment.read for moment in run.moments} | {moment.duplicated for moment in run.moments}

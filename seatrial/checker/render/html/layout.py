@@ -9,18 +9,18 @@ from attrs import evolve
 from seatrial.checker.render.html.diagram import (
     PAGE,
     Arrow,
+    Connector,
     Diagram,
-    Fate,
+    DiagramRun,
     Lane,
-    Line,
     Mark,
-    Row,
-    Run,
+    MessageStatus,
     Size,
+    StepRow,
     flights_of,
     lanes_of,
 )
-from seatrial.checker.trace.narrative import Flight, Moment, State
+from seatrial.checker.trace.narrative import Flight, Moment, StateView
 
 LOST = 0.6
 """Fraction of its path at which a lost message is crossed out."""
@@ -32,12 +32,12 @@ MAX_NAME_LENGTH = 9
 """Process names longer than this are wrapped."""
 
 
-def lay_out(run: Run, size: Size = PAGE) -> Diagram:
+def lay_out(run: DiagramRun, size: Size = PAGE) -> Diagram:
     """Lay out a run, or a suffix of one, from top to bottom."""
     return _Layout(run, size).diagram()
 
 
-def lay_out_beside(run: Run, other: Run) -> tuple[Diagram, Diagram]:
+def lay_out_beside(run: DiagramRun, other: DiagramRun) -> tuple[Diagram, Diagram]:
     """Lay out two runs with identical lanes, for side-by-side display."""
     lanes = lanes_of(run, other)
     first, second = (lay_out(evolve(side, processes=lanes, keeps_all=True)) for side in (run, other))
@@ -45,7 +45,7 @@ def lay_out_beside(run: Run, other: Run) -> tuple[Diagram, Diagram]:
 
 
 class _Layout:
-    def __init__(self, run: Run, size: Size) -> None:
+    def __init__(self, run: DiagramRun, size: Size) -> None:
         self.moments, self.size, self.loop, self.breaks = run.moments, size, run.loop, run.breaks
         self.first, self.last = self.moments[0].number, self.moments[-1].number
         self.flights = {flight.id: flight for flight in flights_of(run)}
@@ -66,7 +66,7 @@ class _Layout:
 
     def diagram(self) -> Diagram:
         rows = tuple(
-            Row(
+            StepRow(
                 moment.number,
                 self.y(moment.number),
                 breaks=moment.number == self.breaks,
@@ -115,7 +115,7 @@ class _Layout:
         for flight in self.flights.values():
             if not self._is_shown(flight) or (flight.ended_at is None and flight.sent_after < self.first):
                 continue
-            fate: Fate = flight.ending
+            fate: MessageStatus = flight.ending
             if flight.copy_of is not None and fate == "received":
                 fate = "copy"
             yield self._arrow(flight, fate, flight.ended_at if flight.ended_at is not None else self.last + 1)
@@ -125,7 +125,7 @@ class _Layout:
                 if self._is_shown(flight):
                     yield self._arrow(flight, "copy", moment.number)
 
-    def _arrow(self, flight: Flight, fate: Fate, at: int) -> Arrow:
+    def _arrow(self, flight: Flight, fate: MessageStatus, at: int) -> Arrow:
         x1, x2 = self.x(flight.source), self.x(flight.destination)
         y1, y2 = self.y(flight.sent_after), self.y(min(at, self.last))
         if flight.sent_after < self.first:
@@ -171,7 +171,7 @@ class _Layout:
                 kind = self._mark_kind(before.state(process.id), state, moment)
                 if kind is not None:
                     yield Mark(kind, moment.number, x, y)
-                if any(call.process == process.id for call in moment.wrong_answers):
+                if any(call.process == process.id for call in moment.deviations):
                     yield Mark("wrong", moment.number, x, y)
         yield from self._rings()
         for flight in self.flights.values():
@@ -187,7 +187,7 @@ class _Layout:
         x1, x2 = self.x(flight.source), self.x(flight.destination)
         return round(x1 + (x2 - x1) * LOST, 1)
 
-    def _mark_kind(self, before: State, after: State, moment: Moment) -> str | None:
+    def _mark_kind(self, before: StateView, after: StateView, moment: Moment) -> str | None:
         """Return the kind of mark that a step leaves on a process's lane, if any."""
         if before.down != after.down:
             return "crash" if after.down else "up"
@@ -196,18 +196,18 @@ class _Layout:
         sends = any(self.flights[key].source == after.process for key in moment.sent if key in self.flights)
         return "acts" if sends or after.process in moment.actors else None
 
-    def _lines(self) -> Iterator[Line]:
+    def _lines(self) -> Iterator[Connector]:
         for moment in self.moments:
             y = self.y(moment.number)
             for ends in self._new_cuts(moment):
                 if len(ends) == 2 and set(ends) <= self.lane_x.keys():
                     kind = "cut" if ends in moment.cuts else "healed"
                     left, right = sorted(map(self.x, ends))
-                    yield Line(kind, moment.number, left, right, y)
+                    yield Connector(kind, moment.number, left, right, y)
             actors = [name for name in moment.actors if name in self.lane_x]
             if len(actors) > 1 and moment.number > self.first:
                 xs = sorted(map(self.x, actors))
-                yield Line("joint", moment.number, xs[0], xs[-1], y)
+                yield Connector("joint", moment.number, xs[0], xs[-1], y)
 
 
 def _wrap_name(name: str) -> tuple[str, ...]:

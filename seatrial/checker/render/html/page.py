@@ -16,9 +16,9 @@ from typing import Any
 from jinja2 import Environment, FunctionLoader, StrictUndefined
 from markupsafe import Markup
 
+from seatrial.checker.mutation.source import wrap_signature
+from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.checker.render.html.view import Page, frame_data
-from seatrial.checker.render.html.words import Caption, Said, both
-from seatrial.checker.trace.mutant_source import within
 from seatrial.checker.trace.narrative import Narrative
 
 CODE_WIDTH = 62
@@ -60,12 +60,12 @@ def trace_html(
 
 def render(
     template: str,
-    title: Said,
+    title: Bilingual,
     data: Mapping[str, Any] | None = None,
     language: str | None = None,
-    more: Sequence[str] = (),
+    assets: Sequence[str] = (),
     *,
-    asks: bool = False,
+    allow_fetch: bool = False,
     **context: Any,
 ) -> str:
     """Render a template, with a content security policy that allows only its own style and script.
@@ -73,12 +73,12 @@ def render(
     `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests.
     """
     style, script = (
-        "\n".join(read(name) for name in (first, *more) if name.endswith(first[-3:]))
+        "\n".join(read(name) for name in (first, *assets) if name.endswith(first[-3:]))
         for first in ("style.css", "script.js")
     )
     policy = "default-src 'none'; base-uri 'none'; form-action 'none'; "
     policy += f"style-src '{_hash(style)}'; script-src '{_hash(script)}'"
-    if asks:
+    if allow_fetch:
         policy += "; connect-src 'self'"
     return (
         environment()
@@ -111,9 +111,9 @@ def environment() -> Environment:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    env.globals["to_bilingual"] = both
+    env.globals["to_bilingual"] = to_bilingual
     env.filters["json"] = _json
-    env.filters["wrap_code"] = lambda lines: "\n".join(within(lines, CODE_WIDTH))
+    env.filters["wrap_code"] = lambda lines: "\n".join(wrap_signature(lines, CODE_WIDTH))
     return env
 
 

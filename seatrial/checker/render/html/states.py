@@ -4,14 +4,14 @@ from collections.abc import Iterator
 
 from attrs import frozen
 
-from seatrial.checker.trace.narrative import Narrative, State
+from seatrial.checker.trace.narrative import Narrative, StateView
 
 Value = str | None
 """A field's value, or None if the process has no such field."""
 
 
 @frozen
-class Table:
+class StateTable:
     """A table of processes with similar fields.
 
     `processes` holds ``(index, name)`` pairs. Each row is ``(field name, whether it ever changes, cells)``,
@@ -37,7 +37,7 @@ class States:
             for index in range(len(narrative.processes))
         ]
 
-    def tables(self) -> Iterator[Table]:
+    def tables(self) -> Iterator[StateTable]:
         """Yield one table per group of processes with similar fields."""
         groups: list[list[int]] = []
         for index, fields in enumerate(self._fields):
@@ -50,7 +50,7 @@ class States:
                 groups.append([index])
         yield from map(self._table, groups)
 
-    def _table(self, indices: list[int]) -> Table:
+    def _table(self, indices: list[int]) -> StateTable:
         rows = []
         for name in dict.fromkeys(name for index in indices for name in self._fields[index]):
             cells = tuple(
@@ -63,8 +63,8 @@ class States:
             rows.append((name, changes, cells))
         processes = self._narrative.processes
         named = ((index, processes[index].name) for index in indices)
-        return Table(tuple(named), tuple(rows))
+        return StateTable(tuple(named), tuple(rows))
 
-    def values(self, index: int, state: State) -> tuple[Value, ...]:
+    def values(self, index: int, state: StateView) -> tuple[Value, ...]:
         """Return a process's values in field order."""
         return tuple(map(state.values.get, self._fields[index]))

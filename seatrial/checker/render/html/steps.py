@@ -5,9 +5,9 @@ from difflib import SequenceMatcher
 
 from attrs import evolve, frozen
 
-from seatrial.checker.render.html.words import Said, both
-from seatrial.checker.trace.narrative import Flight, Moment, Narrative, Standing
-from seatrial.core.property import Kind
+from seatrial.checker.render.html.bilingual import Bilingual, to_bilingual
+from seatrial.checker.trace.narrative import Flight, Moment, Narrative, PropertyStatus
+from seatrial.core.property import PropertyKind
 
 LONG = 50
 """Values at least this long are abbreviated to their differences."""
@@ -16,13 +16,13 @@ DOTS = "…"
 
 
 @frozen
-class Change:
+class ChangedField:
     """A field that a step changed; a value is None where the process had no such field."""
 
     process: str
     field: str
-    before: Said | None
-    after: Said | None
+    before: Bilingual | None
+    after: Bilingual | None
 
 
 @frozen
@@ -30,14 +30,14 @@ class StepView:
     """A step, with display names for its processes."""
 
     moment: Moment
-    changes: tuple[Change, ...]
+    changes: tuple[ChangedField, ...]
     down: tuple[str, ...]
     up: tuple[str, ...]
     sent: tuple[Flight, ...]
     resent: tuple[Flight, ...]
     cut: tuple[tuple[str, ...], ...]
     healed: tuple[tuple[str, ...], ...]
-    violated: tuple[Standing, ...]
+    violated: tuple[PropertyStatus, ...]
 
     @property
     def is_still(self) -> bool:
@@ -77,42 +77,44 @@ def steps_of(
             links(before, moment),
             tuple(
                 status
-                for status in moment.standings
-                if status.kind in {Kind.ALWAYS, Kind.STEP}
+                for status in moment.statuses
+                if status.kind in {PropertyKind.ALWAYS, PropertyKind.STEP}
                 and not status.holds
                 and status.since == moment.number
             ),
         )
 
 
-def _changes(before: Moment, after: Moment, names: Mapping[str, str]) -> Iterator[Change]:
+def _changes(before: Moment, after: Moment, names: Mapping[str, str]) -> Iterator[ChangedField]:
     for old, new in zip(before.states, after.states, strict=True):
         name = names[new.process]
         if new.is_raw and old.summary != new.summary and old.down == new.down:
-            yield Change(name, "", *_bilingual_diff(old.summary, new.summary))
+            yield ChangedField(name, "", *_bilingual_diff(old.summary, new.summary))
             continue
         old_values, new_values = old.values, new.values
         for field in dict.fromkeys((*old_values, *new_values)):
             # Omit fields that merely disappear in a crash or reappear on restart.
             in_both = field in old_values and field in new_values
             if old_values.get(field) != new_values.get(field) and (in_both or old.down == new.down):
-                yield Change(name, field, *_bilingual_diff(old_values.get(field), new_values.get(field)))
+                yield ChangedField(
+                    name, field, *_bilingual_diff(old_values.get(field), new_values.get(field))
+                )
 
 
-def _bilingual_diff(before: str | None, after: str | None) -> tuple[Said | None, Said | None]:
+def _bilingual_diff(before: str | None, after: str | None) -> tuple[Bilingual | None, Bilingual | None]:
     """Abbreviate two values to their differences, in Chinese too if both are translated."""
-    english = only_the_difference(before, after)
-    old, new = both(before).chinese, both(after).chinese
+    english = elide_common_text(before, after)
+    old, new = to_bilingual(before).chinese, to_bilingual(after).chinese
     is_translated = (old is None, new is None) == (before is None, after is None)
-    chinese = only_the_difference(old, new) if is_translated else (None, None)
+    chinese = elide_common_text(old, new) if is_translated else (None, None)
     first, second = (
-        None if text is None else Said(text, translation)
+        None if text is None else Bilingual(text, translation)
         for text, translation in zip(english, chinese, strict=True)
     )
     return first, second
 
 
-def only_the_difference(before: str | None, after: str | None) -> tuple[str | None, str | None]:
+def elide_common_text(before: str | None, after: str | None) -> tuple[str | None, str | None]:
     """Replace the words that two long values share with an ellipsis."""
     if before is None or after is None or min(len(before), len(after)) < LONG:
         return before, after

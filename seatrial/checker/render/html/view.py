@@ -6,14 +6,14 @@ from functools import cached_property
 from typing import Any
 
 from seatrial.checker.render import phrases
-from seatrial.checker.render.html.diagram import Diagram, Run
+from seatrial.checker.render.html.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
+from seatrial.checker.render.html.diagram import Diagram, DiagramRun
 from seatrial.checker.render.html.layout import lay_out, lay_out_beside
 from seatrial.checker.render.html.states import States
 from seatrial.checker.render.html.steps import StepView, steps_of
-from seatrial.checker.render.html.words import Caption, Said, both, sentence
 from seatrial.checker.search.verdict import DEADLOCK
-from seatrial.checker.trace.narrative import Narrative, Standing, State
-from seatrial.core.property import Kind
+from seatrial.checker.trace.narrative import Narrative, PropertyStatus, StateView
+from seatrial.core.property import PropertyKind
 
 HOLDS, FAILS, NEVER = "1", "0", "2"
 """A property's status at one step. NEVER marks the end of a loop that violates a liveness property."""
@@ -34,44 +34,44 @@ class Page:
     # Summary
 
     @property
-    def title(self) -> Said:
+    def title(self) -> Bilingual:
         """The headline, followed by the name of the mutant or scenario."""
         name = self.narrative.mutant or self.narrative.scenario
         chinese = None if self.headline.chinese is None else f"{self.headline.chinese} — {name}"
-        return Said(f"{self.headline.english} — {name}", chinese)
+        return Bilingual(f"{self.headline.english} — {name}", chinese)
 
     @property
-    def headline(self) -> Said:
+    def headline(self) -> Bilingual:
         """The claim or the first sentence of the bug's description, without revealing the outcome."""
         if self.claim is not None:
             return self.claim.statement
-        text = both(self.narrative.mistake or self.narrative.property_sentence)
-        if not self.narrative.mistake:
+        text = to_bilingual(self.narrative.bug or self.narrative.property_description)
+        if not self.narrative.bug:
             return text
         chinese = None if text.chinese is None else text.chinese.partition("。")[0] + "。"
-        return Said(text.english.partition(". ")[0].rstrip(".") + ".", chinese)
+        return Bilingual(text.english.partition(". ")[0].rstrip(".") + ".", chinese)
 
     @property
     def found(self) -> str:
         """The violation message, or the recorded one if the trace no longer reproduces."""
-        return phrases.found(self.narrative.finding, is_there=self.narrative.is_there)
+        return phrases.trace_message(self.narrative.message, reproduces=self.narrative.reproduces)
 
-    def sentence(self, text: str) -> Said:
-        return sentence(text, self.names)
+    def sentence(self, text: str) -> Bilingual:
+        return bilingual_sentence(text, self.names)
 
     @property
     def gone(self) -> str | None:
-        return phrases.gone(self.narrative)
+        return phrases.stale_notice(self.narrative)
 
     @property
     def outcome(self) -> str:
         """The phrase that introduces the property's name."""
         narrative = self.narrative
-        if not narrative.is_there:
+        if not narrative.reproduces:
             return "This trace was recorded for"
-        if narrative.property_kind is Kind.SOMETIMES:
+        if narrative.property_kind is PropertyKind.SOMETIMES:
             return "This reaches the witness"
-        if narrative.property_kind is not Kind.LIVENESS:
+        if narrative.property_kind is not PropertyKind.LIVENESS:
             return "This violates"
         if narrative.undetermined:
             return "This is inconclusive for the liveness property"
@@ -79,16 +79,16 @@ class Page:
 
     @property
     def apart(self) -> Iterator[str]:
-        return phrases.apart(self.narrative)
+        return phrases.initial_partitions(self.narrative)
 
     @property
     def returns(self) -> str | None:
-        return phrases.returns(self.narrative.loop, self.last, self.narrative.returns)
+        return phrases.describe_loop(self.narrative.loop, self.last, self.narrative.returns)
 
     @property
     def prevented(self) -> Iterable[str]:
         """The distinct actions that the correct rule would enable in the loop."""
-        return dict.fromkeys(action.sentence for action in self.narrative.prevented)
+        return dict.fromkeys(action.description for action in self.narrative.prevented)
 
     # Diagrams
 
@@ -96,14 +96,19 @@ class Page:
     def breaks(self) -> int | None:
         """The violating step. None for liveness properties and witnesses."""
         narrative = self.narrative
-        if narrative.property_kind in {Kind.LIVENESS, Kind.SOMETIMES} or not narrative.is_there:
+        if (
+            narrative.property_kind in {PropertyKind.LIVENESS, PropertyKind.SOMETIMES}
+            or not narrative.reproduces
+        ):
             return None
-        status = narrative.moments[-1].standing(narrative.property)
+        status = narrative.moments[-1].status_of(narrative.property)
         return self.last if status is None else status.since
 
-    def run(self) -> Run:
+    def run(self) -> DiagramRun:
         narrative = self.narrative
-        return Run(narrative.processes, narrative.moments, narrative.flights, narrative.loop, self.breaks)
+        return DiagramRun(
+            narrative.processes, narrative.moments, narrative.flights, narrative.loop, self.breaks
+        )
 
     @cached_property
     def diagram(self) -> Diagram:
@@ -115,10 +120,10 @@ class Page:
         if divergence is None:
             return None
         shared, rest = narrative.moments[divergence.at - 1], narrative.moments[divergence.at :]
-        mutated = Run(narrative.processes, (shared, *rest), narrative.flights, breaks=self.breaks)
+        mutated = DiagramRun(narrative.processes, (shared, *rest), narrative.flights, breaks=self.breaks)
         if not divergence.moments:
             return lay_out(mutated), None
-        correct = Run(narrative.processes, (shared, *divergence.moments), divergence.flights)
+        correct = DiagramRun(narrative.processes, (shared, *divergence.moments), divergence.flights)
         return lay_out_beside(mutated, correct)
 
     def paired_steps(self) -> Iterator[tuple[StepView, StepView | None]]:
@@ -136,19 +141,19 @@ class Page:
 
     # Properties
 
-    def violated(self, view: StepView) -> Iterator[Standing]:
+    def violated(self, view: StepView) -> Iterator[PropertyStatus]:
         """Yield the properties that a step violates, including deadlock."""
         yield from (status for status in view.violated if self._is_shown(status.property))
         narrative = self.narrative
-        if view.moment.number == self.last and narrative.property == DEADLOCK and narrative.is_there:
-            yield Standing(DEADLOCK, Kind.ALWAYS, holds=False, finding=narrative.finding)
+        if view.moment.number == self.last and narrative.property == DEADLOCK and narrative.reproduces:
+            yield PropertyStatus(DEADLOCK, PropertyKind.ALWAYS, holds=False, message=narrative.message)
 
-    def standings(self, *, witnesses: bool) -> list[tuple[int, Standing, str, str | None]]:
+    def statuses(self, *, witnesses: bool) -> list[tuple[int, PropertyStatus, str, str | None]]:
         """Return each property's index, final status, status history and final message."""
         return [
             (index, status, self._marks(index), self._message(index, self.last))
-            for index, status in enumerate(self.narrative.moments[-1].standings)
-            if (status.kind is Kind.SOMETIMES and self.claim is None) is witnesses
+            for index, status in enumerate(self.narrative.moments[-1].statuses)
+            if (status.kind is PropertyKind.SOMETIMES and self.claim is None) is witnesses
             if self._is_shown(status.property)
         ]
 
@@ -159,10 +164,10 @@ class Page:
     def _marks(self, index: int) -> str:
         """Return a property's status history, one character per step."""
         narrative = self.narrative
-        marks = [HOLDS if moment.standings[index].holds else FAILS for moment in narrative.moments]
-        is_violated = narrative.property_kind is Kind.LIVENESS and narrative.loop is not None
-        is_this = narrative.moments[-1].standings[index].property == narrative.property
-        if is_violated and is_this and narrative.is_there:
+        marks = [HOLDS if moment.statuses[index].holds else FAILS for moment in narrative.moments]
+        is_violated = narrative.property_kind is PropertyKind.LIVENESS and narrative.loop is not None
+        is_this = narrative.moments[-1].statuses[index].property == narrative.property
+        if is_violated and is_this and narrative.reproduces:
             marks[-1] = NEVER
         return "".join(marks)
 
@@ -192,25 +197,25 @@ class Page:
             "drawn": [*distinct],
             "states": states,
             "play": self.play,
-            "statuses": [self._encode_status(index) for index in range(len(moments[0].standings))],
+            "statuses": [self._encode_status(index) for index in range(len(moments[0].statuses))],
         }
 
     def _encode_status(self, index: int) -> tuple[str, str, dict[int, tuple[str, str | None]]]:
         """Return a property's kind, status history and messages by step."""
         by_step = ((number, self._message(index, number)) for number in range(self.last + 1))
-        messages = {number: both(message) for number, message in by_step if message is not None}
+        messages = {number: to_bilingual(message) for number, message in by_step if message is not None}
         encoded = {number: (text.english, text.chinese) for number, text in messages.items()}
-        return self.narrative.moments[0].standings[index].kind.value, self._marks(index), encoded
+        return self.narrative.moments[0].statuses[index].kind.value, self._marks(index), encoded
 
     def _message(self, index: int, number: int) -> str | None:
         """Return a property's violation or witness message at a step."""
         if self._marks(index)[number] == NEVER:
             return "The loop never satisfies it."
-        status = self.narrative.moments[number].standings[index]
-        return status.finding if not status.holds or status.kind is Kind.SOMETIMES else None
+        status = self.narrative.moments[number].statuses[index]
+        return status.message if not status.holds or status.kind is PropertyKind.SOMETIMES else None
 
 
-def _figure(state: State) -> tuple[Any, ...]:
+def _figure(state: StateView) -> tuple[Any, ...]:
     """Encode whether a process is down, and its summary or figure."""
     figure = state.figure
     if figure is None:
@@ -219,16 +224,16 @@ def _figure(state: State) -> tuple[Any, ...]:
     return state.down, figure.role, figure.era, figure.epoch, figure.note, boxes, figure.stands_out
 
 
-def frame_data(title: Said, script: str) -> dict[str, Any]:
+def frame_data(title: Bilingual, script: str) -> dict[str, Any]:
     """Return the data that every page needs: its title and the translations for its script."""
     messages = re.findall(r'\bgettext\("([^"]+)"', script)
     return {
-        "messages": {message: both(message).chinese for message in messages},
+        "messages": {message: to_bilingual(message).chinese for message in messages},
         "title": [title.english, title.chinese or title.english],
     }
 
 
 def _translations(texts: Iterable[str | None]) -> Mapping[str, str | None]:
     """Map texts to their translations, or None if missing. Identical translations are omitted."""
-    pairs = ((text, both(text).chinese) for text in dict.fromkeys(texts) if text)
+    pairs = ((text, to_bilingual(text).chinese) for text in dict.fromkeys(texts) if text)
     return {text: translation for text, translation in pairs if text != translation}

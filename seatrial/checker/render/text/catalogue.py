@@ -12,7 +12,7 @@ from seatrial.core.scenario import Scenario
 T = TypeVar("T")
 
 NAME_WIDTH = 30
-EXAMPLES_TITLE = "Small systems to start from (seatrial new --help)"
+EXAMPLES_TITLE = "Examples (seatrial new --help)"
 
 
 def listing_json(name: str | None = None) -> Json:
@@ -22,12 +22,12 @@ def listing_json(name: str | None = None) -> Json:
         "scenarios": [
             {
                 "name": reference,
-                "sentence": scenario.sentence,
+                "sentence": scenario.summary,
                 "expected": scenario.expected,
                 "parameters": scenario.complete({}),
                 "properties": [prop.name for prop in scenario.properties],
                 "liveness": [prop.name for prop in scenario.liveness],
-                "mutants": [test.mutant.name for test in scenario.hunts],
+                "mutants": [test.mutant.name for test in scenario.mutation_tests],
             }
             for reference, scenario in scenarios.items()
         ],
@@ -39,7 +39,7 @@ def listing_json(name: str | None = None) -> Json:
             {
                 **_named(prop),
                 "when": prop.when.value,
-                "fairness": prop.fairness.words,
+                "fairness": prop.fairness.description,
                 "scenarios": names,
             }
             for prop, names in _with_scenarios(scenarios, lambda scenario: scenario.liveness)
@@ -51,7 +51,7 @@ def listing_json(name: str | None = None) -> Json:
                 "killed_by": test.killed_by,
                 "scenarios": names,
             }
-            for test, names in _with_scenarios(scenarios, lambda scenario: scenario.hunts)
+            for test, names in _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
         ],
         "lemmas": [
             {**_named(lemma), "expected": lemma.expected}
@@ -59,7 +59,7 @@ def listing_json(name: str | None = None) -> Json:
         ],
         "examples": list(catalogue.examples() if name is None else ()),
         "tables": [
-            {"name": table.name, "sentence": table.sentence}
+            {"name": table.name, "sentence": table.description}
             for table in (catalogue.tables() if name is None else ())
         ],
         "claims": [
@@ -79,7 +79,7 @@ def _scenarios(name: str | None) -> Mapping[str, Scenario]:
 
 
 def _named(item: Any) -> dict[str, str]:
-    return {"name": item.name, "sentence": item.sentence, "cites": item.cites}
+    return {"name": item.name, "sentence": item.description, "cites": item.cites}
 
 
 def _with_scenarios(
@@ -128,7 +128,7 @@ def _brief_lines(listing: Json) -> Iterator[str]:
 def _verbose_lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator[str]:
     yield "Scenarios (seatrial check NAME)"
     for (name, scenario), entry in zip(scenarios.items(), listing["scenarios"], strict=True):
-        yield from _item(name, f"{scenario.sentence} Expected: {scenario.expected}.")
+        yield from _item(name, f"{scenario.summary} Expected: {scenario.expected}.")
         if scenario.parameters:
             yield from paragraph(f"by default: {bounds_of(scenario, entry['parameters'])}", "      ")
     properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"

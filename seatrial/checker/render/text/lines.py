@@ -33,7 +33,7 @@ def pairs(parameters: Mapping[str, int | str | None]) -> str:
 
 def bounds_of(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
     """Format a scenario's parameters, with values spelled as on the command line."""
-    return pairs(scenario.shown(parameters))
+    return pairs(scenario.display_values(parameters))
 
 
 def counted(number: int, noun: str) -> str:
@@ -44,7 +44,7 @@ def paragraph(text: str, first: str, rest: str | None = None) -> list[str]:
     """Wrap text, indenting the first line with `first` and the others with `rest`."""
     width, rest = min(WIDTH, columns() or WIDTH), f"{first}  " if rest is None else rest
     if re.search(HAN, text):
-        return folded(text, width, first, rest)
+        return wrap_chinese(text, width, first, rest)
     return wrap(
         text,
         width,
@@ -55,7 +55,7 @@ def paragraph(text: str, first: str, rest: str | None = None) -> list[str]:
     )
 
 
-def folded(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
+def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     """Wrap Chinese text. A line can break after any character, but not before closing punctuation."""
     from rich.cells import cell_len  # noqa: PLC0415  # slow to import
 
@@ -68,7 +68,7 @@ def folded(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     return lines
 
 
-def drawn(renderable: "RenderableType", width: int = WIDTH) -> list[str]:
+def render_rich(renderable: "RenderableType", width: int = WIDTH) -> list[str]:
     """Render a Rich object, such as a table, to lines of text."""
     from rich.console import Console  # noqa: PLC0415  # slow to import
 

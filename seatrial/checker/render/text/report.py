@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.render.text.lines import bounds_of, pairs, paragraph
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict, witnesses_missed
-from seatrial.checker.trace.answer import Tally
 from seatrial.core.plural import plural
-from seatrial.core.scenario import Hunt
+from seatrial.core.scenario import MutationTest
 from seatrial.core.text import listed
 
 if TYPE_CHECKING:
@@ -79,9 +79,9 @@ def _coverage_lines(report: Report) -> Iterator[str]:
         f"{plural(result.states, 'distinct state')}, {plural(result.transitions, 'transition')}, "
         f"depth {result.depth}, {result.seconds:.2f} s{rate} ({result.engine} engine{workers})"
     )
-    if result.stands_for is not None:
-        times = result.stands_for / result.states
-        yield f"symmetry: represents {result.stands_for:,} states, {times:.2f} times as many"
+    if result.unreduced_states is not None:
+        times = result.unreduced_states / result.states
+        yield f"symmetry: represents {result.unreduced_states:,} states, {times:.2f} times as many"
     if result.collision_probability:
         yield f"probability of a missed state (fingerprint collision): {result.collision_probability:.1g}"
     if result.bounds_reached:
@@ -90,8 +90,10 @@ def _coverage_lines(report: Report) -> Iterator[str]:
     if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
         yield f"most values so far: {varied[0]}, with {varied[1]:,}; a limit on it makes the search smaller"
     if result.verdict is Verdict.VACUOUS:
-        hint = "" if report.case.mutant else f"{wider(report)}; "  # rule_lines gives this hint for mutants
-        yield f"{hint}if it is not meant to occur, pass --never {report.idle[0]}"
+        hint = (
+            "" if report.case.mutant else f"{suggest_bounds(report)}; "
+        )  # rule_lines gives this hint for mutants
+        yield f"{hint}if it is not meant to occur, pass --never {report.unexercised[0]}"
     if result.taken:
         yield f"actions taken: {', '.join(f'{kind} {count:,}' for kind, count in result.taken.items())}"
     yield from _rule_coverage(report)
@@ -118,7 +120,7 @@ def _rule_coverage(report: Report) -> Iterator[str]:
 
 def _deepening_lines(report: Report) -> Iterator[str]:
     """Describe the bounds covered by iterative deepening, if it was used."""
-    deepened, current = report.deepened, report.case.scenario.shown(report.case.parameters)
+    deepened, current = report.deepened, report.case.scenario.display_values(report.case.parameters)
     if deepened is None:
         return
 
@@ -146,7 +148,7 @@ def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
             return f"HOLDS. {survived if report.case.mutant else exhausted}{_no_property_caveat(report)}"
         case Verdict.VACUOUS:
             outcome = "The mutant survived" if report.case.mutant else f"{exhausted} Nothing is violated"
-            return f"VACUOUS. {outcome}, but this never occurred: {listed(report.idle)}."
+            return f"VACUOUS. {outcome}, but this never occurred: {listed(report.unexercised)}."
         case Verdict.INCOMPLETE if result.violated:
             return (
                 f"INCOMPLETE ({result.stopped_by}). The search found a run for {listed(result.violated)} but "
@@ -175,11 +177,11 @@ def _undetermined(report: Report) -> list[str]:
 
 def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield each status label with the properties or witnesses that have it."""
-    verdict, by_name = report.result.verdict, report.standing()
+    verdict, by_name = report.result.verdict, report.property_statuses()
     checked = {prop.name for prop in report.case.checked}
     unchecked = [name for name, status in by_name.items() if status == "unchecked"]
     yield "holds", [name for name, status in by_name.items() if status == "holds"]
-    yield "holds vacuously (its condition never occurred)", report.result.uncalled
+    yield "holds vacuously (its condition never occurred)", report.result.untriggered
     yield "undetermined at the bound", _undetermined(report)
     if verdict is Verdict.DEADLOCK:
         yield "violated", [name for name, status in by_name.items() if status == "violated"]
@@ -197,19 +199,21 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 
 def rule_lines(report: Report) -> Iterator[str]:
     """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
-    calls = report.tally
-    if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.otherwise):
+    calls = report.rule_calls
+    if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return
     yield from paragraph(f"{_describe_calls(calls)}{_conclusion(report, calls)}", "  ")
     if calls.first is not None:
         from seatrial.checker.render import phrases  # noqa: PLC0415  # slow to import
 
-        yield from paragraph(f"first difference: {phrases.mistake(calls.first)}", "    ")
+        yield from paragraph(f"first difference: {phrases.describe_deviation(calls.first)}", "    ")
     if not _survived(report):
         return
     incomplete = report.result.verdict is Verdict.INCOMPLETE
-    yield from paragraph("the unvisited states may expose the bug" if incomplete else wider(report), "  ")
-    for test in report.case.scenario.hunts:
+    yield from paragraph(
+        "the unvisited states may expose the bug" if incomplete else suggest_bounds(report), "  "
+    )
+    for test in report.case.scenario.mutation_tests:
         hint = _zoo_hint(report, calls, test)
         if hint is not None:
             yield from paragraph(hint, "  ")
@@ -221,27 +225,27 @@ def _survived(report: Report) -> bool:
     return report.case.witness is None and not found
 
 
-def _describe_calls(calls: Tally) -> str:
-    if not calls.asked:
+def _describe_calls(calls: RuleCalls) -> str:
+    if not calls.calls:
         return f"the mutated rule {calls.rule} was never called in the visited states"
     called = (
-        f"the mutated rule {calls.rule} was called with {plural(calls.asked, 'different set')} of arguments"
+        f"the mutated rule {calls.rule} was called with {plural(calls.calls, 'different set')} of arguments"
     )
-    if not calls.otherwise:
+    if not calls.deviations:
         return f"{called}, and always agreed with the correct rule"
-    return f"{called}, and differed from the correct rule {plural(calls.otherwise, 'time')}"
+    return f"{called}, and differed from the correct rule {plural(calls.deviations, 'time')}"
 
 
-def _conclusion(report: Report, calls: Tally) -> str:
+def _conclusion(report: Report, calls: RuleCalls) -> str:
     """Return the clause that draws a conclusion from the rule's call statistics."""
     if report.violated_without_mutant:
         return ", so it did not cause the trace below"
-    if not calls.asked:
+    if not calls.calls:
         return ", so the mutation had no effect"
-    return ", but no checked property is violated" if calls.otherwise and _survived(report) else ""
+    return ", but no checked property is violated" if calls.deviations and _survived(report) else ""
 
 
-def wider(report: Report) -> str:
+def suggest_bounds(report: Report) -> str:
     """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
     parameters = report.case.scenario.parameters
     bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK
@@ -263,7 +267,7 @@ def wider(report: Report) -> str:
     named = {"reached": [*options[0], *sorted(fixed)], "at 0": options[1], "larger sizes": options[2]}
     advice = "; ".join(f"{label}: {', '.join(group)}" for label, group in named.items() if group)
     if at_limit or at_zero or fixed:
-        return f"larger bounds may show it ({advice})"
+        return f"larger bounds may reach it ({advice})"
     return f"no bound was reached, and none is 0{f'; try {advice}' if advice else ''}"
 
 
@@ -272,14 +276,14 @@ def _dashed(names: Iterable[str]) -> frozenset[str]:
     return frozenset(name.replace("_", "-") for name in names)
 
 
-def _zoo_hint(report: Report, calls: Tally, test: Hunt) -> str | None:
+def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | None:
     """Point to a mutation test that detects this mutant, or another mutant of the same rule."""
     scenario, name = report.case.scenario, test.mutant.name
     same_mutant = name == report.case.mutant
     if not same_mutant and test.mutant.rule != calls.rule:
         return None
-    current = scenario.shown(report.case.parameters)
-    tested = scenario.shown(scenario.complete(test.parameters))
+    current = scenario.display_values(report.case.parameters)
+    tested = scenario.display_values(scenario.complete(test.parameters))
     others = {parameter: value for parameter, value in tested.items() if value != current[parameter]}
     if same_mutant and not others:
         return None

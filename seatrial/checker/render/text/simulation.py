@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
-from seatrial.checker.render.text.lines import bounds_of, columns, drawn, paragraph
+from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.mutation.zoo import ZooEntry
+from seatrial.checker.render.text.lines import bounds_of, columns, paragraph, render_rich
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import Verdict
-from seatrial.checker.simulate import SimulationReport
 from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.zoo import Exhibit
 from seatrial.core.encoding import Json
 from seatrial.core.text import listed
 
@@ -31,7 +31,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
     yield from paragraph(f"parameters: {bounds_of(report.case.scenario, report.case.parameters)}", "  ")
     if simulation.runs:
         yield from _runs(report)
-    for search in report.calm:
+    for search in report.macro_searches:
         end = f" (stopped at {search.stopped_by})" if search.stopped_by else ""
         yield from paragraph(
             f"macro-step search, delayed messages: {search.late}; {search.states:,} states, "
@@ -42,7 +42,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
     if report.verdict is Verdict.VACUOUS:
         yield from paragraph(
             "run seatrial check to see which bounds may be too small; if it is not meant to occur, "
-            f"pass --never {report.idle[0]}",
+            f"pass --never {report.unexercised[0]}",
             "  ",
         )
     if report.case.liveness and report.trace is None:
@@ -76,7 +76,7 @@ def _runs(report: SimulationReport) -> Iterator[str]:
 def _describe_sampling(report: SimulationReport) -> str:
     """Describe the strategy, seed and weights used to choose actions."""
     text = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
-    for when, weights in (("weights", report.plan.weights), ("in every other run", report.seldom)):
+    for when, weights in (("weights", report.plan.weights), ("in every other run", report.default_weights)):
         if weights:
             text += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
     return text
@@ -86,13 +86,13 @@ def _verdict(report: SimulationReport) -> str:
     if report.trace is not None:
         run = report.simulation.failed_run
         where = "a short search after the runs" if run is None else f"run {run}"
-        if report.is_calm:
+        if report.found_by_macro_steps:
             where = "the macro-step search"
         return f"VIOLATED: {report.trace.property}, in {where}."
     if report.verdict is Verdict.VACUOUS:
-        return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.idle)}."
+        return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.unexercised)}."
     reason = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""
-    missing = f" Never occurred: {listed(report.idle)}." if report.idle else ""
+    missing = f" Never occurred: {listed(report.unexercised)}." if report.unexercised else ""
     return f"INCOMPLETE{reason}. No run violated a property, but random runs are not exhaustive.{missing}"
 
 
@@ -113,11 +113,11 @@ def _describe_shrinking(report: SimulationReport) -> str:
 WIDE = 250
 """The width of the mutant table when the output is not a terminal."""
 
-Walked = tuple[Exhibit, SimulationReport]
+SimulatedMutant = tuple[ZooEntry, SimulationReport]
 """A mutant and the report of its simulation."""
 
 
-def render_walks(results: Sequence[Walked], skipped: Sequence[Exhibit]) -> str:
+def render_simulations(results: Sequence[SimulatedMutant], skipped: Sequence[ZooEntry]) -> str:
     """Return a table of the runs and steps needed to detect each mutant, and list the skipped ones."""
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
     grid.add_column("mutant")
@@ -131,14 +131,14 @@ def render_walks(results: Sequence[Walked], skipped: Sequence[Exhibit]) -> str:
             star = "" if shortened.shortest else "*"
             lengths = [str(shortened.found), str(shortened.shrunk), f"{len(report.trace.actions)}{star}"]
         figures = [f"{simulation.runs:,}", f"{simulation.steps:,}", *lengths, f"{simulation.seconds:.2f}"]
-        grid.add_row(entry.name, entry.hunt.killed_by, *figures)
+        grid.add_row(entry.name, entry.test.killed_by, *figures)
     text = f"{_count_killed(results)} of {len(results)} mutants found by random runs."
-    names = ", ".join(f"{entry.name} ({entry.hunt.killed_by})" for entry in skipped)
+    names = ", ".join(f"{entry.name} ({entry.test.killed_by})" for entry in skipped)
     note = paragraph(f"Skipped, because finite runs cannot violate a liveness property: {names}", "")
-    return "\n".join([*drawn(grid, columns() or WIDE), "", text, *(note if skipped else ())])
+    return "\n".join([*render_rich(grid, columns() or WIDE), "", text, *(note if skipped else ())])
 
 
-def walked_json(entry: Exhibit, report: SimulationReport) -> Json:
+def simulation_json(entry: ZooEntry, report: SimulationReport) -> Json:
     """Return the simulation of one mutant as a JSON object."""
     return {
         **report.as_json(),
@@ -149,12 +149,12 @@ def walked_json(entry: Exhibit, report: SimulationReport) -> Json:
     }
 
 
-def walks_json(results: Sequence[Walked], skipped: Sequence[Exhibit]) -> Json:
+def simulations_json(results: Sequence[SimulatedMutant], skipped: Sequence[ZooEntry]) -> Json:
     """Return all simulations as a JSON object. Skipped mutants have only their metadata."""
-    mutants = [walked_json(*result) for result in results]
+    mutants = [simulation_json(*result) for result in results]
     mutants += ({**entry.as_json(), "found_by": "liveness"} for entry in skipped)
     return {"mutants": mutants, "score": {"killed": _count_killed(results), "of": len(results)}}
 
 
-def _count_killed(results: Sequence[Walked]) -> int:
+def _count_killed(results: Sequence[SimulatedMutant]) -> int:
     return sum(report.trace is not None for _, report in results)

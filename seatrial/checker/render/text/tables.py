@@ -7,8 +7,8 @@ from math import floor
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
-from seatrial.checker.proof.lemmas import Outcome, Proof
-from seatrial.checker.render.text.lines import drawn, paragraph
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome
+from seatrial.checker.render.text.lines import paragraph, render_rich
 from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
@@ -26,9 +26,9 @@ def render_proof(proof: Proof) -> str:
 def _proof_lines(proof: Proof) -> Iterator[str]:
     note = "" if proof.as_expected else f", but expected: {proof.lemma.expected}"
     yield f"{proof.lemma.name}: {proof.outcome.value.upper()}{note}"
-    yield from paragraph(f"{proof.lemma.sentence} ({proof.lemma.cites})", "  ", "  ")
-    if proof.told is not None:
-        yield from paragraph(f"Counterexample: {proof.told}", "  ", "    ")
+    yield from paragraph(f"{proof.lemma.description} ({proof.lemma.cites})", "  ", "  ")
+    if proof.explanation is not None:
+        yield from paragraph(f"Counterexample: {proof.explanation}", "  ", "    ")
     if proof.reason is not None:
         yield from paragraph(f"Why: {proof.reason}", "  ", "    ")
 
@@ -36,7 +36,8 @@ def _proof_lines(proof: Proof) -> Iterator[str]:
 def render_summary(proofs: Sequence[Proof]) -> str:
     """Return a one-line summary of the proof outcomes."""
     proved, refuted = (
-        sum(proof.outcome is outcome for proof in proofs) for outcome in (Outcome.PROVED, Outcome.REFUTED)
+        sum(proof.outcome is outcome for proof in proofs)
+        for outcome in (ProofOutcome.PROVED, ProofOutcome.REFUTED)
     )
     unexpected = ", ".join(proof.lemma.name for proof in proofs if not proof.as_expected)
     summary = f"{plural(len(proofs), 'lemma')}: {proved} proved, {refuted} refuted by a counterexample"
@@ -49,7 +50,7 @@ def proofs_json(proofs: Iterable[Proof]) -> Json:
         "lemmas": [
             {
                 "name": proof.lemma.name,
-                "sentence": proof.lemma.sentence,
+                "sentence": proof.lemma.description,
                 "cites": proof.lemma.cites,
                 "outcome": proof.outcome.value,
                 "expected": proof.lemma.expected,
@@ -57,7 +58,7 @@ def proofs_json(proofs: Iterable[Proof]) -> Json:
                     name: str(value) if isinstance(value, Fraction) else value
                     for name, value in proof.counterexample.items()
                 },
-                "told": proof.told,
+                "told": proof.explanation,
                 "reason": proof.reason,
                 "seconds": round(proof.seconds, 3),
             }
@@ -75,7 +76,7 @@ def render_table(table: Table, rows: Sequence[Confirmation]) -> str:
     for row in rows:
         grid.add_row(*row.row.cells, row.how)
     mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
-    return "\n".join([*paragraph(table.sentence, ""), "", *drawn(grid), *mismatches])
+    return "\n".join([*paragraph(table.description, ""), "", *render_rich(grid), *mismatches])
 
 
 def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
@@ -107,7 +108,7 @@ def render_survey(survey: Survey, up: Fraction) -> str:
         f"Availability assumes that each host is up independently with probability {up}; rounded down to "
         f"{DIGITS} digits, and exact in the JSON."
     )
-    return "\n".join([*paragraph(survey.sentence, ""), *paragraph(note, ""), "", *drawn(grid)])
+    return "\n".join([*paragraph(survey.description, ""), *paragraph(note, ""), "", *render_rich(grid)])
 
 
 def _cell(value: str | int | Fraction) -> str:

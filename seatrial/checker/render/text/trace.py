@@ -10,7 +10,7 @@ from seatrial.checker.render import phrases
 from seatrial.checker.render.text.lines import paragraph
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.narrative import Divergence, Moment, Narrative
-from seatrial.checker.trace.step import Change, Step
+from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.plural import plural
 from seatrial.core.scenario import Scenario
@@ -32,27 +32,29 @@ def trace_lines(
     trace: Trace, scenario: Scenario, narrative: Narrative | None = None, *, show_mutant: bool = True
 ) -> Iterator[str]:
     """Yield the lines of `render_trace`. `show_mutant` includes the description of the mutant's bug."""
-    prop = next((prop for prop in scenario.statements if prop.name == trace.property), None)
+    prop = next((prop for prop in scenario.all_properties if prop.name == trace.property), None)
     kind, stale_note = (
         scenario.kind_of(trace.property),
-        None if narrative is None else phrases.gone(narrative),
+        None if narrative is None else phrases.stale_notice(narrative),
     )
     if stale_note is not None:
         trace = evolve(trace, loop=None)  # the cycle no longer reproduces
-    heading = phrases.opening(kind, trace.loop, is_there=stale_note is None)
+    heading = phrases.message_label(kind, trace.loop, reproduces=stale_note is None)
     yield from paragraph(f"{heading}: {trace.finding}.", "", "  ")
     if stale_note is not None:
         yield from paragraph(stale_note, "", "  ")
-    if narrative is not None and narrative.account:
-        yield from paragraph(narrative.account, "  ")
-    text, cites = ("", "") if prop is None else (prop.sentence, prop.cites)
-    summary = phrases.about(trace.property, text, cites, kind, trace.loop, is_there=stale_note is None)
+    if narrative is not None and narrative.explanation:
+        yield from paragraph(narrative.explanation, "  ")
+    text, cites = ("", "") if prop is None else (prop.description, prop.cites)
+    summary = phrases.describe_property(
+        trace.property, text, cites, kind, trace.loop, reproduces=stale_note is None
+    )
     yield from paragraph(summary, "  ")
     if trace.mutant is not None and show_mutant:
         mutant = find_mutant(scenario, trace.mutant)[0]
         # An inherited docstring describes the correct protocol, not the bug.
-        bug = mutant.sentence if mutant.protocol.__doc__ else ""
-        yield from paragraph(phrases.made(mutant.name, mutant.rule, bug, mutant.cites), "  ")
+        bug = mutant.description if mutant.protocol.__doc__ else ""
+        yield from paragraph(phrases.describe_mutant(mutant.name, mutant.rule, bug, mutant.cites), "  ")
     yield ""
     yield from steps_of(trace, narrative)
     if narrative is not None and narrative.divergence is not None:
@@ -73,29 +75,34 @@ def steps_of(trace: Trace, narrative: Narrative | None = None) -> Iterator[str]:
         if trace.loop == number < count:
             yield ""
             yield from paragraph("↻ the following steps repeat forever", "  ", "    ")
-    loop_note = phrases.returns(trace.loop, count, trace.returns)
+    loop_note = phrases.describe_loop(trace.loop, count, trace.returns)
     if loop_note is not None:
         yield ""
         yield from paragraph(f"↻ {loop_note}", "  ", "    ")
-        for text in phrases.prevented(narrative) if narrative is not None else ():
+        for text in phrases.describe_prevented(narrative) if narrative is not None else ():
             yield from paragraph(text, "    ", "      ")
 
 
 def _annotation_lines(annotation: Moment) -> Iterator[str]:
     """Annotate a step with wrong rule results, broken proof conditions and violated properties."""
-    for text in (*map(phrases.mistake, annotation.wrong_answers), *filter(None, [annotation.departure])):
+    for text in (
+        *map(phrases.describe_deviation, annotation.deviations),
+        *filter(None, [annotation.nonconformance]),
+    ):
         yield from paragraph(text, "       ", "         ")
-    for status in phrases.breaks(annotation):
+    for status in phrases.new_violations(annotation):
         yield from paragraph(phrases.violated_here(status), "       ", "         ")
 
 
 def _divergence_lines(narrative: Narrative, divergence: Divergence) -> Iterator[str]:
     """Describe where the correct protocol diverges from the trace, and how it continues."""
     end = ":" if divergence.differences else "."
-    yield from paragraph(f"{phrases.sentence(phrases.diverges(narrative) or '').rstrip('.')}{end}", "")
+    yield from paragraph(
+        f"{phrases.sentence(phrases.describe_divergence(narrative) or '').rstrip('.')}{end}", ""
+    )
     for difference in divergence.differences:
-        yield from paragraph(phrases.contrast(difference), "  ")
-    continuation = phrases.goes_on(narrative)
+        yield from paragraph(phrases.describe_difference(difference), "  ")
+    continuation = phrases.describe_correct_run(narrative)
     if continuation is not None:
         yield from paragraph(phrases.sentence(continuation), "  ")
 
@@ -110,13 +117,13 @@ def _step_lines(step: Step) -> Iterator[str]:
         yield "       no process changes, and no new message is sent"
 
 
-def _difference(change: Change) -> str:
+def _difference(change: FieldChange) -> str:
     """Format a changed field as ``name before → after``."""
     owner, name = name_of(change)
     return f"{owner}{name} {change.before} → {change.after}".lstrip()
 
 
-def name_of(change: Change) -> tuple[str, str]:
+def name_of(change: FieldChange) -> tuple[str, str]:
     """Split a field path into its subscripts and its last component.
 
     ``members[s2].is_up`` gives ``("s2 ", "is_up")``. A change of the whole local state gives ``("", "")``.

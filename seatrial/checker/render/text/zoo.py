@@ -5,20 +5,20 @@ from collections.abc import Iterator, Sequence
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
+from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.mutation.source import RuleSource, correct_and_mutated, side_by_side
+from seatrial.checker.mutation.zoo import MutationResult, ZooEntry
 from seatrial.checker.render.phrases import cited
-from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, drawn, paragraph
+from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, paragraph, render_rich
 from seatrial.checker.render.text.report import render_report
 from seatrial.checker.render.text.simulation import WIDE, render_simulation
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.checker.simulate import SimulationReport
-from seatrial.checker.trace.mutant_source import Source, beside, right_and_wrong
 from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.zoo import Exhibit, Hunted
 from seatrial.core.encoding import Json
 from seatrial.core.plural import plural
 
 
-def zoo_json(outcomes: Sequence[Hunted]) -> Json:
+def zoo_json(outcomes: Sequence[MutationResult]) -> Json:
     """Return the results and the mutation score as a JSON object."""
     return {
         "mutants": [outcome.as_json() for outcome in outcomes],
@@ -26,23 +26,27 @@ def zoo_json(outcomes: Sequence[Hunted]) -> Json:
     }
 
 
-def explained_json(outcome: Hunted) -> Json:
+def explained_json(outcome: MutationResult) -> Json:
     """Return one result as a JSON object, with the source of the correct and the mutated rule."""
-    correct, mutated = right_and_wrong(outcome.exhibit.hunt.mutant)
+    correct, mutated = correct_and_mutated(outcome.entry.test.mutant)
     return {**outcome.as_json(), "right": "\n".join(correct.lines), "wrong": "\n".join(mutated.lines)}
 
 
 # All mutants
 
 
-def render_zoo(outcomes: Sequence[Hunted]) -> str:
+def render_zoo(outcomes: Sequence[MutationResult]) -> str:
     """Return all results and the mutation score, as a table or, on a narrow terminal, as a list."""
     width = columns()
-    lines = _items(outcomes) if width is not None and width < WIDE else drawn(_grid(outcomes), width or WIDE)
+    lines = (
+        _items(outcomes)
+        if width is not None and width < WIDE
+        else render_rich(_grid(outcomes), width or WIDE)
+    )
     return "\n".join([*lines, "", *_notes(outcomes), *_score_lines(outcomes)])
 
 
-def _grid(outcomes: Sequence[Hunted]) -> Grid:
+def _grid(outcomes: Sequence[MutationResult]) -> Grid:
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
     has_controls = any(outcome.control is not None for outcome in outcomes)
     for name in ("mutant", "scenario", "rule", "violates", "source"):
@@ -52,49 +56,49 @@ def _grid(outcomes: Sequence[Hunted]) -> Grid:
     if has_controls:
         grid.add_column("control")
     for outcome in outcomes:
-        mutant, result = outcome.exhibit.hunt.mutant, outcome.report.result
-        cells = [mutant.name, outcome.exhibit.found_as, mutant.rule, _violated(outcome), mutant.cites]
+        mutant, result = outcome.entry.test.mutant, outcome.report.result
+        cells = [mutant.name, outcome.entry.found_as, mutant.rule, _violated(outcome), mutant.cites]
         cells += [_steps(outcome), f"{result.states:,}", f"{result.seconds:.2f}"]
         grid.add_row(*cells, *([_control_status(outcome)] if has_controls else []))
     return grid
 
 
-def _items(outcomes: Sequence[Hunted]) -> Iterator[str]:
+def _items(outcomes: Sequence[MutationResult]) -> Iterator[str]:
     for outcome in outcomes:
-        mutant, result = outcome.exhibit.hunt.mutant, outcome.report.result
+        mutant, result = outcome.entry.test.mutant, outcome.report.result
         control = "" if outcome.control is None else f"; control: {_control_status(outcome)}"
         yield f"  {mutant.name}"
         details = (
-            f"the rule {mutant.rule}, in {outcome.exhibit.found_as}; violates {_violated(outcome)}; "
+            f"the rule {mutant.rule}, in {outcome.entry.found_as}; violates {_violated(outcome)}; "
             f"{_steps(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; "
             f"{mutant.cites}"
         )
         yield from paragraph(details, "      ", "      ")
 
 
-def _steps(outcome: Hunted) -> str:
+def _steps(outcome: MutationResult) -> str:
     return "-" if outcome.trace is None else f"{len(outcome.trace.actions)}{'' if outcome.shortest else '*'}"
 
 
-def _control_status(outcome: Hunted) -> str:
+def _control_status(outcome: MutationResult) -> str:
     if outcome.control is None:
         return "-"
     return "not exhausted" if outcome.control.verdict is Verdict.INCOMPLETE else outcome.control.verdict.value
 
 
-def _violated(outcome: Hunted) -> str:
-    target = outcome.exhibit.hunt.killed_by
+def _violated(outcome: MutationResult) -> str:
+    target = outcome.entry.test.killed_by
     return target if outcome.is_killed else f"{outcome.verdict.upper()} ({target})"
 
 
-def _notes(outcomes: Sequence[Hunted]) -> Iterator[str]:
+def _notes(outcomes: Sequence[MutationResult]) -> Iterator[str]:
     """Yield footnotes on non-minimal traces, undetected mutants, and weak or failing controls."""
     if any(outcome.trace is not None and not outcome.shortest for outcome in outcomes):
         yield "* not proved to be the shortest"
         yield ""
     for outcome in outcomes:
         notes = []
-        bounds = bounds_of(outcome.exhibit.scenario, outcome.exhibit.parameters)
+        bounds = bounds_of(outcome.entry.scenario, outcome.entry.parameters)
         if outcome.unreached:
             notes.append(f"its control does not reach {', '.join(outcome.unreached)}, which the mutant does")
         if outcome.trace is None:
@@ -104,14 +108,14 @@ def _notes(outcomes: Sequence[Hunted]) -> Iterator[str]:
             verdict = f"{outcome.control.verdict.value.upper()}{violated}{_stop_reason(outcome.control)}"
             notes.append(f"the control is {verdict} within {bounds}")
         for note in notes:
-            yield from paragraph(f"{outcome.exhibit.name}: {note}", "")
+            yield from paragraph(f"{outcome.entry.name}: {note}", "")
 
 
 def _stop_reason(result: Result) -> str:
     return f" ({result.stopped_by})" if result.stopped_by else ""
 
 
-def _score_lines(outcomes: Sequence[Hunted]) -> Iterator[str]:
+def _score_lines(outcomes: Sequence[MutationResult]) -> Iterator[str]:
     killed = sum(outcome.is_killed for outcome in outcomes)
     seconds = sum(outcome.report.result.seconds for outcome in outcomes)
     yield f"{killed} of {len(outcomes)} mutants violate the property named; {seconds:.1f} s of search."
@@ -129,41 +133,43 @@ def _score_lines(outcomes: Sequence[Hunted]) -> Iterator[str]:
 # One mutant
 
 
-def render_exhibit(outcome: Hunted, narrative: Narrative | None = None) -> str:
+def render_mutant(outcome: MutationResult, narrative: Narrative | None = None) -> str:
     """Return a mutant's description, its source beside the correct rule, and the search report."""
-    lines = [*_describe_mutant(outcome.exhibit), *paragraph(_describe_method(outcome), "  "), ""]
-    if outcome.walked is None:
+    lines = [*_describe_mutant(outcome.entry), *paragraph(_describe_method(outcome), "  "), ""]
+    if outcome.simulation is None:
         lines.append(render_report(outcome.report, narrative))
     else:
-        lines.append(render_simulation(outcome.walked, narrative))
+        lines.append(render_simulation(outcome.simulation, narrative))
     return "\n".join(lines)
 
 
-def render_walk(entry: Exhibit, report: SimulationReport, narrative: Narrative | None = None) -> str:
+def render_simulated_mutant(
+    entry: ZooEntry, report: SimulationReport, narrative: Narrative | None = None
+) -> str:
     """Like `render_mutant`, for a simulation."""
     return "\n".join([*_describe_mutant(entry), "", render_simulation(report, narrative)])
 
 
-def _describe_mutant(entry: Exhibit) -> Iterator[str]:
+def _describe_mutant(entry: ZooEntry) -> Iterator[str]:
     """Describe a mutant's bug, the rule that it overrides, and its scenario."""
-    mutant = entry.hunt.mutant
-    correct, mutated = right_and_wrong(mutant)
-    yield from paragraph(f"{mutant.name}: {mutant.sentence}{cited(mutant.cites)}", "", "  ")
+    mutant = entry.test.mutant
+    correct, mutated = correct_and_mutated(mutant)
+    yield from paragraph(f"{mutant.name}: {mutant.description}{cited(mutant.cites)}", "", "  ")
     yield ""
-    yield from paragraph(f"The rule {mutant.rule}: “{correct.sentence}”{cited(correct.cites)}", "")
+    yield from paragraph(f"The rule {mutant.rule}: “{correct.description}”{cited(correct.cites)}", "")
     yield ""
     yield from _sources(correct, mutated)
     yield ""
-    yield from paragraph(f"The scenario {entry.found_as}: “{entry.scenario.sentence}”", "")
+    yield from paragraph(f"The scenario {entry.found_as}: “{entry.scenario.summary}”", "")
 
 
-def _sources(correct: Source, mutated: Source) -> Iterator[str]:
+def _sources(correct: RuleSource, mutated: RuleSource) -> Iterator[str]:
     """Show the correct and mutated source side by side if they fit, otherwise one after the other."""
     (first, second) = texts = [
         (f"{label}, in {source.owner}:", "", *(source.lines or ("(the source is not available)",)))
         for label, source in (("correct", correct), ("mutated", mutated))
     ]
-    together = beside(first, second, (columns() or WIDTH) - 2)
+    together = side_by_side(first, second, (columns() or WIDTH) - 2)
     if together is not None:
         yield from (f"  {line}".rstrip() for line in together)
         return
@@ -173,15 +179,15 @@ def _sources(correct: Source, mutated: Source) -> Iterator[str]:
         yield from (f"    {line}".rstrip() for line in lines)
 
 
-def _describe_method(outcome: Hunted) -> str:
+def _describe_method(outcome: MutationResult) -> str:
     """Describe how the counterexample was found, and whether it is minimal."""
     if outcome.trace is None:
-        target = outcome.exhibit.hunt.killed_by
+        target = outcome.entry.test.killed_by
         return f"SURVIVED: {target} holds" if outcome.verdict == "survived" else "not found"
     steps = plural(len(outcome.trace.actions), "step")
-    if outcome.walked is not None:
+    if outcome.simulation is not None:
         reason = outcome.report.result.stopped_by
-        method = "a macro-step search" if outcome.walked.is_calm else "random runs"
+        method = "a macro-step search" if outcome.simulation.found_by_macro_steps else "random runs"
         return f"the search stopped at {reason}; found by {method}"
     if outcome.trace.loop is not None:
         return (

@@ -6,9 +6,9 @@ from typing import Any, TypeVar
 import numpy as np
 import numpy.typing as npt
 
+from seatrial.checker.jit.primitives import LINE
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.kernels.hashing import KeySetArrays
-from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 Array = npt.NDArray[Any]
@@ -18,18 +18,18 @@ T = TypeVar("T")
 Found = tuple[Array, Array, Array]
 """Fingerprints, their buckets, and an all-False array in which the new ones will be flagged."""
 
-FIRST_KEYS = 1 << 12
+INITIAL_KEYS = 1 << 12
 
-FIRST_PLACES = 256
+INITIAL_SLOTS = 256
 """Initial slots per bucket of the visited set."""
 
 LARGE_PAGE = 1 << 21
 
-FULLEST = 0.7
+MAX_LOAD = 0.7
 """The load factor above which the visited set grows, to keep probe sequences short."""
 
 
-class Growing:
+class GrowableArray:
     """An append-only array that doubles its capacity. The first `size` rows are in use.
 
     `columns` is the row length, or None for a one-dimensional array. Appends are buffered until `array` is
@@ -86,8 +86,8 @@ class KeyMap:
     """A hash map with nonzero 64-bit keys."""
 
     def __init__(self, dtype: npt.DTypeLike) -> None:
-        self.keys: Array = np.zeros(FIRST_KEYS, np.uint64)
-        self.values: Array = np.zeros(FIRST_KEYS, dtype)
+        self.keys: Array = np.zeros(INITIAL_KEYS, np.uint64)
+        self.values: Array = np.zeros(INITIAL_KEYS, dtype)
         self.used = 0
 
     def reserve(self, more: int) -> None:
@@ -115,7 +115,7 @@ class KeySet:
     """
 
     def __init__(self, columns: int = 0) -> None:
-        self.table: Array = np.zeros(FIRST_KEYS, np.uint64)
+        self.table: Array = np.zeros(INITIAL_KEYS, np.uint64)
         self.pending: Array = np.zeros(1, np.uint64)
         self.rows: Array = np.zeros((1, columns), np.int32)
         self.sizes: Array = np.zeros(2, np.int64)  # keys, pending
@@ -141,7 +141,7 @@ class KeySet:
         """The set as a kernel argument, valid until the next `reserve`."""
         return KeySetArrays(self.table, self.pending, self.rows, self.sizes)
 
-    def take(self) -> tuple[Array, Array]:
+    def drain(self) -> tuple[Array, Array]:
         """Empty the queue, and return its keys and their payloads."""
         count = int(self.sizes[1])
         self.sizes[1] = 0
@@ -164,17 +164,17 @@ class Visited:
     """
 
     def __init__(self) -> None:
-        self.table: Array = empty_buckets(FIRST_PLACES)
+        self.table: Array = empty_buckets(INITIAL_SLOTS)
         self.states = 0
 
     @property
     def growth(self) -> int:
         """The next growth factor. A small table grows faster, trading memory for time."""
-        return 4 if self.table.shape[1] == FIRST_PLACES else 2
+        return 4 if self.table.shape[1] == INITIAL_SLOTS else 2
 
     def bytes_for(self, more: int) -> int:
         """Return the additional memory that inserting `more` fingerprints could allocate."""
-        return self.growth * self.table.nbytes if self.states + more > FULLEST * self.table.size else 0
+        return self.growth * self.table.nbytes if self.states + more > MAX_LOAD * self.table.size else 0
 
     def put(self, fingerprints: Array, buckets: Array) -> Array:
         """Insert fingerprints, and return a mask of the first occurrence of each new one."""
@@ -204,12 +204,12 @@ class Visited:
         self.states += sum(int(np.count_nonzero(fresh)) for *_, fresh in batches)
 
 
-def both(key: int) -> tuple[int, int]:
+def unpack_key(key: int) -> tuple[int, int]:
     """Unpack a key that the `pack_key` kernel helper built."""
     return (key - 1) >> 32, (key - 1) & 0xFFFFFFFF
 
 
-def unknown_in(keys: Iterable[T], known: set[T]) -> list[T]:
+def add_new_keys(keys: Iterable[T], known: set[T]) -> list[T]:
     """Add keys to `known`, and return those that were not in it."""
     fresh = [key for key in keys if key not in known]
     known.update(fresh)

@@ -7,6 +7,7 @@ import numpy as np
 
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, resized
+from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
 from seatrial.checker.search.compiled.kernels.expand import (
     BOUNDS,
     MISSED,
@@ -14,21 +15,20 @@ from seatrial.checker.search.compiled.kernels.expand import (
     STUCK,
     TOO_WIDE,
 )
-from seatrial.checker.search.compiled.kernels.settle import StepBuffer
 from seatrial.checker.search.compiled.limits import check_width
+from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
-from seatrial.checker.search.compiled.store.memory import Store
+from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
-from seatrial.checker.search.compiled.watch import Watch
-from seatrial.checker.search.compiled.worker import Crew, Worker
+from seatrial.checker.search.compiled.worker import Worker, WorkerPool
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.resources import held_back
+from seatrial.checker.search.resources import defer_sigint
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Property
 from seatrial.core.system import Action, ActionKind, System
 
-STEPS_A_ROW = 8
+STEPS_PER_ROW = 8
 """Initial estimate of steps per state. It sizes batches so that a state limit is not overshot by much."""
 
 
@@ -36,25 +36,31 @@ class Expansion:
     """The tables, workers, store and statistics that local and distributed searches both need."""
 
     def __init__(
-        self, system: System, properties: Sequence[Property], store: Store, workers: int, *, symmetric: bool
+        self,
+        system: System,
+        properties: Sequence[Property],
+        store: StateStore,
+        workers: int,
+        *,
+        symmetric: bool,
     ) -> None:
         self.system, self.store = system, store
         self._properties, self._renamings = properties, renamings(system, symmetric=symmetric)
         self.reset()
-        self.pool = Crew(workers, len(system.processes), len(self.tables.views))
+        self.pool = WorkerPool(workers, len(system.processes), len(self.tables.views))
         self.transitions, self.bounds, self.orbits = 0, 0, 0
         self.taken: Array = np.zeros(0, np.int64)
         self.visits: Array = np.zeros(0, np.int64)
         """For each local state, the number of expanded states that contain it."""
-        self.branching = STEPS_A_ROW
+        self.branching = STEPS_PER_ROW
         self.stuck: int | None = None
 
     def reset(self) -> None:
         """Start with empty tables, before any row is expanded."""
         self.predecessors = self.store.predecessors
-        self.inspector = Inspector(self._properties, refuses=True)
+        self.inspector = Inspector(self._properties, raise_model_errors=True)
         self.tables = Tables(self.system, self._properties, self._renamings)
-        self.monitor = Watch(self.tables, self.inspector)
+        self.monitor = PropertyMonitor(self.tables, self.inspector)
         self.store.attach(self.tables, self.monitor)
 
     def _call_model(self, function: Callable[[], None]) -> None:
@@ -121,11 +127,11 @@ class Expansion:
 
     def _memoize(self, missing: Array) -> None:
         """Evaluate and memoize the reactions for (local state, event) pairs."""
-        self.store.asked(self.tables.fill(missing))
+        self.store.record_queries(self.tables.fill(missing))
 
     def _flush_pending(self, level: Level, next_level: Level) -> None:
         """Deduplicate the pending successors, and build the rows of the new ones."""
-        with held_back():
+        with defer_sigint():
             self.build(level, next_level, self.store.deduplicate())
 
     def build(self, level: Level, next_level: Level, keys: Array) -> None:
@@ -139,7 +145,7 @@ class Expansion:
                 worker.take(self.tables.program, level.block(first), portion)
             self._build(level, next_level, first)
             done = end
-        self._call_model(partial(self.monitor.look, workers))
+        self._call_model(partial(self.monitor.check_queued, workers))
 
     def _build(self, level: Level, next_level: Level, first: int) -> None:
         """Build the rows that the workers selected, in worker order."""

@@ -25,7 +25,7 @@ Numbers = tuple[int, int]
 """A value's primary and secondary hash."""
 
 
-class Numbered:
+class ValueHasher:
     """Hash values with BLAKE2b over a canonical serialization. The primary hash is never 0.
 
     Serializations are memoized, because most values share all but one field with another.

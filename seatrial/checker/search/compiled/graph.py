@@ -13,27 +13,27 @@ from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap
 from seatrial.checker.search.compiled.kernels.expand import PRUNED
 from seatrial.checker.search.compiled.search import Exploration
-from seatrial.checker.search.compiled.store.memory import Store
+from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS, Worker
-from seatrial.checker.search.inspection import seen_by
+from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.liveness.graph import Graph, with_graph
-from seatrial.checker.search.verdict import Limits, Result, Tell
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
 
-def explored(
+def explore_graph(
     system: System,
     properties: Sequence[Property],
     limits: Limits,
-    tell: Tell,
+    on_progress: ProgressCallback,
     *,
     workers: int = 1,
-    store: Store | None = None,
+    store: StateStore | None = None,
 ) -> tuple[Result, Graph | None]:
     """Run a search. Return its result, and the graph if it completed without a violation."""
-    search = Exploration(system, properties, limits, tell, None, False, workers, store)  # noqa: FBT003  # not symmetric
+    search = Exploration(system, properties, limits, on_progress, None, False, workers, store)  # noqa: FBT003  # not symmetric
     search.keeps_rows = True
     return with_graph(search.run(), limits, partial(_build_graph, search))
 
@@ -61,7 +61,7 @@ def _build_graph(search: Exploration) -> Graph:
             labels.append(worker.steps.action_ids[:found].copy())
             np.add.at(degrees, (worker.steps.keys[:found] >> 16) + first + 1, 1)
             pruned.append(np.add(worker.pruned[: worker.counters[PRUNED]], (first, 0)))
-            worker.watched.take()
+            worker.watched.drain()
 
     return Graph(
         system=tables.system,
@@ -69,9 +69,9 @@ def _build_graph(search: Exploration) -> Graph:
         targets=np.concatenate(targets),
         labels=np.concatenate(labels),
         levels=np.repeat(np.arange(len(levels), dtype=np.int32), [level.size for level in levels]),
-        forbidden=np.concatenate(pruned),
+        pruned=np.concatenate(pruned),
         actions=tables.actions,
-        ask=partial(_evaluate_goal, search),
+        evaluate=partial(_evaluate_goal, search),
     )
 
 
@@ -87,7 +87,7 @@ def _blocks(search: Exploration) -> Iterator[tuple[int, Array]]:
 def _evaluate_goal(search: Exploration, prop: LivenessProperty, goal: Goal) -> Array:
     """Return a mask of the states that satisfy a goal, evaluating it once per combination of projections."""
     processes = len(search.system.processes)
-    projections = [seen_by(prop, (local,)) for local in search.tables.locals]
+    projections = [goal_argument(prop, (local,)) for local in search.tables.locals]
     distinct = [(), *dict.fromkeys(filter(None, projections))]
     ids = {projection: index for index, projection in enumerate(distinct)}
     id_by_local = np.array([ids[projection] for projection in projections], np.int64)

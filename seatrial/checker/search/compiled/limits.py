@@ -19,8 +19,8 @@ MAX_WITNESSES = 63
 
 def check_width(system: System, messages: int) -> None:
     """Raise WrongUsage if a state with this many messages could have too many candidate actions."""
-    static = sum(len(actions) for actions, about in system.menu if about is None)
-    candidates = static + messages * sum(about is not None for _, about in system.menu)
+    static = sum(len(actions) for actions, about in system.action_table if about is None)
+    candidates = static + messages * sum(about is not None for _, about in system.action_table)
     _check(candidates, MAX_CANDIDATES, f"a state has up to {candidates:,} actions")
 
 

@@ -21,22 +21,22 @@ from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overti
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import collision_probability
 from seatrial.checker.search.compiled.limits import MAX_LEVEL_SIZE
+from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.levels import Level
-from seatrial.checker.search.compiled.store.memory import Store
-from seatrial.checker.search.compiled.watch import Step
+from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS
-from seatrial.checker.search.resources import held_back, with_large_stack
+from seatrial.checker.search.resources import defer_sigint, with_large_stack
 from seatrial.checker.search.runs import take
 from seatrial.checker.search.verdict import (
     DEADLOCK,
     Limits,
     Progress,
+    ProgressCallback,
     Result,
-    Tell,
     Verdict,
     Violation,
+    ignore_progress,
     not_started,
-    untold,
     verdict_of,
 )
 from seatrial.core.encoding import Json
@@ -48,10 +48,10 @@ if TYPE_CHECKING:
 
 ENGINE = "compiled"
 
-FIRST_WIDTH = 4
+INITIAL_WIDTH = 4
 """Rows start with this many message slots, and are widened on demand."""
 
-BYTES_A_STEP, FEWEST_ROWS = 2048, 4096
+BYTES_PER_STEP, MIN_ROWS = 2048, 4096
 """Memory is polled only between batches, so a batch gets one step per `BYTES_PER_STEP` of the limit."""
 
 MAX_BATCH_CELLS = 1 << 26
@@ -65,19 +65,19 @@ def search(
     system: System,
     properties: Sequence[Property],
     limits: Limits = Limits(),
-    tell: Tell = untold,
+    on_progress: ProgressCallback = ignore_progress,
     until: str | None = None,
     *,
     symmetric: bool = False,
     workers: int = 1,
-    store: Store | None = None,
+    store: StateStore | None = None,
 ) -> Result:
     """Explore every reachable state, or as many as the limits allow.
 
     If `until` names a witness, stop after the level that reaches it. `symmetric` enables symmetry reduction.
     If `store` holds a checkpoint, resume from it.
     """
-    return Exploration(system, properties, limits, tell, until, symmetric, workers, store).run()
+    return Exploration(system, properties, limits, on_progress, until, symmetric, workers, store).run()
 
 
 class Exploration(Expansion):
@@ -93,16 +93,16 @@ class Exploration(Expansion):
         system: System,
         properties: Sequence[Property],
         limits: Limits,
-        tell: Tell,
+        on_progress: ProgressCallback,
         until: str | None,
         symmetric: bool,  # noqa: FBT001  # private
         workers: int,
-        store: Store | None = None,
+        store: StateStore | None = None,
     ) -> None:
         self.started, self.seconds_before = monotonic(), 0.0
         self.symmetric, self.is_closed = symmetric, False
-        super().__init__(system, properties, store or Store(), workers, symmetric=symmetric)
-        self.limits, self.tell, self.until = limits, tell, until
+        super().__init__(system, properties, store or StateStore(), workers, symmetric=symmetric)
+        self.limits, self.on_progress, self.until = limits, on_progress, until
         # A store on disk manages its own memory: only the machine's capacity stops that search.
         self._spills = self.store.memory is not None and limits.memory is None
         self.budget = Budget(
@@ -167,7 +167,7 @@ class Exploration(Expansion):
     def _begin(self) -> tuple[Level, Level, int]:
         """Return the initial level, the empty next level, and the number of rows already expanded."""
         first = self.system.initial()
-        width = len(first.locals) + self._message_slots(FIRST_WIDTH)
+        width = len(first.locals) + self._message_slots(INITIAL_WIDTH)
         level = self.store.level(width)
         block, offset, _ = level.span(level.reserve(1), 1)
         block[offset] = self.tables.row_of(first, width)
@@ -227,7 +227,7 @@ class Exploration(Expansion):
             "taken": self.counted().tolist(),
             "seconds": self.seconds_before + monotonic() - self.started,
             "witnesses": dict(self.monitor.witnesses),
-            "asked": sorted(self.inspector.asked),
+            "asked": sorted(self.inspector.evaluated),
         }
 
     def _is_over(self, level: Level, next_level: Level, done: int) -> bool:
@@ -260,13 +260,13 @@ class Exploration(Expansion):
                 end, started = min(used, begin + self._batch_size()), clock.now()
                 if self.baseline and self.baseline.depth == self.depth:
                     end = min(end, self.baseline.done - first)
-                with held_back():
+                with defer_sigint():
                     self._expand(level, next_level, first, begin, end)
                     is_deduplicated = self.store.submit(self.pool, first)
                     if is_deduplicated:
                         self._build(level, next_level, first)
                     self._count(first)
-                    self._call_model(partial(self.monitor.look, self.pool.workers))
+                    self._call_model(partial(self.monitor.check_queued, self.pool.workers))
                 elapsed = clock.now() - started
                 self._rows_per_second = (end - begin) / elapsed if elapsed > 0 else inf
                 begin = end
@@ -278,17 +278,17 @@ class Exploration(Expansion):
     def _batch_size(self) -> int:
         in_time = self._rows_per_second * max(MIN_BATCH_SECONDS, self.budget.seconds_left / 2)
         cells = min(MAX_BATCH_CELLS, self.budget.memory // 64)  # at 4 bytes each, a sixteenth of the limit
-        in_memory = cells // (self.branching * (len(self.system.processes) + FIRST_WIDTH))
+        in_memory = cells // (self.branching * (len(self.system.processes) + INITIAL_WIDTH))
         rows = max(1, int(min(ROWS * len(self.pool.workers), in_time, in_memory)))
         if memory := self.limits.memory or self.store.memory:
-            rows = min(rows, max(FEWEST_ROWS, memory // BYTES_A_STEP // self.branching))
+            rows = min(rows, max(MIN_ROWS, memory // BYTES_PER_STEP // self.branching))
         if self.limits.states is not None:
             rows = min(rows, max(1, (self.limits.states - self.states) // self.branching))
         return rows
 
     def _limit_reached(self, frontier: int, found: int) -> bool:
         seconds, states = monotonic() - self.started, self.states
-        self.tell(Progress(states, self.transitions, self.depth, frontier, seconds))
+        self.on_progress(Progress(states, self.transitions, self.depth, frontier, seconds))
         growth = self.store.visited.bytes_for(min(frontier, self._batch_size()) * self.branching)
         self.stopped_by = self.budget.reached(states, self.depth, 0 if self._spills else growth)
         if self.stopped_by is None and found >= MAX_LEVEL_SIZE:
@@ -340,12 +340,12 @@ class Exploration(Expansion):
             stopped_by=self.stopped_by,
             interrupted=self.interrupted,
             workers=self.pool.threads,
-            stands_for=self.orbits if self.is_closed and verdict is Verdict.HOLDS else None,
+            unreduced_states=self.orbits if self.is_closed and verdict is Verdict.HOLDS else None,
             collision_probability=collision_probability(
                 self.states, self.transitions, self.monitor.combinations
             ),
             taken=self._taken_kinds(),
-            asked=frozenset(self.inspector.asked),
+            evaluated=frozenset(self.inspector.evaluated),
         )
 
     def _taken_kinds(self) -> Counter[str]:

@@ -12,16 +12,16 @@ from itertools import permutations, product
 from math import factorial, prod
 from typing import Any
 
-from seatrial.core.encoding import fields_of, with_each
+from seatrial.core.encoding import fields_of, map_fields
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
 from seatrial.core.system import System
 
-MOST = 5040
+MAX_RENAMINGS = 5040
 """The maximum number of renamings: 7!, for seven servers."""
 
-MANY = 120
+SLOW_RENAMINGS = 120
 """Above 5! renamings, the reduction saves memory but not time, since every value is hashed under each."""
 
 
@@ -40,7 +40,7 @@ class Renaming:
         if isinstance(value, str):
             return self._names.get((type(value), value), value)
         if not isinstance(value, Enum) and fields_of(type(value)) is not None:
-            return with_each(value, self._apply)
+            return map_fields(value, self._apply)
         if isinstance(value, tuple):
             return tuple(self._apply(item) for item in value)
         if isinstance(value, frozenset):
@@ -56,16 +56,17 @@ def renamings(system: System, *, symmetric: bool) -> tuple[Renaming, ...]:
         raise WrongUsage(
             "--symmetry does not apply: this system has no interchangeable ids or values. Omit it"
         )
-    if how_many(system) > MOST:
+    if group_size(system) > MAX_RENAMINGS:
         raise WrongUsage(
-            f"--symmetry supports at most {MOST:,} renamings, but this system has {how_many(system):,}. "
+            f"--symmetry supports at most {MAX_RENAMINGS:,} renamings, "
+            f"but this system has {group_size(system):,}. "
             "Omit it, or use fewer interchangeable ids"
         )
     choices = [list(permutations(group)) for group in system.symmetries]
     return tuple(_renaming(system.symmetries, chosen) for chosen in product(*choices))
 
 
-def how_many(system: System) -> int:
+def group_size(system: System) -> int:
     """Return the size of the system's symmetry group."""
     return prod(factorial(len(group)) for group in system.symmetries)
 

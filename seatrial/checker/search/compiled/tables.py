@@ -12,8 +12,8 @@ from typing import Any
 import numpy as np
 
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import Array, Growing, KeyMap
-from seatrial.checker.search.compiled.fingerprints import Numbered
+from seatrial.checker.search.compiled.arrays import Array, GrowableArray, KeyMap
+from seatrial.checker.search.compiled.fingerprints import ValueHasher
 from seatrial.checker.search.compiled.kernels.program import (
     BLOOM_BITS,
     BUCKET_SHIFT,
@@ -31,7 +31,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     NO_MESSAGE,
     OTHER,
     PASSED,
-    PATIENT,
     PLAIN,
     POSSIBLE,
     PRIORITY,
@@ -42,15 +41,16 @@ from seatrial.checker.search.compiled.kernels.program import (
     SINGLE,
     UNKNOWN,
     URGENT,
+    WAITS_FOR_URGENT,
     Program,
 )
 from seatrial.checker.search.compiled.limits import check_bounds, check_parts, check_sends
 from seatrial.checker.search.compiled.symmetry import Renaming, check_symmetric
-from seatrial.core.encoding import holds
+from seatrial.core.encoding import contains_value
 from seatrial.core.network import order_of
 from seatrial.core.process import Event, Local, Message, Outcome, Passed, ProcessId, exceeded
 from seatrial.core.property import Property, Shape
-from seatrial.core.system import About, Action, System, World
+from seatrial.core.system import Action, GlobalState, MessageAction, System
 
 COLUMNS = 256
 """Events per process in the dense reaction table. Each column costs four bytes per local state."""
@@ -84,7 +84,7 @@ class Tables:
         self._process_indices = {
             process: process_index for process_index, process in enumerate(system.processes)
         }
-        self.numbers: dict[tuple[int, Local], int] = {}
+        self.local_ids: dict[tuple[int, Local], int] = {}
         self._message_ids: dict[Message, int] = {}
         self._projection_ids: dict[Hashable, int] = {}
         self.events: list[tuple[ProcessId, Event]] = []
@@ -96,35 +96,35 @@ class Tables:
         self._sent: dict[tuple[tuple[Message, ...], Event], tuple[int, int]] = {}
         self._max_sends = 0
         self._reactions_digest = blake2b()  # covers every query and its outcome, in order
-        self.hasher = Numbered()
+        self.hasher = ValueHasher()
         self._hash = cache(self.hasher.number_of)
         self._map = KeyMap(np.int32)
         self.in_order: list[int] = []  # message ids in sort order
         self._ranks: Array = np.zeros(1, np.int32)
 
-        static = sum(len(actions) for actions, about in system.menu if about is None)
-        message_kinds = sum(about is not None for _, about in system.menu)
+        static = sum(len(actions) for actions, about in system.action_table if about is None)
+        message_kinds = sum(about is not None for _, about in system.action_table)
         words = max(1, -(-static // 64))
         self._arrays = {
-            "message_actions": Growing(np.int32, max(1, message_kinds)),
-            "actions": Growing(np.int64, Program.WIDTHS["actions"]),
-            "parts": Growing(np.int32, Program.WIDTHS["parts"]),
-            "action_masks": Growing(np.uint64, words * MASK_COLUMNS),
-            "slots": Growing(np.int32),
-            "dense": Growing(np.int32, 16, fill=UNKNOWN),
-            "outcomes": Growing(np.int32, Program.WIDTHS["outcomes"]),
-            "deltas": Growing(np.uint64, Program.WIDTHS["deltas"]),
-            "taken": Growing(np.uint8),
-            "sent": Growing(np.int32),
-            "local_hashes": Growing(np.uint64, 2 * len(renamings)),
-            "message_hashes": Growing(np.uint64, 2 * len(renamings)),
-            "local_seen": Growing(np.uint8),
-            "message_seen": Growing(np.uint8),
-            "steps_watched": Growing(np.uint8),
-            "projections": Growing(np.int32),
-            "views": Growing(np.uint64, len(self.views)),
+            "message_actions": GrowableArray(np.int32, max(1, message_kinds)),
+            "actions": GrowableArray(np.int64, Program.WIDTHS["actions"]),
+            "parts": GrowableArray(np.int32, Program.WIDTHS["parts"]),
+            "action_masks": GrowableArray(np.uint64, words * MASK_COLUMNS),
+            "slots": GrowableArray(np.int32),
+            "dense": GrowableArray(np.int32, 16, fill=UNKNOWN),
+            "outcomes": GrowableArray(np.int32, Program.WIDTHS["outcomes"]),
+            "deltas": GrowableArray(np.uint64, Program.WIDTHS["deltas"]),
+            "taken": GrowableArray(np.uint8),
+            "sent": GrowableArray(np.int32),
+            "local_hashes": GrowableArray(np.uint64, 2 * len(renamings)),
+            "message_hashes": GrowableArray(np.uint64, 2 * len(renamings)),
+            "local_seen": GrowableArray(np.uint8),
+            "message_seen": GrowableArray(np.uint8),
+            "steps_watched": GrowableArray(np.uint8),
+            "projections": GrowableArray(np.int32),
+            "views": GrowableArray(np.uint64, len(self.views)),
         }
-        self._message_kinds: list[tuple[About, int]] = []  # action factory and priority
+        self._message_kinds: list[tuple[MessageAction, int]] = []  # action factory and priority
         self._kinds = self._compile_kinds()
         self._segments = self._make_segments(self._kinds)
         self._begins, self._static = self._compile_static()
@@ -135,7 +135,7 @@ class Tables:
 
     # Lookups
 
-    def row_of(self, state: World, width: int) -> Array:
+    def row_of(self, state: GlobalState, width: int) -> Array:
         """Encode a global state as a row of ids."""
         row = np.full(width, NO_MESSAGE, np.int32)
         ids = [self._intern_local(process_index, local) for process_index, local in enumerate(state.locals)]
@@ -144,11 +144,11 @@ class Tables:
         self.program = self._make_program()
         return row
 
-    def world_of(self, row: Array) -> World:
+    def state_of(self, row: Array) -> GlobalState:
         """Decode a row of ids to a global state."""
         processes = len(self.system.processes)
         local_states = tuple(self.locals[number] for number in row[:processes])
-        return self.system.world(
+        return self.system.global_state(
             local_states, tuple(self.messages[number] for number in row[processes:] if number >= 0)
         )
 
@@ -179,7 +179,7 @@ class Tables:
             keys = hashes + np.uint64(view + 1) * GOLDEN
         return np.where(keys == 0, np.uint64(1), keys)
 
-    def is_symmetric(self, state: World) -> bool:
+    def is_symmetric(self, state: GlobalState) -> bool:
         """Return whether a state is invariant under every renaming."""
         row = self.row_of(state, len(state.locals) + len(state.messages))
         totals = self._hash_rows(row[None])[0, ::2]
@@ -244,7 +244,7 @@ class Tables:
         outcome = self.system.react(process, self.locals[local], payload)
         if outcome is None:
             return True
-        after = self.numbers.get((self._process_indices[process], outcome.local))
+        after = self.local_ids.get((self._process_indices[process], outcome.local))
         sent = outcome.sends, outcome.passes
         return after is not None and self._exceeded[after] is not None and sent in self._sent
 
@@ -300,14 +300,14 @@ class Tables:
 
     def _exceeded_mask(self, local: Local) -> int:
         """Return the mask of the bounds that a reaction's resulting local state exceeds."""
-        self.system.met.setdefault(local, local)
+        self.system.interned.setdefault(local, local)
         bound_names = exceeded(self.system.bounds, local)
         return sum(self.bounds.setdefault(name, 1 << len(self.bounds)) for name in bound_names)
 
     def _intern_sends(self, sends: tuple[Message, ...], passes: Event) -> tuple[int, int]:
         """Append a reaction's messages and passed event to `sent`. Return the range of the messages."""
         self._max_sends = max(self._max_sends, len(sends))
-        self.system.met.update(zip(sends, sends, strict=True))
+        self.system.interned.update(zip(sends, sends, strict=True))
         messages, sent = [*map(self._intern_message, sends)], self._arrays["sent"]
         first = sent.size
         for number in (*messages, self._intern_passed(passes)):
@@ -316,11 +316,11 @@ class Tables:
         return found
 
     def _intern_local(self, process_index: int, local: Local) -> int:
-        local_id = self.numbers.get((process_index, local))
+        local_id = self.local_ids.get((process_index, local))
         return self._new_local(process_index, local) if local_id is None else local_id
 
     def _new_local(self, process_index: int, local: Local) -> int:
-        local_id = self.numbers[process_index, local] = len(self.locals)
+        local_id = self.local_ids[process_index, local] = len(self.locals)
         process = self.system.processes[process_index]
         self.locals.append(local)
         self._exceeded.append(None)
@@ -436,7 +436,7 @@ class Tables:
         self.events.append((process, event))
         # Events that carry a message can be numerous. Once the columns run out, they use the slower hash map.
         column = self._columns[self._process_indices[process]]
-        if column >= COLUMNS and message is not None and holds(event, message):
+        if column >= COLUMNS and message is not None and contains_value(event, message):
             column = -1
         else:
             self._columns[self._process_indices[process]] += 1
@@ -455,8 +455,8 @@ class Tables:
 
     def _compile_kinds(self) -> Array:
         kinds: list[tuple[int, int, int, int]] = []
-        for kind, (static, about) in zip(self.system.kinds, self.system.menu, strict=True):
-            priority = URGENT if kind.urgent else PATIENT if kind.patient else 0
+        for kind, (static, about) in zip(self.system.kinds, self.system.action_table, strict=True):
+            priority = URGENT if kind.urgent else WAITS_FOR_URGENT if kind.waits_for_urgent else 0
             if about is not None:
                 kinds.append((len(self._message_kinds), 0, 0, priority))
                 self._message_kinds.append((about, priority))
@@ -538,7 +538,7 @@ def _group_by_projection(properties: Iterable[Property]) -> list[tuple[Property,
     """Group properties by the projection that they read."""
     groups: dict[Hashable, list[Property]] = {}
     for prop in properties:
-        groups.setdefault((prop.of, prop.sees), []).append(prop)
+        groups.setdefault((prop.of, prop.projection), []).append(prop)
     return [*map(tuple, groups.values())]
 
 
@@ -546,4 +546,4 @@ def _project(prop: Property, local: Local) -> tuple[Any, ...]:
     """Return a property's projection of a local state as a 1-tuple, or () if it does not apply."""
     if not isinstance(local, prop.of):
         return ()
-    return (prop.sees(local) if prop.sees else local,)
+    return (prop.projection(local) if prop.projection else local,)

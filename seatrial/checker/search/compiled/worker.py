@@ -13,8 +13,10 @@ from typing import Any, TypeVar
 
 import numpy as np
 
+from seatrial.checker.jit.primitives import LINE
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, Found, KeySet, Visited, resized
+from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
 from seatrial.checker.search.compiled.kernels.expand import (
     COUNTERS,
     FOUND,
@@ -24,9 +26,7 @@ from seatrial.checker.search.compiled.kernels.expand import (
     TOO_WIDE,
     WorkItem,
 )
-from seatrial.checker.search.compiled.kernels.processor import LINE
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, MAX_PARTS, Program
-from seatrial.checker.search.compiled.kernels.settle import StepBuffer
 from seatrial.checker.search.compiled.store.levels import Level
 
 T = TypeVar("T")
@@ -152,7 +152,7 @@ class Worker:
         return parents, ordinals
 
 
-class Crew:
+class WorkerPool:
     """One worker per thread. The last worker runs on the calling thread."""
 
     def __init__(self, threads: int, processes: int, views: int) -> None:

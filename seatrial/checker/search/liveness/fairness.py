@@ -18,14 +18,14 @@ import numpy as np
 from attrs import frozen
 
 from seatrial.checker.search.liveness.graph import Array, Graph, components
-from seatrial.checker.search.liveness.judge import is_owed
+from seatrial.checker.search.liveness.validation import is_obligation
 from seatrial.core.liveness import Fairness
 from seatrial.core.system import Action
 
-NOT_FAIR = -1
+NO_UNIT = -1
 
 
-class Owed(Enum):
+class Grouping(Enum):
     """How actions are grouped into fairness units."""
 
     ACTIONS = "actions"
@@ -53,23 +53,25 @@ class Units:
         return len(self.strong)
 
 
-def units_of(graph: Graph, fairness: Fairness, granularity: Owed = Owed.ACTIONS) -> Units:
+def units_of(graph: Graph, fairness: Fairness, granularity: Grouping = Grouping.ACTIONS) -> Units:
     """Group the actions of a graph into fairness units."""
     indices: dict[Hashable, int] = {}
     strong: list[bool] = []
-    by_action = np.full(max(1, len(graph.actions)), NOT_FAIR, np.int32)
+    by_action = np.full(max(1, len(graph.actions)), NO_UNIT, np.int32)
     for index, action in enumerate(graph.actions):
-        if is_owed(fairness, action) and not (granularity is Owed.NO_MESSAGES and action.message is not None):
+        if is_obligation(fairness, action) and not (
+            granularity is Grouping.NO_MESSAGES and action.message is not None
+        ):
             key = (
                 unit_key(action)
-                if granularity is Owed.CLASSES
+                if granularity is Grouping.CLASSES
                 else (action if action.unit is None else action.unit)
             )
             if key not in indices:
                 indices[key] = len(strong)
                 strong.append(action.kind in fairness.strong)
             by_action[index] = indices[key]
-    are_actions = int(np.count_nonzero(by_action != NOT_FAIR)) == len(strong)
+    are_actions = int(np.count_nonzero(by_action != NO_UNIT)) == len(strong)
     return Units(by_action, np.array(strong, bool), are_actions)
 
 
@@ -94,7 +96,7 @@ def classes_are_fair(graph: Graph, fairness: Fairness) -> bool:
     forever while each message is enabled only briefly.)
     """
     on_messages = [
-        action for action in graph.actions if action.message is not None and is_owed(fairness, action)
+        action for action in graph.actions if action.message is not None and is_obligation(fairness, action)
     ]
     fair_kinds = {action.kind for action in on_messages}
     if not fair_kinds:
@@ -117,8 +119,8 @@ def classes_are_fair(graph: Graph, fairness: Fairness) -> bool:
     return not bool((consumes_unfairly[graph.labels] & is_in_cycle).any())
 
 
-def fair_parts(
-    graph: Graph, units: Units, region: Array, *, owed: Array, visit: Array | None = None
+def find_fair_components(
+    graph: Graph, units: Units, region: Array, *, grouping: Array, visit: Array | None = None
 ) -> Array:
     """Return each state's maximal fair SCC within the mask `region`, as an index or -1.
 
@@ -127,7 +129,7 @@ def fair_parts(
     """
     sources = graph.sources()
     unit = units.of_action[graph.labels]
-    enabled = _enabled(units, sources, unit, region, owed)
+    enabled = _enabled(units, sources, unit, region, grouping)
     steps = np.flatnonzero(region[sources] & region[graph.targets])
     fair_component = np.full(graph.size, -1, np.int32)
     undecided = region.copy()
@@ -135,7 +137,7 @@ def fair_parts(
     while undecided.any():
         component = components(graph.size, sources[steps], graph.targets[steps])
         steps = steps[component[sources[steps]] == component[graph.targets[steps]]]
-        taken = steps[unit[steps] != NOT_FAIR]
+        taken = steps[unit[steps] != NO_UNIT]
         sizes = np.bincount(component[undecided], minlength=graph.size)
         bad = undecided & _unfair(units, component, sizes, enabled, _Pairs(sources[taken], unit[taken]))
         if visit is not None:
@@ -173,7 +175,7 @@ class _Pairs:
 
 def _enabled(units: Units, sources: Array, unit: Array, region: Array, pruned: Array) -> _Pairs:
     """Return the distinct (state, unit) pairs enabled in a region."""
-    fair = (unit != NOT_FAIR) & region[sources]
+    fair = (unit != NO_UNIT) & region[sources]
     extra = pruned[region[pruned[:, 0]]].astype(np.int32)
     pairs = _Pairs(np.concatenate([sources[fair], extra[:, 0]]), np.concatenate([unit[fair], extra[:, 1]]))
     if units.are_actions:

@@ -11,15 +11,15 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import connected_components
 
 from seatrial.checker.search.budget import Budget, LimitReached
-from seatrial.checker.search.inspection import seen_by
-from seatrial.checker.search.runs import normal_of
+from seatrial.checker.search.inspection import goal_argument
+from seatrial.checker.search.runs import normalizer
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.system import Action, System
 
 Array = npt.NDArray[Any]
 
-Ask = Callable[[LivenessProperty, Goal], Array]
+GoalEvaluator = Callable[[LivenessProperty, Goal], Array]
 """Returns a mask of the states in which a liveness property's goal or trigger returns None."""
 
 BYTES_PER_TRANSITION = 90
@@ -43,9 +43,9 @@ class Graph:
     targets: Array
     labels: Array
     levels: Array
-    forbidden: Array
+    pruned: Array
     actions: Sequence[Action]
-    ask: Ask
+    evaluate: GoalEvaluator
 
     @property
     def size(self) -> int:
@@ -79,7 +79,7 @@ def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tu
 
 def explore(system: System) -> Graph:
     """Build the graph of a finite system in plain Python. With a quotient, states are representatives."""
-    normalize = normal_of(system)
+    normalize = normalizer(system)
     states = [normalize(system.initial())]
     indices, levels = {states[0]: 0}, [0]
     actions: dict[Action, int] = {}
@@ -103,7 +103,7 @@ def explore(system: System) -> Graph:
 
     def evaluate(prop: LivenessProperty, goal: Goal) -> Array:
         cached_goal = cache(goal)
-        return np.array([cached_goal(seen_by(prop, state.locals)) is None for state in states], bool)
+        return np.array([cached_goal(goal_argument(prop, state.locals)) is None for state in states], bool)
 
     return Graph(
         system=system,
@@ -111,7 +111,7 @@ def explore(system: System) -> Graph:
         targets=np.array(targets, np.int32),
         labels=np.array(labels, np.int32),
         levels=np.array(levels, np.int32),
-        forbidden=np.array(pruned, np.int64).reshape(-1, 2),
+        pruned=np.array(pruned, np.int64).reshape(-1, 2),
         actions=list(actions),
-        ask=evaluate,
+        evaluate=evaluate,
     )

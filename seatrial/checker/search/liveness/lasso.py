@@ -10,7 +10,7 @@ from collections.abc import Iterable
 import numpy as np
 
 from seatrial.checker.search.compiled.kernels import nearest
-from seatrial.checker.search.liveness.fairness import NOT_FAIR, Units
+from seatrial.checker.search.liveness.fairness import NO_UNIT, Units
 from seatrial.checker.search.liveness.graph import Array, Graph
 
 
@@ -109,7 +109,7 @@ class Loops:
 
     def _enabled_in(self, state: int) -> set[int]:
         first, last = np.searchsorted(self.enabled[:, 0], [state, state + 1])
-        return set(self.enabled[first:last, 1].tolist()) - {NOT_FAIR}
+        return set(self.enabled[first:last, 1].tolist()) - {NO_UNIT}
 
     def _path_to_obligation(self, current: int, outstanding: set[int], states: list[int]) -> list[int]:
         """Return the shortest path that satisfies one more obligation."""

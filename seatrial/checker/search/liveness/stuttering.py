@@ -4,7 +4,7 @@ import numpy as np
 from attrs import evolve
 
 from seatrial.checker.search.liveness.graph import Array, Graph
-from seatrial.checker.search.liveness.judge import is_owed
+from seatrial.checker.search.liveness.validation import is_obligation
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import Stutter
 
@@ -14,7 +14,7 @@ def with_stuttering(graph: Graph, prop: LivenessProperty) -> Graph:
     units = {
         action.stutter: action
         for action in graph.actions
-        if action.stutter and is_owed(prop.fairness, action)
+        if action.stutter and is_obligation(prop.fairness, action)
     }
     if not units:
         return graph
@@ -33,8 +33,8 @@ def with_stuttering(graph: Graph, prop: LivenessProperty) -> Graph:
 
 def _states(graph: Graph, prop: LivenessProperty, stutter: Stutter) -> Array:
     """Return the states in which stuttering is possible."""
-    view = evolve(prop, of=object, sees=stutter.sees)
-    is_possible = graph.ask(
+    view = evolve(prop, of=object, projection=stutter.projection)
+    is_possible = graph.evaluate(
         view, lambda projection: None if stutter.is_possible(projection) else "every choice has an effect"
     )
     return np.flatnonzero(is_possible).astype(np.int32)

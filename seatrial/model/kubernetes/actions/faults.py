@@ -6,7 +6,7 @@ guard. A partitioned client reaches no API server; its messages stay in flight u
 
 from attrs import frozen
 
-from seatrial.core.process import Bound, Event, Outcome, ProcessId, evolve
+from seatrial.core.process import Bound, Event, Outcome, ProcessId, replace
 
 FAULTS = ProcessId("faults")
 
@@ -92,19 +92,19 @@ def react(faults: Faults, event: Event) -> Outcome | None:  # noqa: PLR0911  # o
     """Apply a fault or check a guard. Return None if the event is disabled."""
     match event:
         case Spend(field):
-            return Outcome(evolve(faults, **{field: getattr(faults, field) + 1}))
+            return Outcome(replace(faults, **{field: getattr(faults, field) + 1}))
         case Die(host) if host not in faults.dead:
-            return Outcome(evolve(faults, deaths=faults.deaths + 1, dead=faults.dead | {host}))
+            return Outcome(replace(faults, deaths=faults.deaths + 1, dead=faults.dead | {host}))
         case Return(host) if host in faults.dead:
-            return Outcome(evolve(faults, returns=faults.returns + 1, dead=faults.dead - {host}))
+            return Outcome(replace(faults, returns=faults.returns + 1, dead=faults.dead - {host}))
         case Lives(host) if host not in faults.dead:
             return Outcome(faults)
         case IsDead(host) if host in faults.dead:
             return Outcome(faults)
         case CutOff(client) if client not in faults.cut:
-            return Outcome(evolve(faults, cuts=faults.cuts + 1, cut=faults.cut | {client}))
+            return Outcome(replace(faults, cuts=faults.cuts + 1, cut=faults.cut | {client}))
         case Heal(client) if client in faults.cut:
-            return Outcome(evolve(faults, cut=faults.cut - {client}))
+            return Outcome(replace(faults, cut=faults.cut - {client}))
         case Carry(client) if client not in faults.cut:
             return Outcome(faults)
         case IsCutOff(client) if client in faults.cut:

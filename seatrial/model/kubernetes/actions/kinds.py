@@ -7,7 +7,7 @@ from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
 from seatrial.core.text import say
 from seatrial.model.kubernetes.actions import events as on
-from seatrial.model.kubernetes.actions import from_outside as outside
+from seatrial.model.kubernetes.actions import external as outside
 from seatrial.model.kubernetes.actions import on_nodes as nodes
 from seatrial.model.kubernetes.control_plane.requests import Ask
 from seatrial.model.kubernetes.spec import (
@@ -30,9 +30,9 @@ FAULT_KINDS = frozenset({"fail", "crash", "cut", "hang", "die"})
 
 def kinds_of(spec: Spec) -> Iterator[ActionKind]:
     """Yield the action kinds that apply to the components in `spec`."""
-    yield ActionKind("deliver", "a response is delivered", about=partial(_deliver, spec))
-    yield ActionKind("admit", "an API server authorizes a request", about=partial(_admit, spec))
-    yield ActionKind("turn-away", "an API server rejects a request", about=partial(_turn_away, spec))
+    yield ActionKind("deliver", "a response is delivered", for_message=partial(_deliver, spec))
+    yield ActionKind("admit", "an API server authorizes a request", for_message=partial(_admit, spec))
+    yield ActionKind("turn-away", "an API server rejects a request", for_message=partial(_turn_away, spec))
     for name, description, actions in _static(spec):
         candidates = tuple(actions)
         if candidates:
@@ -79,7 +79,7 @@ def _deliver(spec: Spec, message: Message) -> Action | None:
         event = Receive(message)
         description = say("{} receives {} from {}", message.destination, message.payload, message.source)
     parts = (*carry(spec, message.destination), (message.destination, event))
-    return Action("deliver", parts, message, sentence=description)
+    return Action("deliver", parts, message, description=description)
 
 
 def _admit(spec: Spec, message: Message) -> Action | None:
@@ -91,7 +91,7 @@ def _admit(spec: Spec, message: Message) -> Action | None:
             "admit",
             ((ETCD, on.Transact(message)),),
             message,
-            sentence=say("{} itself is asked by {}: {}", ETCD, payload.client, payload),
+            description=say("{} itself is asked by {}: {}", ETCD, payload.client, payload),
         )
     parts = (
         *carry(spec, payload.client),
@@ -99,7 +99,7 @@ def _admit(spec: Spec, message: Message) -> Action | None:
         (ETCD, on.Transact(message, member_of(spec, message.destination))),
     )
     description = say("{} allows a request of {}: {}", message.destination, payload.client, payload)
-    return Action("admit", parts, message, sentence=description)
+    return Action("admit", parts, message, description=description)
 
 
 def _turn_away(spec: Spec, message: Message) -> Action | None:
@@ -108,7 +108,7 @@ def _turn_away(spec: Spec, message: Message) -> Action | None:
         return None
     parts = (*carry(spec, payload.client), (message.destination, on.TurnAway(message)))
     description = say("{} refuses a request of {}: {}", message.destination, payload.client, payload)
-    return Action("turn-away", parts, message, sentence=description)
+    return Action("turn-away", parts, message, description=description)
 
 
 # etcd and the API servers
@@ -124,7 +124,7 @@ def _member_actions(spec: Spec, event: type[on.Replicate] | type[on.Elect]) -> I
             "the member on {} is elected leader" if is_election else "the member on {} is brought up to date"
         )
         kind = "elect" if is_election else "replicate"
-        yield Action(kind, ((ETCD, event(host)),), sentence=say(template, host))
+        yield Action(kind, ((ETCD, event(host)),), description=say(template, host))
 
 
 def _watches(spec: Spec) -> Iterator[Action]:
@@ -134,7 +134,7 @@ def _watches(spec: Spec) -> Iterator[Action]:
         yield Action(
             "watch",
             ((apiserver, on.Watch()), (ETCD, feed)),
-            sentence=say("{} is sent new events", apiserver),
+            description=say("{} is sent new events", apiserver),
         )
 
 
@@ -159,7 +159,7 @@ def _list(spec: Spec, read: on.Show) -> Action:
         (apiserver, on.Serve()),
         (ETCD, read),
     )
-    return Action("list", parts, sentence=say("{} lists through {}", client, apiserver))
+    return Action("list", parts, description=say("{} lists through {}", client, apiserver))
 
 
 def _cached_lists(spec: Spec) -> Iterator[Action]:
@@ -174,7 +174,7 @@ def _cached_lists(spec: Spec) -> Iterator[Action]:
                         *carry(spec, client),
                         (apiserver, on.ServeCached(client, role, node, session)),
                     ),
-                    sentence=say("{} lists from the cache of {}", client, apiserver),
+                    description=say("{} lists from the cache of {}", client, apiserver),
                 )
 
 

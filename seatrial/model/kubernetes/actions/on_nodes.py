@@ -52,7 +52,7 @@ def failures(spec: Spec) -> Iterator[Action]:
                 (kubelet_on(worker.name), on.FailContainer(pod, number)),
                 (FAULTS, faults.Spend("failures")),
             ),
-            sentence=say("{} of {} fails on {}", _container(worker, number), pod, worker.name),
+            description=say("{} of {} fails on {}", _container(worker, number), pod, worker.name),
         )
 
 
@@ -93,21 +93,23 @@ def renewals(spec: Spec) -> Iterator[Action]:
                 (apiserver, on.Admit(heartbeat)),
                 (ETCD, on.Transact(heartbeat, member_of(spec, apiserver))),
             )
-            yield Action("renew", parts, sentence=say("{} renews its lease through {}", kubelet, apiserver))
+            yield Action(
+                "renew", parts, description=say("{} renews its lease through {}", kubelet, apiserver)
+            )
 
 
 def kubelet_crashes(spec: Spec) -> Iterator[Action]:
     for node in spec.fragile if spec.budgets.crashes else ():
         kubelet = kubelet_on(node)
         parts = ((kubelet, on.Crash()), (FAULTS, faults.Spend("crashes")))
-        yield Action("crash", parts, sentence=say("{} crashes; its pods go on", kubelet))
+        yield Action("crash", parts, description=say("{} crashes; its pods go on", kubelet))
 
 
 def kubelet_restarts(spec: Spec) -> Iterator[Action]:
     for node in spec.fragile if spec.budgets.crashes else ():
         kubelet = kubelet_on(node)
         parts = ((kubelet, on.Restart()), (FAULTS, faults.Lives(node)))
-        yield Action("restart", parts, sentence=say("{} starts again", kubelet))
+        yield Action("restart", parts, description=say("{} starts again", kubelet))
 
 
 def lost_contacts(spec: Spec) -> Iterator[Action]:
@@ -124,7 +126,7 @@ def lost_contacts(spec: Spec) -> Iterator[Action]:
 
 def _lose_contact(client: ProcessId, guards: tuple[Event, ...]) -> Action:
     parts = ((client, on.LoseContact()), *((FAULTS, guard) for guard in guards))
-    return Action("lose-contact", parts, sentence=say("{} notices that it reaches no apiserver", client))
+    return Action("lose-contact", parts, description=say("{} notices that it reaches no apiserver", client))
 
 
 def _with_kubelet(spec: Spec) -> tuple[Worker, ...]:
@@ -143,4 +145,4 @@ def _container(worker: Worker, number: int) -> str:
 
 
 def _kubelet_action(worker: Worker, kind: str, event: Event, description: str) -> Action:
-    return Action(kind, ((kubelet_on(NodeName(worker.name)), event),), sentence=description)
+    return Action(kind, ((kubelet_on(NodeName(worker.name)), event),), description=description)

@@ -5,7 +5,7 @@ It holds no per-request state, so a crash during a request is equivalent to a lo
 
 from attrs import frozen
 
-from seatrial.core.process import Message, Outcome, Receive, evolve
+from seatrial.core.process import Message, Outcome, Receive, replace
 from seatrial.model.kubernetes.actions.events import (
     Admit,
     Crash,
@@ -80,7 +80,7 @@ def on_watch(
 ) -> Outcome | None:  # the table's signature
     if not apiserver.answers or apiserver.watches:
         return None
-    return Outcome(evolve(apiserver, watches=True))
+    return Outcome(replace(apiserver, watches=True))
 
 
 def on_receive(rules: Kubernetes, apiserver: Apiserver, event: Receive) -> Outcome | None:
@@ -89,7 +89,7 @@ def on_receive(rules: Kubernetes, apiserver: Apiserver, event: Receive) -> Outco
         return Outcome(apiserver)
     cache = apiserver.cache
     updated = events.data if cache is None else _apply_events(rules, cache, events.data)
-    return Outcome(evolve(apiserver, cache=updated, watches=False))
+    return Outcome(replace(apiserver, cache=updated, watches=False))
 
 
 def on_crash(
@@ -119,7 +119,7 @@ def on_stop(rules: Kubernetes, apiserver: Apiserver, event: Stop) -> Outcome | N
 
 
 def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | None:  # the table's signature
-    return Outcome(evolve(apiserver, is_hung=True)) if apiserver.answers else None
+    return Outcome(replace(apiserver, is_hung=True)) if apiserver.answers else None
 
 
 def on_probe(rules: Kubernetes, apiserver: Apiserver, event: Probe) -> Outcome | None:

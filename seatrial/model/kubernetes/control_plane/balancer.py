@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.core.process import Message, Outcome, ProcessId, evolve
+from seatrial.core.process import Message, Outcome, ProcessId, replace
 from seatrial.model.kubernetes.actions.events import Forward, Probe
 from seatrial.model.kubernetes.control_plane.requests import Payload
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
@@ -34,7 +34,7 @@ def on_forward(rules: Kubernetes, balancer: Balancer, event: Forward) -> Outcome
     payload = event.message.payload
     assert isinstance(payload, Payload)
     misrouted = balancer.astray if backend in balancer.pool else balancer.astray | {backend}
-    forwarded = evolve(balancer, last=backend, astray=misrouted)
+    forwarded = replace(balancer, last=backend, astray=misrouted)
     return Outcome(forwarded, (Message(balancer.id, backend, payload),))
 
 
@@ -45,7 +45,7 @@ def on_probe(rules: Kubernetes, balancer: Balancer, event: Probe) -> Outcome | N
         if (event.passed if server == event.apiserver else server in balancer.pool)
     )
     false_passes = {event.apiserver} if event.passed and not event.answers else set()
-    checked = evolve(balancer, pool=pool, fooled_by=balancer.fooled_by | false_passes)
+    checked = replace(balancer, pool=pool, fooled_by=balancer.fooled_by | false_passes)
     return None if checked == balancer else Outcome(checked)
 
 

@@ -6,7 +6,7 @@ latest list response shows it as the lease holder.
 
 from attrs import Factory, frozen
 
-from seatrial.core.process import Message, Outcome, Receive, evolve
+from seatrial.core.process import Message, Outcome, Receive, replace
 from seatrial.model.kubernetes.actions.events import BeginList, Crash, Restart
 from seatrial.model.kubernetes.control_plane import controllers, scheduler
 from seatrial.model.kubernetes.control_plane.decision import Decide, Remembered, View
@@ -66,7 +66,7 @@ def on_begin_list(
     memory = component.memory
     if memory is None or memory.lists or event.session != component.session:
         return None
-    return Outcome(evolve(component, memory=evolve(memory, lists=True)))
+    return Outcome(replace(component, memory=replace(memory, lists=True)))
 
 
 def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outcome | None:
@@ -74,17 +74,17 @@ def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outco
     if memory is None or not isinstance(listing, Listing) or listing.session != component.session:
         return Outcome(component)
     view = View(listing.items, memory.remembered, component.newest_first)
-    previous_lease, memory = memory.lease, evolve(memory, lists=False)
+    previous_lease, memory = memory.lease, replace(memory, lists=False)
     outgoing: tuple[Request, ...] = ()
     if component.elects:
         memory, outgoing = _campaign(rules, component, memory, listing.items)
     if memory.leads:
         remembered, requests = DECISIONS[component.role](rules, view)
-        memory, outgoing = evolve(memory, remembered=remembered), outgoing + requests
+        memory, outgoing = replace(memory, remembered=remembered), outgoing + requests
     flagged = component.unjustified.union(unjustified(component.id, view, previous_lease, outgoing))
     via = event.message.source
     sends = tuple(Message(component.id, via, Ask(request, component.id)) for request in outgoing)
-    return Outcome(evolve(component, memory=memory, unjustified=flagged), sends)
+    return Outcome(replace(component, memory=memory, unjustified=flagged), sends)
 
 
 def on_crash(
@@ -92,7 +92,7 @@ def on_crash(
 ) -> Outcome | None:  # the table's signature
     if component.memory is None:
         return Outcome(component) if event.with_host else None
-    return Outcome(evolve(component, memory=None))
+    return Outcome(replace(component, memory=None))
 
 
 def on_restart(
@@ -101,7 +101,7 @@ def on_restart(
     if component.memory is not None:
         return None
     memory = Memory(leads=not component.elects)
-    return Outcome(evolve(component, session=component.session + 1, memory=memory))
+    return Outcome(replace(component, session=component.session + 1, memory=memory))
 
 
 def _campaign(
@@ -111,9 +111,12 @@ def _campaign(
     name = LEASE_OF[component.role]
     item = next((item for item in items if item.key == ("lease", name)), None)
     lease = item.value if item is not None and isinstance(item.value, Leadership) else None
-    previous_lease, memory = memory.lease, evolve(memory, lease=lease, leads=rules.leads(lease, component.id))
+    previous_lease, memory = (
+        memory.lease,
+        replace(memory, lease=lease, leads=rules.leads(lease, component.id)),
+    )
     if memory.leads and lease is not None:
-        new_lease = evolve(lease, renewals=lease.renewals + 1)
+        new_lease = replace(lease, renewals=lease.renewals + 1)
     elif rules.lease_is_free(lease, previous_lease):
         new_lease = Leadership(name, component.id, transitions=0 if lease is None else lease.transitions + 1)
     else:

@@ -8,7 +8,7 @@ from typing import Any
 
 from attrs import frozen
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.model.kubernetes.control_plane.requests import (
     Bind,
     Create,
@@ -27,7 +27,7 @@ from seatrial.model.kubernetes.store.objects import Key, Lease, Node, Pod, Value
 
 
 @frozen
-class Change:
+class StoreWrite:
     """A write to one key. A value of None deletes the key."""
 
     key: Key
@@ -36,7 +36,7 @@ class Change:
 
 REFUSED, DONE = Result.REFUSED, Result.ACKNOWLEDGED
 
-Effect = Change | Result
+Effect = StoreWrite | Result
 
 
 def effect_of(rules: Kubernetes, request: Request, data: Data) -> Effect:
@@ -47,14 +47,14 @@ def effect_of(rules: Kubernetes, request: Request, data: Data) -> Effect:
 def on_create(rules: Kubernetes, create: Create, data: Data) -> Effect:
     if not rules.name_is_free(data.find(create.value.key)):
         return REFUSED
-    return Change(create.value.key, create.value)
+    return StoreWrite(create.value.key, create.value)
 
 
 def on_update(rules: Kubernetes, update: Update, data: Data) -> Effect:
     key = update.value.key
     if not rules.revision_matches(update.revision, rules.revision_of(data.find(key))):
         return REFUSED
-    return Change(key, update.value)
+    return StoreWrite(key, update.value)
 
 
 def on_delete(rules: Kubernetes, delete: Delete, data: Data) -> Effect:
@@ -63,21 +63,21 @@ def on_delete(rules: Kubernetes, delete: Delete, data: Data) -> Effect:
         return REFUSED
     pod = item.value
     if not isinstance(pod, Pod):
-        return Change(delete.key, None)
+        return StoreWrite(delete.key, None)
     if delete.uid and not rules.is_same_pod(delete.uid, pod):
         return REFUSED
     if rules.is_removed_at_once(pod, force=delete.force):
-        return Change(delete.key, None)
+        return StoreWrite(delete.key, None)
     if pod.deleting:
         return DONE
-    return Change(delete.key, evolve(pod, deleting=True, evicted=delete.evict))
+    return StoreWrite(delete.key, replace(pod, deleting=True, evicted=delete.evict))
 
 
 def on_bind(rules: Kubernetes, bind: Bind, data: Data) -> Effect:
     pod = data.pod(bind.pod)
     if pod is None or not rules.is_same_pod(bind.uid, pod) or not rules.may_bind(pod):
         return REFUSED
-    return Change(pod.key, evolve(pod, node=bind.node))
+    return StoreWrite(pod.key, replace(pod, node=bind.node))
 
 
 def on_report(rules: Kubernetes, report: Report, data: Data) -> Effect:
@@ -86,21 +86,21 @@ def on_report(rules: Kubernetes, report: Report, data: Data) -> Effect:
         return REFUSED
     if pod.address == report.address:
         return DONE
-    return Change(pod.key, evolve(pod, address=report.address))
+    return StoreWrite(pod.key, replace(pod, address=report.address))
 
 
 def on_ended(rules: Kubernetes, ended: Ended, data: Data) -> Effect:
     pod = data.pod(ended.pod)
     if pod is None or not rules.is_same_pod(ended.uid, pod) or pod.node != ended.node:
         return REFUSED
-    return Change(pod.key, None) if pod.deleting else REFUSED
+    return StoreWrite(pod.key, None) if pod.deleting else REFUSED
 
 
 def on_heartbeat(rules: Kubernetes, heartbeat: Heartbeat, data: Data) -> Effect:  # the table's signature
     item = data.find(("lease", heartbeat.node))
     if item is None or not isinstance(item.value, Lease):
         return REFUSED
-    return Change(item.key, evolve(item.value, renewals=item.value.renewals + 1))
+    return StoreWrite(item.key, replace(item.value, renewals=item.value.renewals + 1))
 
 
 def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:  # the table's signature
@@ -109,7 +109,7 @@ def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:  # the tabl
         return REFUSED
     if item.value.tainted == taint.tainted:
         return DONE
-    return Change(item.key, evolve(item.value, tainted=taint.tainted))
+    return StoreWrite(item.key, replace(item.value, tainted=taint.tainted))
 
 
 EFFECTS: dict[type[Request], Callable[[Kubernetes, Any, Data], Effect]] = {

@@ -6,7 +6,7 @@ Omitting the rest keeps the state space small.
 from collections.abc import Callable
 from typing import Any
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.model.kubernetes.control_plane.grants import LEASE_OF
 from seatrial.model.kubernetes.control_plane.requests import Listing
 from seatrial.model.kubernetes.store.data import Data, Item
@@ -42,16 +42,16 @@ def _project(role: Role, node: NodeName | None, value: Any) -> Any:
             if is_own_lease or (role is Role.NODE_LIFECYCLE and value.name not in LEASE_OF.values())
             else None
         )
-    projection = LOOKS.get((role, type(value)))
+    projection = PROJECTIONS.get((role, type(value)))
     return None if projection is None else projection(value, node)
 
 
 def _local_pod(pod: Pod, node: NodeName | None) -> Pod | None:
-    return evolve(pod, evicted=False) if pod.node == node else None
+    return replace(pod, evicted=False) if pod.node == node else None
 
 
 def _placement_fields(pod: Pod, _: NodeName | None) -> Pod:
-    return evolve(pod, address=None, evicted=False)
+    return replace(pod, address=None, evicted=False)
 
 
 def _replica_fields(pod: Pod, _: NodeName | None) -> Pod:
@@ -62,7 +62,7 @@ def _all_fields(value: Any, _: NodeName | None) -> Any:
     return value
 
 
-LOOKS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
+PROJECTIONS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
     (Role.KUBELET, Pod): _local_pod,
     (Role.SCHEDULER, Pod): _placement_fields,
     (Role.SCHEDULER, Node): _all_fields,

@@ -1,6 +1,6 @@
 """A monitor that flags component requests that the observed cluster state does not justify.
 
-Its conditions are written independently of the rules, so that mutants cannot affect them. Only properties
+Its conditions are written independently of the rules, so that a broken rule cannot hide. Only properties
 read its output.
 """
 

@@ -23,7 +23,7 @@ class OneCertificateForAll(Kubernetes):
 class NoAuthoriser(Kubernetes):
     """Every request is authorized, so a kubelet can modify another node's pods."""
 
-    def may(self, who: Identity, request: Request) -> bool:  # the mistake
+    def may(self, who: Identity, request: Request) -> bool:
         return True
 
 
@@ -31,7 +31,7 @@ class NoAuthoriser(Kubernetes):
 class BindWithoutPrecondition(Kubernetes):
     """A pod is bound again although it has a node."""
 
-    def may_bind(self, pod: Pod) -> bool:  # the mistake
+    def may_bind(self, pod: Pod) -> bool:
         return True
 
 
@@ -39,7 +39,7 @@ class BindWithoutPrecondition(Kubernetes):
 class RemoveWithoutKubelet(Kubernetes):
     """A deleted pod is removed at once, without waiting for its kubelet."""
 
-    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:  # the mistake
+    def is_removed_at_once(self, pod: Pod, *, force: bool) -> bool:
         return True
 
 
@@ -47,7 +47,7 @@ class RemoveWithoutKubelet(Kubernetes):
 class TakeNameForPod(Kubernetes):
     """The UID is ignored, so a request applies to a later pod with the same name."""
 
-    def is_same_pod(self, uid: int, pod: Pod) -> bool:  # the mistake
+    def is_same_pod(self, uid: int, pod: Pod) -> bool:
         return True
 
 
@@ -55,7 +55,7 @@ class TakeNameForPod(Kubernetes):
 class LastWriteWins(Kubernetes):
     """An update ignores the resource version and overwrites concurrent writes."""
 
-    def revision_matches(self, expected: int, actual: int) -> bool:  # the mistake
+    def revision_matches(self, expected: int, actual: int) -> bool:
         return True
 
 
@@ -63,7 +63,7 @@ class LastWriteWins(Kubernetes):
 class CreateOver(Kubernetes):
     """Creating an object replaces an existing one of the same name."""
 
-    def name_is_free(self, item: Item | None) -> bool:  # the mistake
+    def name_is_free(self, item: Item | None) -> bool:
         return True
 
 

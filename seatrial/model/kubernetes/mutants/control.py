@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.store.objects import Lease, Node, NodeName, Pod
 class ForgetAssumed(Kubernetes):
     """A scheduler forgets the pods that it has just bound."""
 
-    def room_taken(self, bound: int, assumed: int) -> int:  # the mistake
+    def room_taken(self, bound: int, assumed: int) -> int:
         return bound
 
 
@@ -20,7 +20,7 @@ class ForgetAssumed(Kubernetes):
 class IgnoreRoom(Kubernetes):
     """A scheduler binds pods to nodes that have no free capacity."""
 
-    def fits(self, node: Node, bound: int) -> bool:  # the mistake
+    def fits(self, node: Node, bound: int) -> bool:
         return not node.tainted
 
 
@@ -44,7 +44,7 @@ class EvictByForce(Kubernetes):
 class EvictWhenAllAreSilent(Kubernetes):
     """A controller that is partitioned from every node evicts all pods."""
 
-    def may_evict(self, silent: int, nodes: int) -> bool:  # the mistake
+    def may_evict(self, silent: int, nodes: int) -> bool:
         return True
 
 
@@ -52,7 +52,7 @@ class EvictWhenAllAreSilent(Kubernetes):
 class ForgetExpected(Kubernetes):
     """A ReplicaSet ignores the pods that it has created and not seen yet, and creates more."""
 
-    def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:  # the mistake
+    def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:
         return self.replicas - sum(not pod.deleting for pod in pods)
 
 
@@ -84,7 +84,7 @@ class UntaintAtFirstSight(Kubernetes):
 class TakeLeaseAtOnce(Kubernetes):
     """A component acquires the leader lease without waiting for it to expire."""
 
-    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:  # the mistake
+    def lease_is_free(self, lease: Lease | None, seen: Lease | None) -> bool:
         return True
 
 
@@ -108,7 +108,7 @@ class ServeFromTheEnding(Kubernetes):
 class CheckThePort(Kubernetes):
     """The health check tests only that the port is open, so a hung API server passes."""
 
-    def passes_check(self, *, is_up: bool, answers: bool) -> bool:  # the mistake
+    def passes_check(self, *, is_up: bool, answers: bool) -> bool:
         return is_up
 
 

@@ -18,7 +18,7 @@ class TrustCacheAfterRestart(Kubernetes):
 class OneRangeForAll(Kubernetes):
     """All nodes share one pod CIDR, so pods on different nodes get the same address."""
 
-    def range_of(self, node: NodeName) -> tuple[Address, ...]:  # the mistake
+    def range_of(self, node: NodeName) -> tuple[Address, ...]:
         return addresses_of(NodeName("any"), self.addresses)
 
 
@@ -45,7 +45,7 @@ class ReportEndEarly(Kubernetes):
 class NoAdmission(Kubernetes):
     """A kubelet runs every pod bound to its node, regardless of capacity."""
 
-    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:  # the mistake
+    def admits(self, sandboxes: Sandboxes, capacity: int) -> bool:
         return True
 
 
@@ -53,7 +53,7 @@ class NoAdmission(Kubernetes):
 class StopWhenCutOff(Kubernetes):
     """A kubelet stops its pods when no API server is reachable."""
 
-    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:  # the mistake
+    def kept_when_cut_off(self, sandboxes: Sandboxes) -> Sandboxes:
         return frozenset()
 
 
@@ -69,7 +69,7 @@ class KeepWhatIsMarked(Kubernetes):
 class LeaveWhatFailed(Kubernetes):
     """A kubelet does not restart a failed container without the control plane."""
 
-    def restarts(self, state: State) -> bool:  # the mistake
+    def restarts(self, state: State) -> bool:
         return False
 
 
@@ -77,7 +77,7 @@ class LeaveWhatFailed(Kubernetes):
 class ProxyFlushes(Kubernetes):
     """kube-proxy flushes its rules when no API server is reachable."""
 
-    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:  # the mistake
+    def backends_when_cut_off(self, backends: frozenset[Address]) -> frozenset[Address]:
         return frozenset()
 
 

@@ -11,7 +11,7 @@ from seatrial.model.kubernetes.store.data import Data
 class WriteOnOneDisk(Kubernetes):
     """A write is acknowledged as soon as the leader has it."""
 
-    def write_quorum(self, members: int) -> int:  # the mistake
+    def write_quorum(self, members: int) -> int:
         return 1
 
 
@@ -21,7 +21,7 @@ class AnyoneMayLead(Kubernetes):
 
     def may_lead(
         self,
-        position: tuple[int, int],  # the mistake
+        position: tuple[int, int],
         voters: Sequence[tuple[int, int]],
         members: int,
     ) -> bool:
@@ -32,7 +32,7 @@ class AnyoneMayLead(Kubernetes):
 class ReadBeforeOwnCommit(Kubernetes):
     """A new leader answers reads before it has committed the writes of its predecessor."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # the mistake
+    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
         return heard >= self.write_quorum(members)
 
 
@@ -48,7 +48,7 @@ class ForgetsInCrash(Kubernetes):
 class RestoreUnderApiservers(Kubernetes):
     """etcd is restored while API servers are running, so they miss later watch events."""
 
-    def may_restore(self, *, apiserver_runs: bool) -> bool:  # the mistake
+    def may_restore(self, *, apiserver_runs: bool) -> bool:
         return True
 
 
@@ -56,7 +56,7 @@ class RestoreUnderApiservers(Kubernetes):
 class RestoreKeepsLaterWrites(Kubernetes):
     """A restore keeps the writes made after the snapshot."""
 
-    def restored(self, snapshot: Data, current: Data) -> Data:  # the mistake
+    def restored(self, snapshot: Data, current: Data) -> Data:
         return current
 
 
@@ -64,7 +64,7 @@ class RestoreKeepsLaterWrites(Kubernetes):
 class StoreOpenToAll(Kubernetes):
     """etcd accepts requests from any client, without authorization."""
 
-    def store_trusts(self, *, is_apiserver: bool) -> bool:  # the mistake
+    def store_trusts(self, *, is_apiserver: bool) -> bool:
         return True
 
 
@@ -72,7 +72,7 @@ class StoreOpenToAll(Kubernetes):
 class ReadWithoutQuorum(Kubernetes):
     """A leader answers reads without a quorum, although another leader may have been elected."""
 
-    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:  # the mistake
+    def may_read(self, *, has_tail: bool, heard: int, members: int) -> bool:
         return not has_tail
 
 
@@ -80,7 +80,7 @@ class ReadWithoutQuorum(Kubernetes):
 class RestoreUnderKubelets(Kubernetes):
     """etcd is restored without restarting the kubelets, so they miss later watch events."""
 
-    def may_restore_beside(self, *, watcher_runs: bool) -> bool:  # the mistake
+    def may_restore_beside(self, *, watcher_runs: bool) -> bool:
         return True
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from attrs import Factory, frozen
 
-from seatrial.core.process import Message, Outcome, ProcessId, Receive, evolve
+from seatrial.core.process import Message, Outcome, ProcessId, Receive, replace
 from seatrial.model.kubernetes.actions.events import (
     BeginList,
     Crash,
@@ -60,7 +60,7 @@ class Kubelet(Part):
         return any(sandbox.pod == pod and sandbox.is_running for sandbox in self.sandboxes)
 
     def with_sandbox(self, old: Sandbox, *new: Sandbox) -> "Kubelet":
-        return evolve(self, sandboxes=self.sandboxes - {old} | frozenset(new))
+        return replace(self, sandboxes=self.sandboxes - {old} | frozenset(new))
 
 
 def on_begin_list(
@@ -69,17 +69,17 @@ def on_begin_list(
     memory = kubelet.memory
     if memory is None or memory.lists or event.session != kubelet.session:
         return None
-    return Outcome(evolve(kubelet, memory=evolve(memory, lists=True)))
+    return Outcome(replace(kubelet, memory=replace(memory, lists=True)))
 
 
 def on_receive(rules: Kubernetes, kubelet: Kubelet, event: Receive) -> Outcome | None:
     memory, listing = kubelet.memory, event.message.payload
     if memory is None or not isinstance(listing, Listing) or listing.session != kubelet.session:
         return Outcome(kubelet)
-    kubelet = evolve(kubelet, memory=evolve(memory, lists=False))
+    kubelet = replace(kubelet, memory=replace(memory, lists=False))
     if not rules.trusts_listing(listing.revision, memory.seen, is_cached=listing.is_cached):
         return Outcome(kubelet)
-    kubelet = evolve(kubelet, memory=evolve(memory, lists=False, seen=max(memory.seen, listing.revision)))
+    kubelet = replace(kubelet, memory=replace(memory, lists=False, seen=max(memory.seen, listing.revision)))
     pods = values_in(listing.items, Pod)
     kubelet = _start_missing(rules, _terminate_unwanted(rules, kubelet, pods), pods)
     via = event.message.source
@@ -95,7 +95,7 @@ def on_lose_contact(
     remaining = rules.kept_when_cut_off(kubelet.sandboxes)
     if kubelet.memory is None or remaining == kubelet.sandboxes:
         return None
-    return Outcome(evolve(kubelet, sandboxes=remaining))
+    return Outcome(replace(kubelet, sandboxes=remaining))
 
 
 def on_start_container(
@@ -138,8 +138,8 @@ def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | Non
 
 def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:  # the table's signature
     if event.with_host:
-        return Outcome(evolve(kubelet, memory=None, sandboxes=frozenset()))
-    return None if kubelet.memory is None else Outcome(evolve(kubelet, memory=None))
+        return Outcome(replace(kubelet, memory=None, sandboxes=frozenset()))
+    return None if kubelet.memory is None else Outcome(replace(kubelet, memory=None))
 
 
 def on_restart(
@@ -147,7 +147,7 @@ def on_restart(
 ) -> Outcome | None:  # the table's signature
     if kubelet.memory is not None:
         return None
-    return Outcome(evolve(kubelet, memory=Memory(), session=kubelet.session + 1))
+    return Outcome(replace(kubelet, memory=Memory(), session=kubelet.session + 1))
 
 
 def on_stand_by(
@@ -163,10 +163,10 @@ def _terminate_unwanted(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]
     sandboxes = frozenset(
         sandbox
         if (sandbox.pod, sandbox.uid) in desired or sandbox.pod in kubelet.static
-        else evolve(sandbox, is_ending=True)
+        else replace(sandbox, is_ending=True)
         for sandbox in kubelet.sandboxes
     )
-    return evolve(kubelet, sandboxes=sandboxes)
+    return replace(kubelet, sandboxes=sandboxes)
 
 
 def _start_missing(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Kubelet:
@@ -183,7 +183,7 @@ def _start(rules: Kubernetes, kubelet: Kubelet, pod: Pod) -> Kubelet:
     if not free or not rules.admits(kubelet.sandboxes, kubelet.capacity):
         return kubelet
     sandbox = Sandbox(pod.name, pod.uid, free[0], (State.STARTING,) * kubelet.containers)
-    return evolve(kubelet, sandboxes=kubelet.sandboxes | {sandbox})
+    return replace(kubelet, sandboxes=kubelet.sandboxes | {sandbox})
 
 
 def _status_updates(rules: Kubernetes, kubelet: Kubelet, pods: Iterable[Pod]) -> Iterable[Request]:

@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.core.process import Outcome, Receive, evolve
+from seatrial.core.process import Outcome, Receive, replace
 from seatrial.model.kubernetes.actions.events import BeginList, Crash, LoseContact, Restart
 from seatrial.model.kubernetes.control_plane.requests import Listing
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
@@ -29,7 +29,7 @@ def on_begin_list(
 ) -> Outcome | None:  # the table's signature
     if proxy.lists or not proxy.is_up or event.session != proxy.session:
         return None
-    return Outcome(evolve(proxy, lists=True))
+    return Outcome(replace(proxy, lists=True))
 
 
 def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | None:
@@ -40,7 +40,7 @@ def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | Non
     endpoints = values_in(listing.items, Endpoints)
     backends = rules.backends_told(endpoints[0].addresses, proxy.backends) if endpoints else proxy.backends
     updates = proxy.updates + (backends != proxy.backends)
-    return Outcome(evolve(proxy, lists=False, backends=backends, updates=updates))
+    return Outcome(replace(proxy, lists=False, backends=backends, updates=updates))
 
 
 def on_lose_contact(
@@ -48,16 +48,18 @@ def on_lose_contact(
 ) -> Outcome | None:  # the table's signature
     remaining = rules.backends_when_cut_off(proxy.backends)
     return (
-        None if remaining == proxy.backends or not proxy.is_up else Outcome(evolve(proxy, backends=remaining))
+        None
+        if remaining == proxy.backends or not proxy.is_up
+        else Outcome(replace(proxy, backends=remaining))
     )
 
 
 def on_crash(rules: Kubernetes, proxy: Proxy, event: Crash) -> Outcome | None:  # the table's signature
-    return Outcome(evolve(proxy, backends=frozenset(), lists=False, is_up=False))
+    return Outcome(replace(proxy, backends=frozenset(), lists=False, is_up=False))
 
 
 def on_restart(rules: Kubernetes, proxy: Proxy, event: Restart) -> Outcome | None:  # the table's signature
-    return None if proxy.is_up else Outcome(evolve(proxy, is_up=True, session=proxy.session + 1))
+    return None if proxy.is_up else Outcome(replace(proxy, is_up=True, session=proxy.session + 1))
 
 
 HANDLERS: Handlers = {

@@ -7,7 +7,7 @@ from enum import Enum
 
 from attrs import frozen
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.store.objects import Address, NodeName
 
@@ -43,7 +43,7 @@ class Sandbox:
     def with_container(self, number: int, state: State) -> "Sandbox":
         """Return the sandbox with one container in another state."""
         before, after = self.containers[:number], self.containers[number + 1 :]
-        return evolve(self, containers=(*before, state, *after))
+        return replace(self, containers=(*before, state, *after))
 
     def __str__(self) -> str:
         states = "ending" if self.is_ending else joined(", ", self.containers)

@@ -9,7 +9,7 @@ from typing import TypeVar
 
 from attrs import frozen
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.core.text import joined, say
 from seatrial.model.kubernetes.store.objects import Key, Pod, Value, deleted
 
@@ -67,7 +67,7 @@ class Data:
 def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
     revision = data.revision + 1
     if isinstance(value, Pod) and not value.uid:
-        value = evolve(value, uid=revision)
+        value = replace(value, uid=revision)
     others = frozenset(item for item in data.items if item.key != key)
     return Data(revision, others | {Item(key, value, revision)})
 

@@ -7,7 +7,7 @@ It does not assume Leader Completeness: durability must follow from the quorum r
 At most one write is in progress. A partitioned leader can accept one write but cannot commit it.
 """
 
-from seatrial.core.process import Message, Outcome, evolve
+from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.actions.events import (
     CrashMember,
     CutMember,
@@ -21,7 +21,7 @@ from seatrial.model.kubernetes.actions.events import (
     Show,
     Transact,
 )
-from seatrial.model.kubernetes.control_plane.effects import Change, effect_of
+from seatrial.model.kubernetes.control_plane.effects import StoreWrite, effect_of
 from seatrial.model.kubernetes.control_plane.listing import listing_for
 from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
@@ -39,8 +39,8 @@ def on_transact(rules: Kubernetes, store: Store, event: Transact) -> Outcome | N
         return Outcome(store)
     waiting = Waiting(payload.client, event.message.destination, payload.number) if payload.number else None
     effect = effect_of(rules, payload.request, leader.data)
-    if isinstance(effect, Change):
-        appended = evolve(leader, tail=Tail(effect.key, effect.value, waiting))
+    if isinstance(effect, StoreWrite):
+        appended = replace(leader, tail=Tail(effect.key, effect.value, waiting))
         return _try_commit(rules, store.with_member(appended))
     # A rejection or a no-op reveals the current data, so it counts as a linearizable read.
     if not rules.may_read(has_tail=False, heard=store.heard_by_leader, members=len(store.members)):
@@ -55,9 +55,9 @@ def on_replicate(rules: Kubernetes, store: Store, event: Replicate) -> Outcome |
     if not {leader, member} <= set(store.connected):
         return None
     if member.data == leader.all_it_has:  # the member has already committed this write
-        updated = evolve(member, term=leader.term, tail=None)
+        updated = replace(member, term=leader.term, tail=None)
     else:
-        updated = evolve(leader, id=member.id)
+        updated = replace(leader, id=member.id)
     return None if updated == member else _try_commit(rules, store.with_member(updated))
 
 
@@ -71,28 +71,28 @@ def on_elect(rules: Kubernetes, store: Store, event: Elect) -> Outcome | None:
         return None
     # The new leader commits an inherited write with its first entry, but the client gets no response.
     term = store.term + 1
-    tail = None if member.tail is None else evolve(member.tail, waiting=None)
+    tail = None if member.tail is None else replace(member.tail, waiting=None)
     stale_leaders = store.unaware if old_leader is None else store.unaware | {old_leader.id}
-    store = evolve(store, leader=member.id, term=term, unaware=stale_leaders)
-    return _try_commit(rules, store.with_member(evolve(member, term=term, tail=tail)))
+    store = replace(store, leader=member.id, term=term, unaware=stale_leaders)
+    return _try_commit(rules, store.with_member(replace(member, term=term, tail=tail)))
 
 
 def on_crash_member(rules: Kubernetes, store: Store, event: CrashMember) -> Outcome | None:
     member = store.member(event.member)
     if member is None or not member.is_up:
         return None
-    member = evolve(member, is_up=False)
+    member = replace(member, is_up=False)
     if not rules.is_kept_in_crash():
-        member = evolve(member, tail=None)
+        member = replace(member, tail=None)
     leader = None if store.leader == member.id else store.leader
-    return Outcome(evolve(store.with_member(member), leader=leader, unaware=store.unaware - {member.id}))
+    return Outcome(replace(store.with_member(member), leader=leader, unaware=store.unaware - {member.id}))
 
 
 def on_restart_member(rules: Kubernetes, store: Store, event: RestartMember) -> Outcome | None:
     member = store.member(event.member)
     if member is None or member.is_up:
         return None
-    store = store.with_member(evolve(member, is_up=True))
+    store = store.with_member(replace(member, is_up=True))
     # A single member elects itself immediately.
     elected = on_elect(rules, store, Elect(member.id)) if len(store.members) == 1 else None
     return elected or Outcome(store)
@@ -104,7 +104,7 @@ def on_cut_member(
     member = store.member(event.member)
     if member is None or not member.is_up or member.is_cut:
         return None
-    return Outcome(store.with_member(evolve(member, is_cut=True)))
+    return Outcome(store.with_member(replace(member, is_cut=True)))
 
 
 def on_heal_member(
@@ -113,8 +113,8 @@ def on_heal_member(
     member = store.member(event.member)
     if member is None or not member.is_cut:
         return None
-    healed = store.with_member(evolve(member, is_cut=False))
-    return Outcome(evolve(healed, unaware=store.unaware - {member.id}))
+    healed = store.with_member(replace(member, is_cut=False))
+    return Outcome(replace(healed, unaware=store.unaware - {member.id}))
 
 
 def on_show(rules: Kubernetes, store: Store, event: Show) -> Outcome | None:
@@ -135,17 +135,17 @@ def on_save(rules: Kubernetes, store: Store, event: Save) -> Outcome | None:  # 
     member = store.member(event.member)
     if member is None or not member.is_up or store.snapshot is not None:
         return None
-    return Outcome(evolve(store, snapshot=member.data))
+    return Outcome(replace(store, snapshot=member.data))
 
 
 def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | None:  # the table's signature
     if store.snapshot is None:
         return None
     members = tuple(
-        evolve(member, data=rules.restored(store.snapshot, member.data), tail=None, term=0)
+        replace(member, data=rules.restored(store.snapshot, member.data), tail=None, term=0)
         for member in store.members
     )
-    return Outcome(evolve(store, members=members, term=0, snapshot=None))
+    return Outcome(replace(store, members=members, term=0, snapshot=None))
 
 
 def _is_reachable(rules: Kubernetes, store: Store, endpoint: str | None) -> bool:
@@ -194,7 +194,7 @@ def _try_commit(rules: Kubernetes, store: Store) -> Outcome:
     )
     if replicas < rules.write_quorum(len(store.members)):
         return Outcome(store)
-    committed = evolve(leader, data=leader.all_it_has, tail=None)
+    committed = replace(leader, data=leader.all_it_has, tail=None)
     return Outcome(store.with_member(committed), _respond(leader.tail.waiting, Result.ACKNOWLEDGED))
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from attrs import frozen
 
 from seatrial.core.faults import ENVIRONMENT, Ask
-from seatrial.core.process import Event, Local, Outcome, ProcessId, evolve
+from seatrial.core.process import Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.core.text import say
 from seatrial.model.raft.events import ClientRequest
@@ -60,7 +60,7 @@ def cluster_on_raft(bounds: RaftBounds, protocol: type[Raft] = Raft) -> System:
             return Outcome(local) if has_committed(local, event.value) else None
         return group.react(process, local, event)
 
-    return evolve(
+    return replace(
         group,
         processes=(*group.processes, APISERVER),
         initial_locals=(*group.initial_locals, RaftApiserver()),
@@ -80,7 +80,7 @@ def has_committed(server: Server, value: Value) -> bool:
 def _apiserver(apiserver: RaftApiserver, event: Event) -> Outcome | None:
     match event:
         case Take(value):
-            return Outcome(evolve(apiserver, under_way=apiserver.under_way | {value}))
+            return Outcome(replace(apiserver, under_way=apiserver.under_way | {value}))
         case Acknowledge(value) if value in apiserver.under_way:
             pending = apiserver.under_way - {value}
             return Outcome(RaftApiserver(pending, apiserver.acknowledged | {value}))
@@ -111,12 +111,12 @@ def _kinds(group: System, bounds: RaftBounds) -> Iterator[ActionKind]:
 def _propose(server: ServerId, number: int) -> Action:
     value = Value(f"v{number}")
     parts = ((ENVIRONMENT, Ask(number)), (APISERVER, Take(value)), (server, ClientRequest(value)))
-    return Action("request", parts, sentence=say("the apiserver asks {} to store {}", server, value))
+    return Action("request", parts, description=say("the apiserver asks {} to store {}", server, value))
 
 
 def _acknowledge(server: ServerId, number: int) -> Action:
     value = Value(f"v{number}")
     parts = ((APISERVER, Acknowledge(value)), (server, HasCommitted(value)))
     return Action(
-        "acknowledge", parts, sentence=say("the apiserver hears from {} that {} is stored", server, value)
+        "acknowledge", parts, description=say("the apiserver hears from {} that {} is stored", server, value)
     )

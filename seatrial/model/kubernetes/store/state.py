@@ -2,7 +2,7 @@
 
 from attrs import Factory, frozen
 
-from seatrial.core.process import ProcessId, evolve
+from seatrial.core.process import ProcessId, replace
 from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import Payload
 from seatrial.model.kubernetes.store.data import Data
@@ -99,7 +99,7 @@ class Store(Part):
         return 1 if leader is not None and leader.is_cut else len(self.connected)
 
     def with_member(self, changed: Member) -> "Store":
-        return evolve(
+        return replace(
             self, members=tuple(changed if member.id == changed.id else member for member in self.members)
         )
 

@@ -19,7 +19,7 @@ class CommitQuorumHalf(Raft):
 class CommitIndexRegress(Raft):
     """A follower copies the commit index from every message. A delayed message decreases it."""
 
-    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002
+    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:
         return min(leader_commit, last_new_index)
 
 
@@ -27,7 +27,7 @@ class CommitIndexRegress(Raft):
 class CommitWithoutMin(Raft):
     """A follower's commit index goes beyond the entries known to match. It applies conflicting ones."""
 
-    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:  # noqa: ARG002
+    def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:
         return max(commit_index, leader_commit)
 
 
@@ -35,7 +35,7 @@ class CommitWithoutMin(Raft):
 class CommitOldTermByCount(Raft):
     """A leader commits an entry of an older term by counting replicas. A later leader overwrites it."""
 
-    def is_committed_by_counting(self, entry: Entry, current_term: int) -> bool:  # noqa: ARG002
+    def is_committed_by_counting(self, entry: Entry, current_term: int) -> bool:
         return True
 
 

@@ -1,6 +1,6 @@
 """Bugs in persisting Raft state before responding."""
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.core.rule import mutant
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable
@@ -11,7 +11,7 @@ class VoteNotPersisted(Raft):
     """A vote is not on disk when it is sent. After a restart, the server votes for another candidate."""
 
     def survives_crash(self, durable: Durable) -> Durable:
-        return evolve(durable, voted_for=None)
+        return replace(durable, voted_for=None)
 
 
 @mutant("term-not-persisted", cites="Figure 2 (state: currentTerm); raft.tla PR#5")
@@ -19,7 +19,7 @@ class TermNotPersisted(Raft):
     """The term is not on disk when a server responds. After a restart, it votes in that term again."""
 
     def survives_crash(self, durable: Durable) -> Durable:
-        return evolve(durable, current_term=0)
+        return replace(durable, current_term=0)
 
 
 @mutant("ack-before-fsync", cites="Figure 2 (state); etcd#10166, etcd#14370, tikv#994")
@@ -27,4 +27,4 @@ class AckBeforeFsync(Raft):
     """Entries are acknowledged before they are on disk. After a crash, a later leader lacks them."""
 
     def survives_crash(self, durable: Durable) -> Durable:
-        return evolve(durable, log=())
+        return replace(durable, log=())

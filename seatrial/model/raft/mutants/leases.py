@@ -11,7 +11,7 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 class LeaderGrantsPrevote(PreVote):
     """A leader ignores its own lease. It grants pre-votes to other servers."""
 
-    def in_lease(self, role: Role, leader: ServerId | None) -> bool:  # noqa: ARG002
+    def in_lease(self, role: Role, leader: ServerId | None) -> bool:
         return leader is not None
 
 
@@ -37,5 +37,5 @@ class PartialConnectivityLivelock(PromptPreVote):
     other forever through a third.
     """
 
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         return False

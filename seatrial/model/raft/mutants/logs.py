@@ -10,7 +10,7 @@ from seatrial.model.raft.state import Entry, Log, Role, last_index
 class MatchIndexTooHigh(Raft):
     """A follower acknowledges the length of its log. Conflicting entries count as replicas."""
 
-    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:  # noqa: ARG002
+    def index_to_acknowledge(self, prev_log_index: int, entries: tuple[Entry, ...], log: Log) -> int:
         return last_index(log)
 
 
@@ -26,7 +26,7 @@ class TruncateWithoutConflict(Raft):
 class MatchIndexRegress(Raft):
     """A late acknowledgement replaces a newer one. The leader's match index decreases."""
 
-    def match_index_after(self, match_index: int, acknowledged: int) -> int:  # noqa: ARG002
+    def match_index_after(self, match_index: int, acknowledged: int) -> int:
         return acknowledged
 
 
@@ -34,7 +34,7 @@ class MatchIndexRegress(Raft):
 class StaleTermAppendAccepted(Raft):
     """A follower accepts the entries of an older leader. They overwrite committed entries."""
 
-    def accepts_leader(self, term: int, current_term: int) -> bool:  # noqa: ARG002
+    def accepts_leader(self, term: int, current_term: int) -> bool:
         return True
 
 
@@ -42,7 +42,7 @@ class StaleTermAppendAccepted(Raft):
 class NoPrevTermCheck(Raft):
     """A follower checks prevLogIndex but not prevLogTerm. It appends to a log that has diverged."""
 
-    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:  # noqa: ARG002
+    def log_has(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         return prev_log_index <= last_index(log)
 
 
@@ -66,5 +66,5 @@ class OverwriteWithoutTruncate(Raft):
 class StaleTermAckCounted(Raft):
     """A leader counts acknowledgements from an older term. They refer to entries since replaced."""
 
-    def counts_append(self, response: AppendEntriesResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002
+    def counts_append(self, response: AppendEntriesResponse, role: Role, current_term: int) -> bool:
         return role is Role.LEADER

@@ -11,7 +11,7 @@ from seatrial.model.raft.variants.new_leader import PromptChange
 class DirectConfigSwitch(JointConsensus):
     """The new configuration replaces the old one in one step. Their majorities do not overlap."""
 
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002
+    def first_step(self, current: Configuration, target: Configuration) -> Configuration:
         return target
 
 
@@ -19,7 +19,7 @@ class DirectConfigSwitch(JointConsensus):
 class ReconfigBeforeOwnTermCommit(SingleChange):
     """A leader changes the members before it commits in its term. Two majorities do not overlap."""
 
-    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         return True
 
 
@@ -44,7 +44,7 @@ class QuorumOverUnion(JointConsensus):
 class JointLeftBeforeCommitted(JointConsensus):
     """Joint consensus ends before its entry is committed. The old majority can still decide alone."""
 
-    def may_leave_joint(self, log: Log, commit_index: int) -> bool:  # noqa: ARG002
+    def may_leave_joint(self, log: Log, commit_index: int) -> bool:
         return True
 
 

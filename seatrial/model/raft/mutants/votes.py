@@ -21,7 +21,7 @@ class QuorumHalf(Raft):
 class VoteTwice(Raft):
     """A server ignores that it has already voted in this term. Two candidates win with its vote."""
 
-    def vote_is_free(self, voted_for: ServerId | None, candidate: ServerId) -> bool:  # noqa: ARG002
+    def vote_is_free(self, voted_for: ServerId | None, candidate: ServerId) -> bool:
         return True
 
 
@@ -37,7 +37,7 @@ class NoStepdownOnHigherTerm(Raft):
 class StaleTermVoteCounted(Raft):
     """A candidate ignores the term of a response. It wins with votes of an earlier election."""
 
-    def counts_vote(self, response: RequestVoteResponse, role: Role, current_term: int) -> bool:  # noqa: ARG002
+    def counts_vote(self, response: RequestVoteResponse, role: Role, current_term: int) -> bool:
         return role is Role.CANDIDATE
 
 
@@ -45,7 +45,7 @@ class StaleTermVoteCounted(Raft):
 class VoteClearedOnSameTermStepdown(Raft):
     """A server clears its vote on discovering the leader of its term. It then votes a second time."""
 
-    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:  # noqa: ARG002
+    def vote_under_leader(self, voted_for: ServerId | None) -> ServerId | None:
         return None
 
 
@@ -72,7 +72,7 @@ class DuplicateVotesCounted(Raft):
 class NoLogCheckInVote(Raft):
     """A server votes without comparing the logs. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return True
 
 
@@ -80,7 +80,7 @@ class NoLogCheckInVote(Raft):
 class CompareLastTermOnly(Raft):
     """Voters compare the last terms of two logs, not their lengths. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return last_log_term >= (term_at(log, last_index(log)) or 0)
 
 
@@ -88,7 +88,7 @@ class CompareLastTermOnly(Raft):
 class CompareLengthOnly(Raft):
     """The longer log wins, whatever its last term. A leader lacks committed entries."""
 
-    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:  # noqa: ARG002
+    def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:
         return last_log_index >= last_index(log)
 
 

@@ -28,7 +28,7 @@ class Etcd(NoOp):
         return voted_for is not None or leader is None
 
     @rule(cites="etcd-io/raft (Step: m.Term < r.Term)")
-    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:  # noqa: ARG002
+    def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         """A server drops messages from an older term without responding."""
         return payload.term < current_term
 

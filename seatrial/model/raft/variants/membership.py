@@ -16,7 +16,7 @@ from typing import Self
 
 from attrs import Factory, frozen
 
-from seatrial.core.process import evolve
+from seatrial.core.process import replace
 from seatrial.core.rule import rule
 from seatrial.model.raft.quorum import VoteResult, is_quorum
 from seatrial.model.raft.rules import Raft
@@ -37,7 +37,7 @@ class Membership(Raft):
     current: Configuration = Factory(lambda rules: rules.initial, takes_self=True)
 
     @rule(cites="§6, dissertation §4.1")
-    def configuration(self, log: Log, commit_index: int) -> Configuration:  # noqa: ARG002
+    def configuration(self, log: Log, commit_index: int) -> Configuration:
         """A server uses the latest configuration in its log, whether it is committed or not."""
         configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]
         return configurations[-1] if configurations else self.initial
@@ -46,7 +46,7 @@ class Membership(Raft):
     def in_force(self, log: Log, commit_index: int) -> Self:
         """The voting servers are the active configuration's voters, including outgoing voters."""
         current = self.configuration(log, commit_index)
-        return evolve(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
+        return replace(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
 
     @rule(cites="§6, dissertation §4.2.1")
     def followed_up(self, leader: ServerId) -> tuple[ServerId, ...]:
@@ -64,7 +64,7 @@ class Membership(Raft):
 
     @rule(cites="§5.2, §6")
     def vote_result(self, granted: frozenset[ServerId], refused: frozenset[ServerId]) -> VoteResult:
-        """An election is won with a quorum of votes, and lost once a quorum is impossible."""
+        """An election is won with a quorum of the configuration, and lost once that is impossible."""
         if self.has_quorum(granted):
             return VoteResult.WON
         if not self.has_quorum(frozenset(self.servers) - refused):
@@ -97,7 +97,7 @@ class Membership(Raft):
         return not current.outgoing
 
     @rule(cites="§6, dissertation §4.1")
-    def first_step(self, current: Configuration, target: Configuration) -> Configuration:  # noqa: ARG002
+    def first_step(self, current: Configuration, target: Configuration) -> Configuration:
         """A change is made in one step."""
         return target
 
@@ -118,19 +118,19 @@ class JointConsensus(Membership):
     """Membership in which any change goes through a phase that needs both majorities."""
 
     @rule(cites="§6, Figure 11")
-    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:  # noqa: ARG002
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         """With joint consensus, a leader need not commit in its term before starting a change."""
         return True
 
     @rule(cites="§6, Figure 11")
     def first_step(self, current: Configuration, target: Configuration) -> Configuration:
         """A change begins with the joint configuration of the old and the new voters."""
-        return evolve(target, outgoing=current.voters)
+        return replace(target, outgoing=current.voters)
 
     @rule(cites="§6, Figure 11")
     def second_step(self, current: Configuration) -> Configuration:
         """After the joint phase, the new configuration decides alone."""
-        return evolve(current, outgoing=frozenset())
+        return replace(current, outgoing=frozenset())
 
     @rule(cites="§6, Figure 11")
     def may_leave_joint(self, log: Log, commit_index: int) -> bool:

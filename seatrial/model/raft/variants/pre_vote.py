@@ -35,7 +35,7 @@ class CheckQuorum(Raft):
         return is_vote_request and payload.term > current_term and self.in_lease(role, leader)
 
     @rule(cites="dissertation §4.2.3; etcd differs: see `EtcdPreVote`")
-    def leader_after_timeout(self, leader: ServerId) -> ServerId | None:  # noqa: ARG002
+    def leader_after_timeout(self, leader: ServerId) -> ServerId | None:
         """A server forgets its leader when the lease expires."""
         return None
 
@@ -69,7 +69,7 @@ class PreVote(CheckQuorum):
                 return payload.term
 
     @rule(cites="etcd#8243, etcd#8501")
-    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:  # noqa: ARG002
+    def answers_pre_vote(self, request: RequestPreVote, current_term: int) -> bool:
         """A server responds to stale pre-vote requests, so that the sender learns the newer term."""
         return True
 
@@ -82,7 +82,7 @@ class PreVote(CheckQuorum):
         return can_vote and self.log_is_up_to_date(request.last_log_index, request.last_log_term, durable.log)
 
     @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
-    def vote_after_pre_vote(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:  # noqa: ARG002
+    def vote_after_pre_vote(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         """Granting a pre-vote leaves votedFor unchanged."""
         return voted_for
 

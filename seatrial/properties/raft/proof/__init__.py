@@ -7,27 +7,27 @@ variables and conjuncts are passed to Z3 and affect its running time.
 
 from seatrial.core.lemma import Induction
 from seatrial.properties.raft.proof.invariant import INVARIANT
-from seatrial.properties.raft.proof.model import MODEL
+from seatrial.properties.raft.proof.refinement import MODEL
 from seatrial.properties.raft.proof.relations import CONSTANTS, RELATIONS, SORTS, first, quorums_meet
 from seatrial.properties.raft.proof.safety import CONCLUSIONS, PRESERVED
 from seatrial.properties.raft.proof.steps import STEPS
 
 RAFT_IS_SAFE = Induction(
     name="raft",
-    sentence="Raft is safe for any number of servers, terms and log entries.",
-    allows="Messages may be lost, delayed, reordered or duplicated; servers may crash and restart.",
-    lacks="membership changes (see raft-single-change), snapshots and liveness.",
-    tie="tests check that it refines these steps in small clusters (docs/proof.md)",
+    description="Raft is safe for any number of servers, terms and log entries.",
+    fault_model="Messages may be lost, delayed, reordered or duplicated; servers may crash and restart.",
+    limitations="membership changes (see raft-single-change), snapshots and liveness.",
+    conformance="tests check that it refines these steps in small clusters (docs/proof.md)",
     sorts=SORTS,
     ordered=("term", "index"),
     constants=CONSTANTS,
     fixed={"member": "nq"},
     relations=RELATIONS,
     axioms=(quorums_meet,),
-    first=first,
+    initial=first,
     steps=STEPS,
     invariant=INVARIANT,
     conclusions=CONCLUSIONS,
     preserved=PRESERVED,
-    reading=MODEL,
+    abstraction=MODEL,
 )

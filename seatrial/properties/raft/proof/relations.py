@@ -9,7 +9,7 @@ sent message is a fact that stays true, so its receiver may act on it at any tim
 
 from typing import Any
 
-from seatrial.core.lemma import Formula, Updates, part
+from seatrial.core.lemma import Formula, Updates, conjunct
 
 SORTS = {
     **dict.fromkeys("nmo", "server"),
@@ -40,7 +40,7 @@ CONSTANTS = {"zero": "t", "start": "i", "nothing": "x"}
 """The term, index and value of the sentinel entry."""
 
 
-@part(cites="§5.2; the lemma majorities-intersect")
+@conjunct(cites="§5.2; the lemma majorities-intersect")
 def quorums_meet(s: Any) -> Formula:
     """Any two quorums intersect."""
     return s.forall(lambda q, r: s.exists(lambda n: s.member(n, q) & s.member(n, r)))

@@ -5,7 +5,7 @@ See `relations` for the vocabulary. n and m are servers, t to w terms, i to k in
 
 from typing import Any
 
-from seatrial.core.lemma import Change, Formula, Updates, implies, same, step
+from seatrial.core.lemma import Formula, Transition, Updates, implies, same, step
 from seatrial.properties.raft.proof.relations import is_in, last
 
 
@@ -21,15 +21,15 @@ def _leads(s: Any, n: Any, t: Any) -> Formula:
 
 
 @step("{n} advances to term {t}")
-def adopt(s: Any, n: Any, t: Any) -> Change:
+def adopt(s: Any, n: Any, t: Any) -> Transition:
     """A server advances to a later term."""
-    return Change({"{n} has not reached term {t}": ~s.reached(n, t)}, _advance_term(s, n, t))
+    return Transition({"{n} has not reached term {t}": ~s.reached(n, t)}, _advance_term(s, n, t))
 
 
 @step("{n} stands for election in term {t}")
-def stand(s: Any, n: Any, t: Any, i: Any, u: Any, x: Any) -> Change:
+def stand(s: Any, n: Any, t: Any, i: Any, u: Any, x: Any) -> Transition:
     """A server becomes a candidate in a later term and requests votes with its last log index and term."""
-    return Change(
+    return Transition(
         {
             "{n} has not reached term {t}": ~s.reached(n, t),
             "the log of {n} ends at {i}": last(s, n, i, u, x),
@@ -42,9 +42,9 @@ def stand(s: Any, n: Any, t: Any, i: Any, u: Any, x: Any) -> Change:
 
 
 @step("{m} votes for {n} in term {t}")
-def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any) -> Change:
+def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any) -> Transition:
     """A server votes for a candidate of its term."""
-    return Change(
+    return Transition(
         {
             "{m} is in term {t}": is_in(s, m, t),
             "{n} requested votes with its last log index and term": s.asked(n, t, i, u),
@@ -57,9 +57,9 @@ def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any)
 
 
 @step("{n} is elected in term {t}")
-def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
+def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Transition:
     """A candidate becomes leader with the votes of a quorum."""
-    return Change(
+    return Transition(
         {
             "{n} is in term {t}": is_in(s, n, t),
             "{n} has not already won this term": s.forall(lambda r: ~s.led(n, t, r)),
@@ -77,9 +77,9 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
 
 
 @step("{n} appends an entry at {i}")
-def request(s: Any, n: Any, t: Any, i: Any, x: Any) -> Change:
+def request(s: Any, n: Any, t: Any, i: Any, x: Any) -> Transition:
     """A leader appends an entry to its log."""
-    return Change(
+    return Transition(
         {
             "{n} leads term {t}": _leads(s, n, t),
             "{i} is the first free index": ~s.has(n, i) & s.forall(lambda j: implies(j < i, s.has(n, j))),
@@ -96,13 +96,13 @@ def request(s: Any, n: Any, t: Any, i: Any, x: Any) -> Change:
 @step("{m} copies the leader's log after {j}, up to {i}")
 def append(
     s: Any, m: Any, t: Any, j: Any, u: Any, x: Any, w: Any, y: Any, k: Any, i: Any, v: Any, z: Any
-) -> Change:
+) -> Transition:
     """A follower truncates conflicting entries after j and copies the leader's log up to i."""
 
     def new_log(i1: Any, u1: Any, x1: Any) -> Any:
         return ((i1 <= j) & s.log(m, i1, u1, x1)) | ((j < i1) & (i1 <= i) & s.book(t, i1, u1, x1))
 
-    return Change(
+    return Transition(
         {
             "{m} is in term {t}": is_in(s, m, t),
             "{m} and the leader have an entry at {j}": s.log(m, j, u, x) & s.book(t, j, w, y),
@@ -128,9 +128,9 @@ def append(
 
 
 @step("{m} acknowledges the leader's log up to {i}")
-def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> Change:
+def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> Transition:
     """A follower that has the leader's entry at i acknowledges the log up to i."""
-    return Change(
+    return Transition(
         {
             "{m} is in term {t}": is_in(s, m, t),
             "{m} and the leader have an entry at {i}": s.log(m, i, u, x) & s.book(t, i, w, y),
@@ -141,9 +141,9 @@ def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> C
 
 
 @step("{n} commits the entry at {i} in term {t}")
-def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
+def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Transition:
     """A leader commits up to an entry that a quorum has acknowledged."""
-    return Change(
+    return Transition(
         {
             "{n} leads term {t}": _leads(s, n, t),
             "{n} has an entry at {i}": s.log(n, i, u, x),
@@ -157,9 +157,9 @@ def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Change:
 
 
 @step("{n} applies its log up to {i}")
-def apply(s: Any, n: Any, t: Any, i: Any, u: Any, c: Any) -> Change:
+def apply(s: Any, n: Any, t: Any, i: Any, u: Any, c: Any) -> Transition:
     """A server applies entries that match its leader's log and that this or an earlier leader committed."""
-    return Change(
+    return Transition(
         {
             "{n} is in term {t}": is_in(s, n, t),
             "the log of {n} matches the leader's up to {i}": s.acked(n, t, i),

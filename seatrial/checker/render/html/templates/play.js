@@ -22,7 +22,7 @@
 
   // A live page extends its transition tables with data from the server.
   let deltaCount = 0;
-  const receive = ({ deltas, texts: more }) => {
+  const receive = ({ growths: deltas, texts: more }) => {
     if (more !== texts) more.forEach((text) => texts.push(text));
     deltas.forEach(([model, delta]) => models[model].applyDelta(delta));
     deltaCount += deltas.length;

@@ -3,7 +3,7 @@ const createElement = (tag, attributes = {}, ...children) => {
   element.append(...children.filter((item) => item !== null));
   return element;
 };
-// As in the Raft paper, log entries are drawn as boxes and coloured by epoch.
+// Log entries are drawn as boxes and coloured by epoch.
 const withEpoch = (element, epoch) => {
   element.dataset.epoch = epoch % 6;
   return element;

@@ -4,9 +4,16 @@ Kernels never call Python. When a table entry is missing or a buffer is full, th
 the caller retries. `program` describes their data layout.
 """
 
+from seatrial.checker.jit.dispatch import can_share_cache, is_cached
 from seatrial.checker.search.compiled.kernels.build import build
-from seatrial.checker.search.compiled.kernels.calm import expand_macro_steps
-from seatrial.checker.search.compiled.kernels.dispatch import are_shared, is_kept
+from seatrial.checker.search.compiled.kernels.deduplicate import (
+    add_pending,
+    count_locals,
+    decode_actions,
+    discard_pending,
+    drop_recent,
+    interleave,
+)
 from seatrial.checker.search.compiled.kernels.expand import expand
 from seatrial.checker.search.compiled.kernels.hashing import (
     find_slot,
@@ -16,22 +23,15 @@ from seatrial.checker.search.compiled.kernels.hashing import (
     put_keys,
     rehash,
 )
+from seatrial.checker.search.compiled.kernels.macro_search import expand_macro_steps
 from seatrial.checker.search.compiled.kernels.paths import nearest
-from seatrial.checker.search.compiled.kernels.settle import (
-    add_pending,
-    count_locals,
-    decode_actions,
-    discard_pending,
-    drop_recent,
-    interleave,
-)
 from seatrial.checker.search.compiled.kernels.steps import precompute
 from seatrial.checker.search.compiled.kernels.walk import walk
 
 __all__ = [
     "add_pending",
-    "are_shared",
     "build",
+    "can_share_cache",
     "count_locals",
     "decode_actions",
     "discard_pending",
@@ -42,7 +42,7 @@ __all__ = [
     "get_values",
     "insert_visited",
     "interleave",
-    "is_kept",
+    "is_cached",
     "nearest",
     "precompute",
     "put_in_map",

@@ -2,10 +2,10 @@
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.jit.decorators import inline
+from seatrial.checker.jit.dispatch import kernel
+from seatrial.checker.jit.primitives import scratch
 from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
-from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
     COLUMN,
     CONSUMED,

@@ -8,10 +8,10 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.functions import cold_path, inline
+from seatrial.checker.jit.decorators import cold_path, inline
+from seatrial.checker.jit.dispatch import kernel
+from seatrial.checker.jit.primitives import flat, lowest_bit, scratch
 from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
-from seatrial.checker.search.compiled.kernels.processor import flat, lowest_bit, scratch
 from seatrial.checker.search.compiled.kernels.program import (
     ANY_ENABLED,
     BUCKET_SHIFT,
@@ -33,7 +33,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     MAX_SENDS,
     MESSAGE_DELTA,
     ONE,
-    PATIENT,
     PLAIN,
     POSSIBLE,
     PRIMARY_DELTA,
@@ -48,6 +47,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     UNKNOWN,
     UNTAKEN,
     URGENT,
+    WAITS_FOR_URGENT,
     ZERO,
 )
 from seatrial.checker.search.compiled.kernels.steps import canonical_fingerprint, filter_sends, try_action
@@ -244,7 +244,7 @@ def _take_any(p, source, action_id, key, found, flags, work, steps, watched):
     """Like `_take`, for an action of any form."""
     rows, r, in_flight, spare, bloom, base, row_primary, row_secondary = source
     action, row = p.actions[action_id], rows[r]
-    if flags & URGENT and action[PRIORITY] == PATIENT:
+    if flags & URGENT and action[PRIORITY] == WAITS_FOR_URGENT:
         return found, flags
     outcome, primary, secondary, added, mask = _sum_deltas(p, row, action, bloom)
     if outcome == DISABLED:

@@ -4,18 +4,12 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.functions import inline
-from seatrial.checker.search.compiled.kernels.processor import (
-    LINE,
-    equal_in_line,
-    lowest_bit,
-    prefetch,
-    scratch,
-)
+from seatrial.checker.jit.decorators import inline
+from seatrial.checker.jit.dispatch import kernel
+from seatrial.checker.jit.primitives import LINE, equal_in_line, lowest_bit, prefetch, scratch
 from seatrial.checker.search.compiled.kernels.program import GOLDEN, HALF, LOWER_HALF, ONE, ZERO
 
-AHEAD = 24
+PREFETCH_DISTANCE = 24
 """Prefetch distance, in fingerprints."""
 
 BATCH_SIZE = 2048
@@ -109,9 +103,12 @@ def insert_visited(table, first, last, fingerprints, buckets, fresh):
         for i in range(begin, min(begin + BATCH_SIZE, len(fingerprints))):
             selected[count] = i
             count += (first <= buckets[i]) & (buckets[i] < last)
-        for k in range(-AHEAD, count):
-            if k + AHEAD < count:
-                prefetch_slot(table[buckets[selected[k + AHEAD]]], fingerprints[selected[k + AHEAD]])
+        for k in range(-PREFETCH_DISTANCE, count):
+            if k + PREFETCH_DISTANCE < count:
+                prefetch_slot(
+                    table[buckets[selected[k + PREFETCH_DISTANCE]]],
+                    fingerprints[selected[k + PREFETCH_DISTANCE]],
+                )
             if k < 0:
                 continue
             i = selected[k]

@@ -1,6 +1,6 @@
 """Breadth-first shortest paths in a graph in compressed sparse row form."""
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
+from seatrial.checker.jit.dispatch import kernel
 
 
 @kernel

@@ -21,7 +21,7 @@ IN_FLIGHT_BIT, COPIES_BIT = 1, 2
 ANY_ENABLED = 1 << 32
 """Flag in a mask of bounds: an action other than a fault is enabled."""
 
-URGENT, PATIENT = 1, 2
+URGENT, WAITS_FOR_URGENT = 1, 2
 """Action priorities. A patient action is enabled only while no urgent action is."""
 
 MAX_SENDS = 1024

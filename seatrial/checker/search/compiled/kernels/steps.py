@@ -2,8 +2,8 @@
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.jit.decorators import inline
+from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.search.compiled.kernels.hashing import find_slot, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     ANY_ENABLED,

@@ -5,10 +5,10 @@ Each run depends only on the seed and its index, so it can be reproduced.
 
 import numpy as np
 
-from seatrial.checker.search.compiled.kernels.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.functions import inline
+from seatrial.checker.jit.decorators import inline
+from seatrial.checker.jit.dispatch import kernel
+from seatrial.checker.jit.primitives import scratch
 from seatrial.checker.search.compiled.kernels.hashing import find_slot, pack_key
-from seatrial.checker.search.compiled.kernels.processor import scratch
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     FIRST,
@@ -19,9 +19,9 @@ from seatrial.checker.search.compiled.kernels.program import (
     MAX_SENDS,
     NO_MESSAGE,
     ONE,
-    PATIENT,
     REPEATS,
     UNKNOWN,
+    WAITS_FOR_URGENT,
     ZERO,
 )
 from seatrial.checker.search.compiled.kernels.steps import (
@@ -168,7 +168,7 @@ def walk(
                         continue
                 else:
                     action_id = kinds[kind, 1] + index
-                if kinds[kind, 3] == PATIENT:
+                if kinds[kind, 3] == WAITS_FOR_URGENT:
                     if urgent < 0:
                         urgent = urgent_enabled(p, rows, 0, current, sends, used, result)
                         if urgent == UNKNOWN:

@@ -4,15 +4,15 @@ from collections.abc import Callable
 
 import numpy as np
 
+from seatrial.checker.jit.primitives import LINE
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import FIRST_PLACES, FULLEST, Array, empty_buckets
-from seatrial.checker.search.compiled.kernels.processor import LINE
+from seatrial.checker.search.compiled.arrays import INITIAL_SLOTS, MAX_LOAD, Array, empty_buckets
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 OLD = np.uint64(2**64 - 1)
 """Replaces the step key of a pending state that turns out to be a duplicate."""
 
-AT_ONCE = 64
+BATCH_SIZE = 64
 
 NOTHING: Array = np.zeros((BUCKETS, LINE), np.uint64)
 
@@ -24,7 +24,7 @@ class Candidates:
     """Successors that await deduplication, each with the smallest key of a step that reaches it."""
 
     def __init__(self) -> None:
-        self._allocate(FIRST_PLACES)
+        self._allocate(INITIAL_SLOTS)
 
     def _allocate(self, slots: int) -> None:
         self.used = 0
@@ -34,8 +34,8 @@ class Candidates:
     def submit(self, visited: Array, batch: Offered, base: int = 0) -> None:
         """Add the successors that are not in `visited`, offsetting their keys by `base`."""
         needed = self.used + batch[-1]
-        while needed > FULLEST * self.fingerprints.size or not self._put(visited, batch, base):
-            old = [self._chunk(begin) for begin in range(0, BUCKETS, AT_ONCE)]
+        while needed > MAX_LOAD * self.fingerprints.size or not self._put(visited, batch, base):
+            old = [self._chunk(begin) for begin in range(0, BUCKETS, BATCH_SIZE)]
             self._allocate(2 * self.fingerprints.shape[1])
             assert all(self._put(NOTHING, chunk) for chunk in old), "the capacity has doubled"
 
@@ -51,22 +51,22 @@ class Candidates:
     def deduplicate(self, on_new: Callable[[Array, Array], None]) -> Array:
         """Pass the remaining states to `on_new` in chunks, clear the table, and return their sorted keys."""
         keys, new = self.min_keys.reshape(-1), 0
-        for begin in range(0, BUCKETS, AT_ONCE):
+        for begin in range(0, BUCKETS, BATCH_SIZE):
             fingerprints, buckets, min_keys, count = self._chunk(begin)
             on_new(fingerprints, buckets)
             keys[new : new + count] = min_keys  # reuses memory that has already been read
             new += count
         keys[:new].sort()
         slots = self.fingerprints.shape[1]
-        self._allocate(slots if self.used * 8 > self.fingerprints.size else max(slots // 2, FIRST_PLACES))
+        self._allocate(slots if self.used * 8 > self.fingerprints.size else max(slots // 2, INITIAL_SLOTS))
         return keys[:new]
 
     def _chunk(self, begin: int) -> Offered:
         """Return the remaining states in the chunk of buckets that starts at `begin`."""
         fingerprints, min_keys = (
-            table[begin : begin + AT_ONCE] for table in (self.fingerprints, self.min_keys)
+            table[begin : begin + BATCH_SIZE] for table in (self.fingerprints, self.min_keys)
         )
         left = (fingerprints != 0) & (min_keys != OLD)
-        buckets = np.arange(begin, begin + AT_ONCE, dtype=np.uint16)
+        buckets = np.arange(begin, begin + BATCH_SIZE, dtype=np.uint16)
         count = np.count_nonzero(left, axis=1)
         return fingerprints[left], np.repeat(buckets, count), min_keys[left].view(np.int64), int(count.sum())

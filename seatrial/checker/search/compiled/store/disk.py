@@ -17,33 +17,33 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
+from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.fingerprints import Numbers
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE
 from seatrial.checker.search.compiled.limits import MAX_CANDIDATES, check_width
+from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level, Origins
-from seatrial.checker.search.compiled.store.memory import NONE, Store
+from seatrial.checker.search.compiled.store.memory import NONE, StateStore
 from seatrial.checker.search.compiled.tables import Tables
-from seatrial.checker.search.compiled.watch import Watch
-from seatrial.checker.search.compiled.worker import Crew
-from seatrial.checker.search.folder import Part
+from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.checker.search.records import StoreMark
 from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
 ALL = 2**62
 
-PIECE = 1 << 20
+CHUNK_SIZE = 1 << 20
 """Items per read."""
 
-AT_ONCE = 1 << 17
+BATCH_SIZE = 1 << 17
 """Items buffered before a write."""
 
 MAX_FILE_ITEMS = 1 << 26
 """Once a rows file has this many items, the next level starts a new file, so that old ones can be deleted."""
 
-FOR_VISITED, FOR_ROWS = 0.75, 0.05
+VISITED_FRACTION, ROWS_FRACTION = 0.75, 0.05
 """Fractions of the memory limit: the usage at which the visited set stops growing, and the rows that each of
 two levels may hold in memory. The remainder is for pending states."""
 
@@ -58,7 +58,7 @@ class Log:
     """
 
     def __init__(
-        self, directory: Part, name: str, dtype: npt.DTypeLike, saved: Iterable[int] = (0, 0)
+        self, directory: CheckpointPart, name: str, dtype: npt.DTypeLike, saved: Iterable[int] = (0, 0)
     ) -> None:
         self.name, self._path = name, directory.path / name
         self._directory, self._dtype = directory, np.dtype(dtype)
@@ -72,7 +72,7 @@ class Log:
         """Append an array, which the caller must not modify afterwards."""
         self._buffer.append(values)
         self.size += len(values)
-        if self.size - self._written > AT_ONCE:
+        if self.size - self._written > BATCH_SIZE:
             self._write()
 
     def _write(self, *, sync: bool = False) -> None:
@@ -108,13 +108,13 @@ class Log:
 
     def starts_like(self, other: "Log", count: int) -> bool:
         """Return whether the first `count` items of both columns are equal."""
-        ranges = ((offset, min(count, offset + PIECE)) for offset in range(0, count, PIECE))
+        ranges = ((offset, min(count, offset + CHUNK_SIZE)) for offset in range(0, count, CHUNK_SIZE))
         return all(np.array_equal(self.read(*span), other.read(*span)) for span in ranges)
 
     def pieces(self, begin: int) -> Iterator[Array]:
         """Yield the items from `begin` on, in chunks."""
-        for offset in range(begin, self.size, PIECE):
-            yield self.read(offset, min(self.size, offset + PIECE))
+        for offset in range(begin, self.size, CHUNK_SIZE):
+            yield self.read(offset, min(self.size, offset + CHUNK_SIZE))
 
     def sync(self) -> tuple[int, int]:
         """Flush to disk, and return the item count and checksum."""
@@ -126,20 +126,20 @@ def _sum(values: Array) -> int:
     return int(values.sum(dtype=np.int64)) if len(values) else 0
 
 
-class Disk(Store):
+class DiskStore(StateStore):
     """A state store in a directory. It aims to keep the whole process within `memory` bytes."""
 
     is_persistent = True
     memory: int
 
-    def __init__(self, directory: Part, memory: int) -> None:
-        self.folder, self.memory = directory, memory
+    def __init__(self, directory: CheckpointPart, memory: int) -> None:
+        self.checkpoint, self.memory = directory, memory
         self.load()
 
     def load(self) -> None:
         """Load the checkpoint without changing any file. Raises WrongUsage if a file is damaged."""
         super().__init__()
-        directory = self.folder
+        directory = self.checkpoint
         self.saved: Any = None if directory.mark is None else directory.parse(directory.mark, StoreMark)
         self._columns: dict[str, Log] = {}
         self._fingerprints, self._buckets = (
@@ -170,7 +170,7 @@ class Disk(Store):
     def _column(self, name: str, dtype: npt.DTypeLike) -> Log:
         if name not in self._columns:
             self._columns[name] = Log(
-                self.folder, name, dtype, (self.saved or {"logs": {}})["logs"].get(name, (0, 0))
+                self.checkpoint, name, dtype, (self.saved or {"logs": {}})["logs"].get(name, (0, 0))
             )
         return self._columns[name]
 
@@ -182,14 +182,14 @@ class Disk(Store):
             self.visited.put(fingerprints, buckets)
             self._in_memory += len(fingerprints)
         if self.visited.states != self._in_memory:
-            raise self.folder.damaged("it contains a duplicate state")
+            raise self.checkpoint.damaged("it contains a duplicate state")
 
     def _chunks(self, begin: int) -> Iterator[tuple[Array, Array]]:
         for fingerprints, buckets in zip(
             self._fingerprints.pieces(begin), self._buckets.pieces(begin), strict=True
         ):
             if buckets.max() >= BUCKETS:  # kernels do no bounds checking
-                raise self.folder.damaged("a bucket is out of range")
+                raise self.checkpoint.damaged("a bucket is out of range")
             yield fingerprints, buckets
 
     def _has_capacity(self, more: int) -> bool:
@@ -200,7 +200,7 @@ class Disk(Store):
 
     def _freeze_if_full(self, more: int) -> None:
         """Freeze the visited set if `more` bytes would exceed its fraction of the memory limit."""
-        if resident_bytes() + more > FOR_VISITED * self.memory:
+        if resident_bytes() + more > VISITED_FRACTION * self.memory:
             self._pending = Candidates()
 
     @property
@@ -221,9 +221,9 @@ class Disk(Store):
         return Level(width, self._rows, self._max_blocks(width))
 
     def _max_blocks(self, width: int) -> int:
-        return int(FOR_ROWS * self.memory) // (CHUNK * width * 4)
+        return int(ROWS_FRACTION * self.memory) // (CHUNK * width * 4)
 
-    def submit(self, pool: Crew, first: int) -> bool:
+    def submit(self, pool: WorkerPool, first: int) -> bool:
         if self._has_capacity(sum(worker.found for worker in pool.workers)):
             super().submit(pool, first)
             for worker in pool.workers:
@@ -253,19 +253,19 @@ class Disk(Store):
 
     # Checkpoints
 
-    def asked(self, keys: Array) -> None:
+    def record_queries(self, keys: Array) -> None:
         self._queries.append(np.concatenate([[len(keys)], keys]))
 
     def queries(self) -> Iterator[Array]:
         stored, offset = np.concatenate([np.empty(0, np.int64), *self._queries.pieces(0)]), 0
         while offset < len(stored):
             if not 0 < stored[offset] < len(stored) - offset:
-                raise self.folder.damaged("questions has an invalid length")
+                raise self.checkpoint.damaged("questions has an invalid length")
             keys = stored[offset + 1 : offset + 1 + int(stored[offset])]
             yield np.stack([keys >> 32, keys & 0xFFFFFFFF], axis=1)
             offset += 1 + len(keys)
 
-    def attach(self, tables: Tables, monitor: Watch) -> None:
+    def attach(self, tables: Tables, monitor: PropertyMonitor) -> None:
         tables.hasher.journal, monitor.journal = array("Q"), array("i")
         self._journals = [(self._hashes, tables.hasher.journal), (self._arguments, monitor.journal)]
 
@@ -295,16 +295,16 @@ class Disk(Store):
             or max(widths, default=0) > width
             or not all(widths[done // CHUNK :])
         ):
-            raise self.folder.damaged(f"a level in {record['name']} has an invalid shape")
+            raise self.checkpoint.damaged(f"a level in {record['name']} has an invalid shape")
         check_width(tables.system, width - processes)
         level = Level.at(record, self._column(record["name"], np.int32), self._max_blocks(width))
         if not all(_are_states(block[:used], tables) for _, block, used in level.blocks() if used):
-            raise self.folder.damaged(f"{record['name']} has a row that is not a state")
+            raise self.checkpoint.damaged(f"{record['name']} has a row that is not a state")
         return level
 
     @property
     def is_due(self) -> bool:
-        return self.folder.is_due
+        return self.checkpoint.is_due
 
     def save_checkpoint(
         self, levels: Sequence[Level], search: Mapping[str, Json], progress: Mapping[str, Json]
@@ -320,14 +320,16 @@ class Disk(Store):
             for name, column in self._columns.items()
             if name in needed or not ROWS_FILE.fullmatch(name)
         }
-        needed.update(self.folder.mark["logs"] if self.folder.mark else ())  # valid until it is replaced
-        for path in [*self.folder.path.iterdir()]:
+        needed.update(
+            self.checkpoint.mark["logs"] if self.checkpoint.mark else ()
+        )  # valid until it is replaced
+        for path in [*self.checkpoint.path.iterdir()]:
             if ROWS_FILE.fullmatch(path.name) and path.name not in needed:
                 with suppress(OSError):  # the next checkpoint tries again
                     path.unlink()
         logs = {name: column.sync() for name, column in self._columns.items()}
         saved = {"logs": logs, "starts": [*self.predecessors.starts], "levels": records}
-        self.folder.write({**saved, "search": dict(search)}, progress, started)
+        self.checkpoint.write({**saved, "search": dict(search)}, progress, started)
 
 
 def _are_states(rows: Array, tables: Tables) -> bool:

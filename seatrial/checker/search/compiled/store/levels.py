@@ -46,7 +46,7 @@ class InMemory:
         return self._blocks[block][begin - self._starts[block] : end - self._starts[block]]
 
 
-Place = tuple[int, int]
+Location = tuple[int, int]
 """A block's offset in a column and its row width. The width is 0 if the block had been freed."""
 
 
@@ -62,11 +62,11 @@ class Level:
         self.size = 0
         self.column, self._max_blocks = column, max_blocks
         self._blocks: list[Array] = []
-        self._spilled: list[Place] = []
+        self._spilled: list[Location] = []
         """The leading blocks, which exist only in the column."""
         self._cached: tuple[int, Array] | None = None
         """The index and the rows of the block that was read last."""
-        self._saved: tuple[int, list[Place]] = 0, []
+        self._saved: tuple[int, list[Location]] = 0, []
 
     def reserve(self, more: int) -> int:
         """Append `more` uninitialized rows, and return the index of the first."""
@@ -124,7 +124,7 @@ class Level:
             self._spilled.append(self._to_column(index))
             self.free(index * CHUNK)
 
-    def _to_column(self, index: int) -> Place:
+    def _to_column(self, index: int) -> Location:
         assert self.column is not None
         begin, rows = self.column.size, self._blocks[index][: self.size - index * CHUNK]
         self.column.append(rows.reshape(-1))

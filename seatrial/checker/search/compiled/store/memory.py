@@ -12,16 +12,16 @@ from typing import Any
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, Visited
+from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.levels import InMemory, Level, Origins
 from seatrial.checker.search.compiled.tables import Tables
-from seatrial.checker.search.compiled.watch import Watch
-from seatrial.checker.search.compiled.worker import Crew
+from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.core.encoding import Json
 
 NONE: Array = np.empty(0, np.uint64)
 
 
-class Store:
+class StateStore:
     """Holds the visited set, the levels and the predecessor links in memory."""
 
     is_persistent = False
@@ -58,7 +58,7 @@ class Store:
         """Return an empty level."""
         return Level(width)
 
-    def submit(self, pool: Crew, first: int) -> bool:
+    def submit(self, pool: WorkerPool, first: int) -> bool:
         """Accept the workers' successors for the block that starts at row `first`.
 
         Returns True if the new ones are now flagged in `Worker.fresh`, or False if they await `deduplicate`.
@@ -71,14 +71,14 @@ class Store:
         """Return the sorted keys of the pending steps that reach new states."""
         return NONE
 
-    def asked(self, keys: Array) -> None:
+    def record_queries(self, keys: Array) -> None:
         """Record a batch of model queries, as the keys that `Tables.fill` returns."""
 
     def queries(self) -> Iterable[Array]:
         """Return the recorded batches of queries, in the form that `Tables.fill` takes."""
         return ()
 
-    def attach(self, tables: Tables, monitor: Watch) -> None:
+    def attach(self, tables: Tables, monitor: PropertyMonitor) -> None:
         """Start recording what a later run needs to verify the model."""
 
     def save_checkpoint(

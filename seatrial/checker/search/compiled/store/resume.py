@@ -15,11 +15,11 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from seatrial.checker.search.budget import raise_if_interrupted
-from seatrial.checker.search.compiled.store.disk import Disk
+from seatrial.checker.search.checkpoint import FORMAT, Checkpoint, DamagedCheckpointError
+from seatrial.checker.search.compiled.store.disk import DiskStore
 from seatrial.checker.search.compiled.store.levels import Level
-from seatrial.checker.search.folder import FORMAT, DamagedCheckpointError, Folder
 from seatrial.checker.search.records import SearchMark
-from seatrial.core.errors import Mistake, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage
 
 if TYPE_CHECKING:
     from seatrial.checker.search.compiled.search import Exploration
@@ -35,9 +35,9 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
     Raises WrongUsage if the checkpoint is damaged or the properties give different answers.
     """
     store = search.store
-    assert isinstance(store, Disk)
-    checkpoint = store.folder
-    assert isinstance(checkpoint, Folder)
+    assert isinstance(store, DiskStore)
+    checkpoint = store.checkpoint
+    assert isinstance(checkpoint, Checkpoint)
     while store.saved:
         record = store.saved["search"] = checkpoint.parse(store.saved["search"], SearchMark)
         if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < record["counts"][1] + 2:
@@ -59,7 +59,7 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
     return None
 
 
-def _replay(search: "Exploration", store: Disk, digest: str) -> bool:
+def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
     """Repeat the stored search's model queries. Return whether the tables are the same."""
     tables, first = search.tables, search.system.initial()
     tables.hasher.adopt(store.numbers())
@@ -75,23 +75,23 @@ def _replay(search: "Exploration", store: Disk, digest: str) -> bool:
         search.monitor.replay(store.arguments())
     except (DamagedCheckpointError, MemoryError):
         raise
-    except (Exception, Mistake):  # noqa: BLE001
+    except (Exception, ModelError):  # noqa: BLE001
         raise_if_interrupted()
         # Once the numbering differs, the model gets impossible events. A real error recurs in the rebuild.
         return False
     return True
 
 
-def _restore(search: "Exploration", store: Disk, record: Any) -> tuple[Level, Level, int]:
+def _restore(search: "Exploration", store: DiskStore, record: Any) -> tuple[Level, Level, int]:
     if record.get("shared") and not search.has_nodes:
-        raise WrongUsage(f"{store.folder.path} holds a search on a cluster. Add --cluster to resume it.")
+        raise WrongUsage(f"{store.checkpoint.path} holds a search on a cluster. Add --cluster to resume it.")
     if len(record["taken"]) != len(search.tables.actions):
-        raise store.folder.damaged("the counts of actions do not match the actions")
+        raise store.checkpoint.damaged("the counts of actions do not match the actions")
     search.transitions, search.depth, search.bounds, search.orbits, search.stuck = record["counts"]
     search.taken, search.seconds_before = np.array(record["taken"], np.int64), record["seconds"]
     *earlier, current, following = store.saved["levels"]
     if current["width"] != following["width"] or record["done"] > current["size"]:
-        raise store.folder.damaged("its levels do not match")
+        raise store.checkpoint.damaged("its levels do not match")
     if record.get("shared"):  # the nodes have the rows
         level, next_level = (
             store.level(len(search.system.processes)),
@@ -107,7 +107,7 @@ def _restore(search: "Exploration", store: Disk, record: Any) -> tuple[Level, Le
 class Baseline:
     """The counts of a stored search, which its rebuild must reproduce."""
 
-    def __init__(self, search: "Exploration", store: Disk, checkpoint: Folder) -> None:
+    def __init__(self, search: "Exploration", store: DiskStore, checkpoint: Checkpoint) -> None:
         self._search, self._store, self._checkpoint = search, store, checkpoint
         self._record, self._parents = store.saved["search"], store.parents
         self._checksum = store.saved["logs"].get("prints", (0, 0))
@@ -175,7 +175,7 @@ def _violated(search: "Exploration") -> str | None:
 
 
 def _changed_properties(search: "Exploration", record: Any) -> str | None:
-    if names := search.inspector.asked ^ {*record["asked"]}:
+    if names := search.inspector.evaluated ^ {*record["asked"]}:
         return f"properties were added or removed ({_listed(names)})"
     if names := search.monitor.witnesses.keys() ^ record["witnesses"].keys():
         return f"different witnesses are reached ({_listed(names)})"

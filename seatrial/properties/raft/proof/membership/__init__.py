@@ -4,7 +4,7 @@ from attrs import evolve
 
 from seatrial.properties.raft.proof import RAFT_IS_SAFE
 from seatrial.properties.raft.proof.membership.invariant import INVARIANT
-from seatrial.properties.raft.proof.membership.model import MODEL
+from seatrial.properties.raft.proof.membership.refinement import MODEL
 from seatrial.properties.raft.proof.membership.relations import (
     CONSTANTS,
     FIXED,
@@ -19,16 +19,16 @@ from seatrial.properties.raft.proof.membership.steps import STEPS
 SINGLE_CHANGE_IS_SAFE = evolve(
     RAFT_IS_SAFE,
     name="raft-single-change",
-    sentence="Raft stays safe when members are added and removed one at a time, at any cluster size.",
-    lacks="joint consensus, snapshots and liveness.",
+    description="Raft stays safe when members are added and removed one at a time, at any cluster size.",
+    limitations="joint consensus, snapshots and liveness.",
     sorts=SORTS,
     constants=CONSTANTS,
     fixed=FIXED,
     relations=RELATIONS,
     axioms=(quorums_meet, one_configuration),
-    first=first,
+    initial=first,
     steps=STEPS,
     invariant=INVARIANT,
-    reading=MODEL,
+    abstraction=MODEL,
     scenario="raft-single-change-of-four",
 )

@@ -11,7 +11,7 @@ See the two `relations` modules for the vocabulary.
 
 from typing import Any
 
-from seatrial.core.lemma import Formula, implies, part
+from seatrial.core.lemma import Formula, conjunct, implies
 from seatrial.properties.raft.proof import invariant as raft
 from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet, no_later
 from seatrial.properties.raft.proof.safety import election_safety
@@ -19,7 +19,7 @@ from seatrial.properties.raft.proof.safety import election_safety
 # Configurations
 
 
-@part(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
+@conjunct(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
 def changes_rest_on_a_commit(s: Any) -> Formula:
     """A leader commits an entry of its term (the base entry) before it creates a configuration."""
     return s.forall(
@@ -32,19 +32,19 @@ def changes_rest_on_a_commit(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def each_rests_on_something(s: Any) -> Formula:
     """Every configuration that has quorums has a base entry."""
     return s.forall(lambda t, i, q: implies(s.quorum(t, i, q), s.exists(lambda k: s.based(t, i, k))))
 
 
-@part(cites="§5.2")
+@conjunct(cites="§5.2")
 def quorums_of_one_meet(s: Any) -> Formula:
     """Any two quorums of one configuration intersect."""
     return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), meet(s, q, r)))
 
 
-@part(cites="dissertation §4.1; the lemma single-change-keeps-intersection")
+@conjunct(cites="dissertation §4.1; the lemma single-change-keeps-intersection")
 def quorums_of_neighbours_meet(s: Any) -> Formula:
     """Every quorum of a configuration intersects every quorum of its predecessor."""
     return s.forall(
@@ -54,7 +54,7 @@ def quorums_of_neighbours_meet(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def leaders_replace_what_is_there(s: Any) -> Formula:
     """A configuration follows its predecessor. The creator of each uses it or a later one of its term."""
     return s.forall(
@@ -72,7 +72,7 @@ def leaders_replace_what_is_there(s: Any) -> Formula:
 # The configuration of an entry
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def configurations_come_before(s: Any) -> Formula:
     """An entry's configuration is no later than the entry, and its creator uses no earlier one."""
     return s.forall(
@@ -83,7 +83,7 @@ def configurations_come_before(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def configurations_follow_each_other(s: Any) -> Formula:
     """If two entries of a log have different configurations, the later one was created between them."""
     return s.forall(
@@ -94,7 +94,7 @@ def configurations_follow_each_other(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def one_is_skipped_at_most(s: Any) -> Formula:
     """Entries from a configuration's base entry onwards are under it, its predecessor or a later one."""
     return s.forall(
@@ -108,7 +108,7 @@ def one_is_skipped_at_most(s: Any) -> Formula:
 # The configuration of a leader
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def leaders_use_one(s: Any) -> Formula:
     """A leader uses one configuration, of its term or an earlier one, and has the entry that holds it."""
     return s.forall(
@@ -124,7 +124,7 @@ def leaders_use_one(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def leaders_use_the_latest(s: Any) -> Formula:
     """A leader uses the latest configuration in its log."""
     return s.forall(
@@ -135,7 +135,7 @@ def leaders_use_the_latest(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def leaders_skip_one_at_most(s: Any) -> Formula:
     """A leader with a configuration's base entry uses it, its predecessor or a later configuration."""
     return s.forall(
@@ -146,7 +146,7 @@ def leaders_skip_one_at_most(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def elected_by_one(s: Any) -> Formula:
     """A leader is elected under one configuration of an earlier term, and uses it or one it created."""
     return s.forall(
@@ -160,7 +160,7 @@ def elected_by_one(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def elected_by_a_quorum(s: Any) -> Formula:
     """A leader's voters form a quorum of the configuration under which it was elected."""
     return s.forall(
@@ -168,7 +168,7 @@ def elected_by_a_quorum(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def elected_by_the_latest(s: Any) -> Formula:
     """A leader is elected under the latest configuration in its log at the time."""
     return s.forall(
@@ -179,7 +179,7 @@ def elected_by_the_latest(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def elections_skip_one_at_most(s: Any) -> Formula:
     """A server with a configuration's base entry is elected under it, its predecessor or a later one."""
     return s.forall(
@@ -190,7 +190,7 @@ def elections_skip_one_at_most(s: Any) -> Formula:
     )
 
 
-@part(cites="§5.4.1")
+@conjunct(cites="§5.4.1")
 def candidates_end_before(s: Any) -> Formula:
     """A candidate's last log term is earlier than the term of the election."""
     return s.forall(lambda n, t, i, u: implies(s.asked(n, t, i, u), u < t))
@@ -199,13 +199,13 @@ def candidates_end_before(s: Any) -> Formula:
 # Commits
 
 
-@part(cites="§5.4.2")
+@conjunct(cites="§5.4.2")
 def committed_in_its_term(s: Any) -> Formula:
     """An entry committed by counting replicas is from the leader's term and in its log."""
     return s.forall(lambda t, i: implies(s.counted(t, i), s.exists(lambda x: s.book(t, i, t, x))))
 
 
-@part(cites="§5.4.2, dissertation §4.1")
+@conjunct(cites="§5.4.2, dissertation §4.1")
 def counted_by_a_quorum(s: Any) -> Formula:
     """A committed entry was acknowledged by a quorum of the leader's configuration."""
     return s.forall(
@@ -219,7 +219,7 @@ def counted_by_a_quorum(s: Any) -> Formula:
     )
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def counted_by_the_latest(s: Any) -> Formula:
     """A commit uses a configuration no older than the entry's, which elected the leader or is its own."""
     return s.forall(
@@ -231,7 +231,7 @@ def counted_by_the_latest(s: Any) -> Formula:
     )
 
 
-@part(cites="§5.4.3")
+@conjunct(cites="§5.4.3")
 def the_committed_is_not_lost(s: Any) -> Formula:
     """No leader is elected without an entry that was committed in an earlier term."""
     return s.forall(lambda t, i, x: implies(s.counted(t, i) & s.book(t, i, t, x), ~s.lost(t, i, t, x)))
@@ -241,7 +241,7 @@ def the_committed_is_not_lost(s: Any) -> Formula:
 # adjacent to the entry's, so their quorums intersect.
 
 
-@part()
+@conjunct()
 def passed_by_every_later_one(s: Any) -> Formula:
     """An entry is overtaken before term w if a later entry is committed in a term before w."""
     return s.forall(
@@ -249,7 +249,7 @@ def passed_by_every_later_one(s: Any) -> Formula:
     )
 
 
-@part()
+@conjunct()
 def some_entry_passed_first(s: Any) -> Formula:
     """If an entry was overtaken, some commit was the first to overtake it."""
     return s.forall(
@@ -260,7 +260,7 @@ def some_entry_passed_first(s: Any) -> Formula:
     )
 
 
-@part()
+@conjunct()
 def the_first_to_pass_was_near(s: Any) -> Formula:
     """The first commit to overtake an entry used a configuration whose base entry is no later."""
     return s.forall(
@@ -274,7 +274,7 @@ def the_first_to_pass_was_near(s: Any) -> Formula:
     )
 
 
-@part()
+@conjunct()
 def some_leader_missed_it_first(s: Any) -> Formula:
     """If a later leader lacked an entry, some leader was the first to be elected without it."""
     return s.forall(
@@ -284,7 +284,7 @@ def some_leader_missed_it_first(s: Any) -> Formula:
     )
 
 
-@part()
+@conjunct()
 def the_first_to_miss_it_was_near(s: Any) -> Formula:
     """The first leader to lack an entry was elected under a configuration of no later term, by voters that
     left the entry's term without acknowledging it.

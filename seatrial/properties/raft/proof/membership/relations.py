@@ -10,7 +10,7 @@ Cluster size is unconstrained. Any change is allowed whose old and new quorums a
 
 from typing import Any
 
-from seatrial.core.lemma import Formula, Updates, implies, part
+from seatrial.core.lemma import Formula, Updates, conjunct, implies
 from seatrial.properties.raft.proof import relations as raft
 
 SORTS = {**raft.SORTS, "g": "members"}
@@ -59,13 +59,13 @@ def meet(s: Any, q: Any, r: Any) -> Formula:
     return s.exists(lambda n: s.member(n, q) & s.member(n, r))
 
 
-@part(cites="§5.2; the lemma majorities-intersect")
+@conjunct(cites="§5.2; the lemma majorities-intersect")
 def quorums_meet(s: Any) -> Formula:
     """Any two quorums of the same member set intersect."""
     return s.forall(lambda g, q, r: implies(s.elects(q, g) & s.elects(r, g), meet(s, q, r)))
 
 
-@part(cites="dissertation §4.1")
+@conjunct(cites="dissertation §4.1")
 def one_configuration(s: Any) -> Formula:
     """Each entry is under at most one configuration, and the sentinel is under the initial one."""
     return s.under(s.nothing, s.zero, s.start) & s.forall(

@@ -4,7 +4,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.lemma import Change, Formula, Updates, implies, step
+from seatrial.core.lemma import Formula, Transition, Updates, implies, step
 from seatrial.properties.raft.proof import steps as raft
 from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet
 
@@ -14,7 +14,7 @@ def _adjacent(s: Any, t: Any, i: Any, u: Any, j: Any) -> Formula:
     return alike(t, i, u, j) | s.replaced(t, i, u, j) | s.replaced(u, j, t, i)
 
 
-def _extend(transition: Change, conditions: Any, updates: Updates) -> Change:
+def _extend(transition: Transition, conditions: Any, updates: Updates) -> Transition:
     return evolve(
         transition,
         conditions={**transition.conditions, **conditions},
@@ -23,10 +23,10 @@ def _extend(transition: Change, conditions: Any, updates: Updates) -> Change:
 
 
 @step("{n} is elected in term {t}")
-def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Change:
+def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Transition:
     """A candidate becomes leader with the votes of a quorum of its latest configuration."""
     transition = _extend(
-        raft.lead.change(s, n, t, q, i, u, x),
+        raft.lead.transition(s, n, t, q, i, u, x),
         {
             "the log of {n} ends under the configuration of term {v} at {j}": s.under(x, v, j),
             "the quorum belongs to this configuration": s.quorum(v, j, q),
@@ -71,14 +71,14 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any)
             lambda v1, i1, k: implies(s.began(t, v1, i1) & s.based(v1, i1, k), _adjacent(s, v, j, v1, i1))
         ),
     }
-    return evolve(transition, follows={**consequences, **transition.follows})
+    return evolve(transition, consequences={**consequences, **transition.consequences})
 
 
 @step("{n} appends an entry at {i}")
-def request(s: Any, n: Any, t: Any, i: Any, x: Any, v: Any, j: Any) -> Change:
+def request(s: Any, n: Any, t: Any, i: Any, x: Any, v: Any, j: Any) -> Transition:
     """A leader appends an entry that does not change the configuration."""
     return _extend(
-        raft.request.change(s, n, t, i, x),
+        raft.request.transition(s, n, t, i, x),
         {"the entry is under the configuration that {n} uses": s.uses(t, v, j) & s.under(x, v, j)},
         {},
     )
@@ -87,10 +87,10 @@ def request(s: Any, n: Any, t: Any, i: Any, x: Any, v: Any, j: Any) -> Change:
 @step("{n} changes the members at {i}")
 def change_members(
     s: Any, n: Any, t: Any, i: Any, x: Any, k: Any, w: Any, y: Any, v: Any, j: Any, g: Any
-) -> Change:
+) -> Transition:
     """A leader appends an entry that holds a new configuration, and uses it from then on."""
     transition = _extend(
-        raft.request.change(s, n, t, i, x),
+        raft.request.transition(s, n, t, i, x),
         {
             "the entry at {k} is of term {t}": w == t,
             "the entry at {k} was committed": s.counted(w, k) & (w <= t) & s.log(n, k, w, y),
@@ -111,7 +111,7 @@ def change_members(
     )
     return evolve(
         transition,
-        follows={
+        consequences={
             "this configuration is new": s.forall(
                 lambda q, k1, u1, j1: (
                     ~s.quorum(t, i, q)
@@ -125,14 +125,14 @@ def change_members(
 
 
 @step("{n} commits the entry at {i} in term {t}")
-def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Change:
+def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any) -> Transition:
     """A leader commits up to an entry that a quorum of its configuration has acknowledged."""
 
     def overtakes(w: Any, u1: Any, i1: Any) -> Formula:
         return (t < w) & earlier(u1, i1, t, i)
 
     transition = _extend(
-        raft.commit.change(s, n, t, q, i, u, x),
+        raft.commit.transition(s, n, t, q, i, u, x),
         {
             "the quorum belongs to the configuration that {n} uses": s.uses(t, v, j) & s.quorum(v, j, q),
             "{n} has committed no later entry": s.forall(lambda c: implies(s.counted(t, c), c < i)),
@@ -169,7 +169,7 @@ def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: An
         ),
         "so no later leader lacked it": ~s.lost(t, i, t, x),
     }
-    return evolve(transition, follows=consequences)
+    return evolve(transition, consequences=consequences)
 
 
 STEPS = (

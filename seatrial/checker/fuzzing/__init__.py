@@ -1,0 +1,1 @@
+"""Random testing: the Hypothesis state machine behind `Fuzz`, simulation, and shrinking."""

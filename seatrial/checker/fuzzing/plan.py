@@ -1,0 +1,107 @@
+"""The settings and results of a random simulation. `walks` runs it."""
+
+from collections.abc import Mapping
+from enum import Enum
+
+from attrs import Factory, frozen
+
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.renamed import renamed
+from seatrial.core.system import GlobalState, System
+
+LOW_WEIGHT = 0.1
+"""The weight of an action kind that would otherwise exhaust its bound early in a run."""
+
+
+class Strategy(Enum):
+    """How the actions of a run are drawn."""
+
+    KINDS = "kinds"
+    """Each kind of action is as likely as any other, however many actions it has."""
+    UNIFORM = "uniform"
+    """Each enabled action is as likely as any other."""
+    SWARM = "swarm"
+    """Like `UNIFORM`, but each run disables each kind with probability 1/4."""
+
+
+@frozen
+class Plan:
+    """The settings of a simulation.
+
+    Attributes:
+        runs: The number of random walks.
+        steps: The maximum length of each.
+        seed: The random seed.
+        strategy: How actions are drawn.
+        weights: Relative weights by action kind. Other kinds alternate between 1 and `default_weights` from
+            run to run.
+        seconds: The time limit.
+        late: If no run fails, macro-step searches follow with 0 to `late` delayed messages. None disables
+            them.
+    """
+
+    runs: int = 10_000
+    steps: int = 200
+    seed: int = 0
+    strategy: Strategy = Strategy.KINDS
+    weights: Mapping[str, float] = Factory(dict)
+    seconds: float | None = None
+    late: int | None = 1
+
+
+def default_weights(system: System) -> dict[str, float]:
+    """Return `LOW_WEIGHT` for each action kind that can consume a bound in the initial state.
+
+    Timeouts and crashes are always enabled, so they would reach their bounds before anything else happens.
+    Only alternate runs use these weights, because some bugs need several faults in quick succession.
+    """
+    initial = system.initial()
+    successors = ((action.kind, system.step(initial, action)) for action in system.candidates(initial))
+    return {
+        kind: LOW_WEIGHT for kind, after in successors if after and _consumes_bound(system, initial, after[0])
+    }
+
+
+def _consumes_bound(system: System, before: GlobalState, after: GlobalState) -> bool:
+    """Return whether a step increases the maximum of a bounded quantity over all processes."""
+    return any(
+        max(map(bound.measured, after.locals)) > max(map(bound.measured, before.locals))
+        for bound in system.bounds
+    )
+
+
+@frozen
+class MacroStepResult:
+    """The result of a macro-step search that allowed `late` delayed messages."""
+
+    late: int
+    states: int
+    depth: int
+    seconds: float
+    violation: Violation | None = None
+    stopped_by: str | None = None
+    interrupted: bool = False
+
+
+@renamed(asked="evaluated")
+@frozen
+class Simulation:
+    """The result of a simulation.
+
+    Attributes:
+        kinds: The number of actions taken, by kind.
+        witnesses: The number of runs that reached each witness.
+        asked: The names of the properties that were evaluated.
+        failed_run: The zero-based index of the run that produced `violation`.
+    """
+
+    runs: int
+    steps: int
+    seconds: float
+    kinds: Mapping[str, int]
+    witnesses: Mapping[str, int]
+    evaluated: frozenset[str] = frozenset()
+    violation: Violation | None = None
+    failed_run: int | None = None
+    stopped_by: str | None = None
+    interrupted: bool = False

@@ -1,0 +1,326 @@
+"""Run a random simulation and build its report. Used by ``seatrial simulate``.
+
+Random runs are followed by macro-step searches, which treat an action and all the message deliveries that
+it causes as one step. A failing run is shrunk, and a breadth-first search up to its length then either
+finds a shorter run or proves that there is none.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from contextlib import closing, nullcontext
+from functools import partial
+
+from attrs import evolve, frozen
+
+from seatrial.checker.case import Case, make_case
+from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
+from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.fuzzing.plan import MacroStepResult, Plan, Simulation, default_weights
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.search.budget import (
+    Budget,
+    LimitReached,
+    time_limit,
+)
+from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import (
+    INTERRUPTED,
+    Limits,
+    ProgressCallback,
+    Verdict,
+    Violation,
+    ignore_progress,
+)
+from seatrial.checker.trace.file import Trace, make_trace
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.renamed import renamed
+from seatrial.core.scenario import Scenario
+
+MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
+"""Limits for each macro-step search when no time limit is given."""
+
+CONFIRM = Limits(states=3_000_000, seconds=5)
+"""Limits for the search for a shorter trace."""
+
+
+@frozen
+class ShrinkResult:
+    """The length of a failing run before (`found`) and after (`shrunk`) shrinking.
+
+    `stopped_by` is the limit that ended the search for a shorter run, or None if that search finished.
+    """
+
+    found: int
+    shrunk: int
+    stopped_by: str | None = None
+
+    @property
+    def shortest(self) -> bool:
+        """Whether a search has shown that no run is shorter than the trace."""
+        return self.stopped_by is None
+
+
+@renamed(calm="macro_searches", idle="unexercised", is_calm="found_by_macro_steps", seldom="default_weights")
+@frozen
+class SimulationReport:
+    """The outcome of a simulation.
+
+    `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
+    verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance.
+    """
+
+    case: Case
+    plan: Plan
+    simulation: Simulation
+    shortened: ShrinkResult | None
+    trace: Trace | None
+    macro_searches: tuple[MacroStepResult, ...] = ()
+    unexercised: tuple[str, ...] = ()
+    is_vacuous: bool = False
+
+    @property
+    def verdict(self) -> Verdict:
+        if self.trace is not None:
+            return Verdict.VIOLATED
+        return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
+
+    @property
+    def found_by_macro_steps(self) -> bool:
+        """Whether a macro-step search found the violation."""
+        return any(search.violation is not None for search in self.macro_searches)
+
+    @property
+    def default_weights(self) -> Mapping[str, float]:
+        """The default weights applied in every second run, for action kinds without an explicit weight."""
+        if self.simulation.stopped_by and not self.simulation.runs:  # calling the model might hang
+            return {}
+        weights = default_weights(self.case.system)
+        return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
+
+    @property
+    def interrupted(self) -> bool:
+        return self.simulation.interrupted or any(search.interrupted for search in self.macro_searches)
+
+    @property
+    def exit_code(self) -> int:
+        if self.trace is None and self.interrupted:
+            return INTERRUPTED
+        return self.verdict.exit_code
+
+    def as_json(self) -> Json:
+        """Return the report as one JSON object."""
+        simulation, shortened = self.simulation, self.shortened
+        return {
+            "verdict": self.verdict.value,
+            "scenario": self.case.name,
+            "parameters": self.case.scenario.display_values(self.case.parameters),
+            "mutant": self.case.mutant,
+            "engine": "simulation",
+            "strategy": self.plan.strategy.value,
+            "weights": dict(self.plan.weights),
+            "every_other_run": dict(self.default_weights),
+            "seed": self.plan.seed,
+            "runs": simulation.runs,
+            "steps": simulation.steps,
+            "seconds": round(simulation.seconds, 3),
+            "stopped_by": simulation.stopped_by,
+            "kinds": dict(simulation.kinds),
+            "witnesses": dict(simulation.witnesses),
+            "remarks": list(self.case.scenario.remarks(self.case.parameters)),
+            "never_occurred": list(self.unexercised),
+            "calm": [
+                {
+                    "late": search.late,
+                    "states": search.states,
+                    "depth": search.depth,
+                    "stopped_by": search.stopped_by,
+                }
+                for search in self.macro_searches
+            ],
+            "failed_run": simulation.failed_run,
+            "found_steps": shortened and shortened.found,
+            "shrunk_steps": shortened and shortened.shrunk,
+            "shortest": shortened and shortened.shortest,
+            "trace": self.trace.as_json() if self.trace else None,
+        }
+
+
+@renamed(tell="on_progress", folder="open_checkpoint")
+def simulate(
+    scenario: Scenario | str,
+    given: Mapping[str, object],
+    plan: Plan,
+    *,
+    mutant: str | None = None,
+    property: str | None = None,  # noqa: A002  # matches --property
+    on_progress: ProgressCallback = ignore_progress,
+    never: Collection[str] = (),
+    open_checkpoint: CheckpointOpener | None = None,
+    memory: int | None = None,
+) -> SimulationReport:
+    """Run a scenario at random according to `plan`, and shrink any failing run.
+
+    `memory` is a limit in bytes, or None for the default. The other arguments and the exceptions are those
+    of `seatrial.checker.check.check`.
+    """
+    deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
+    try:
+        case = budget.call(partial(make_case, scenario, given, mutant, property))
+    except LimitReached as error:
+        simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
+        return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
+    if case.liveness and property is not None:
+        raise WrongUsage(
+            f"{property} is a liveness property, which finite runs cannot violate; use seatrial check"
+        )
+    if case.witness is not None:
+        raise WrongUsage(
+            f"{property} is a witness, and simulate only counts the runs that reach it; "
+            "use seatrial check to see such a run"
+        )
+    check_never(case, never)
+    kinds = [kind.name for kind in case.system.kinds]
+    for kind in plan.weights:
+        if kind not in kinds:
+            raise unknown_name("action kind", kind, kinds, owner=case.name)
+    shortened, trace = None, None
+    identity: dict[str, Json] = {
+        "scenario": case.name,
+        "mutant": case.mutant,
+        "property": property,
+        "steps": plan.steps,
+        "seed": plan.seed,
+        "strategy": plan.strategy.value,
+        "weights": {**plan.weights},
+        **case.scenario.display_values(case.parameters),
+    }
+    with (
+        deadline,
+        case.confirming(),
+        nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
+    ):
+        simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
+        found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
+        missing: tuple[str, ...] = ()
+        reached = {name for name, runs in simulation.witnesses.items() if runs}
+        unexercised = find_unexercised(
+            case, never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
+        )
+        unexercised = unexercised if simulation.runs else ()
+        if (
+            found is None
+            and not simulation.interrupted
+            and not any(search.interrupted for search in searches)
+        ):
+            missing, found = confirm_vacuity(case, unexercised, never)
+        if found is not None:
+            violation, shortened = _shorten(case, found, memory)
+            trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
+        if checkpoint is not None:
+            checkpoint.end("incomplete" if trace is None else "violated")
+    if trace is not None and mutant is not None:
+        assert_replays(trace)
+    return SimulationReport(
+        case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing)
+    )
+
+
+def _explore(
+    case: Case, plan: Plan, on_progress: ProgressCallback, checkpoint: Checkpoint | None, budget: Budget
+) -> tuple[Simulation, tuple[MacroStepResult, ...]]:
+    """Run the random walks, then the macro-step searches.
+
+    With a time limit, the searches start after a third of it, and the walks resume if they finish early.
+    """
+    # Imported late because the kernels are slow to load.
+    from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415
+    from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
+
+    memory = budget.memory
+    searches: tuple[MacroStepResult, ...] | None = None
+
+    def after_batch(count_witnesses: Callable[[], Mapping[str, int]]) -> bool:
+        nonlocal searches
+        if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
+            return False
+        if any(count_witnesses().get(prop.name) for prop in case.secondary):
+            return True  # leave time for the second walk below
+        if searches is None:
+            searches = _run_macro_searches(case, plan, budget, on_progress)
+        return any(search.violation or search.interrupted for search in searches)
+
+    if not is_cached("walk"):
+        walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
+    simulation = walk(
+        case.system,
+        case.without_secondary().checked,
+        plan,
+        on_progress,
+        checkpoint,
+        memory=memory,
+        after_batch=after_batch,
+    )
+    # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
+    secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
+    if secondary and simulation.violation is None and not simulation.interrupted:
+        simulation = walk(case.system, case.checked, plan, on_progress, memory=memory)
+    witnesses = {
+        name: runs
+        for name, runs in simulation.witnesses.items()
+        if name not in case.scenario.independent_properties
+    }
+    if searches is None and simulation.violation is None and not simulation.interrupted:
+        searches = _run_macro_searches(case, plan, budget, on_progress)
+    return evolve(simulation, witnesses=witnesses), searches or ()
+
+
+def _run_macro_searches(
+    case: Case, plan: Plan, budget: Budget, on_progress: ProgressCallback
+) -> tuple[MacroStepResult, ...]:
+    """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
+    from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
+    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415  # as above
+
+    searches: list[MacroStepResult] = []
+    if plan.late is None or not any(kind.for_message for kind in case.system.kinds):
+        return ()
+    if not is_cached("expand_macro_steps"):
+        search_macro_steps(case.system, (), 0, Limits(states=1))
+    for late in range(plan.late + 1):
+        if not budget.seconds_left:
+            break
+        share = budget.seconds_left / (1 if late == plan.late else 2)
+        limits = evolve(
+            MACRO_STEP_LIMITS if plan.seconds is None else Limits(seconds=share), memory=budget.memory
+        )
+        abstraction = case.scenario.description.projection
+        searches.append(
+            search_macro_steps(
+                case.system,
+                case.without_secondary().checked,
+                late,
+                limits,
+                on_progress=on_progress,
+                look=abstraction,
+            )
+        )
+        if searches[-1].violation is not None or searches[-1].interrupted:
+            break
+    return tuple(searches)
+
+
+def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, ShrinkResult]:
+    violated = next(prop for prop in case.checked if prop.name == violation.property)
+    shrunk = shrink(case.system, violated, violation)
+    lengths = len(violation.actions), len(shrunk.actions)
+    if not shrunk.actions:
+        return shrunk, ShrinkResult(*lengths)
+    # Unless a limit stops it, this search finds the shrunk run or a shorter one.
+    result = Engine().search(
+        case.system, [violated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory)
+    )
+    if result.violation is not None:
+        return result.violation, ShrinkResult(*lengths)
+    assert result.stopped_by is not None, "a complete search to this depth must find the violation"
+    return shrunk, ShrinkResult(*lengths, result.stopped_by)

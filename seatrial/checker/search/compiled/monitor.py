@@ -1,0 +1,252 @@
+"""Evaluate properties during a compiled search, once per distinct argument.
+
+The kernels flag the local states, messages and steps that occur, and queue new arguments of pairwise and
+global properties. The monitor evaluates these after each batch and records the violating ones. It then
+locates the first violation in the reference search's order: by state, then by action, and a step before its
+target state.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from seatrial.checker.search.compiled.arrays import Array, add_new_keys, unpack_key
+from seatrial.checker.search.compiled.store.levels import Level
+from seatrial.checker.search.compiled.tables import Tables
+from seatrial.checker.search.compiled.worker import Worker
+from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.core.errors import WrongUsage
+from seatrial.core.process import Local, ProcessId
+from seatrial.core.system import GlobalState
+
+if TYPE_CHECKING:
+    from array import array
+
+LOCAL, MESSAGE, PAIR, STEP, ALL = range(5)
+"""The kinds of entry in the journal. Checkpoints store these numbers."""
+
+SEEN, CHECKED = 1, 2
+"""Values of the flags in `Program`. The kernels set SEEN, and the monitor sets CHECKED."""
+
+Step = tuple[int, int]
+"""The index of a step's source state in its level, and of its action among that state's candidates."""
+
+
+class PropertyMonitor:
+    """Tracks the checked arguments, the violations and the witnesses reached."""
+
+    def __init__(self, tables: Tables, inspector: Inspector) -> None:
+        self._tables = tables
+        self._inspector = inspector
+        self._known_pairs, self._known_combinations, self._known_steps = set[int](), set[int](), set[int]()
+        self.witnesses: dict[str, str] = {}
+        self.violated: set[str] = set()
+        self.bad_locals: set[int] = set()
+        self.bad_messages: set[int] = set()
+        self.bad_pairs: set[int] = set()
+        self.bad_combinations: set[tuple[int, int]] = set()
+        self.bad_steps: set[tuple[int, int]] = set()
+        self.journal: array[int] | None = None
+        """If set, receives the kind and the ids of each argument that the properties are evaluated on."""
+
+    @property
+    def combinations(self) -> int:
+        """The number of combinations of local states on which global properties were evaluated."""
+        return len(self._known_combinations)
+
+    def note(self, observations: Observations) -> bool:
+        """Record violations and witnesses. Return whether there was a violation."""
+        for observation in observations:
+            if observation.is_violation:
+                self.violated.add(observation.prop.name)
+            else:
+                self.witnesses.setdefault(observation.prop.name, observation.message)
+        return any(observation.is_violation for observation in observations)
+
+    def check_initial(self, first: GlobalState) -> None:
+        """Check the initial state, which has no messages. The kernels report only later changes."""
+
+        def evaluate(processes: Sequence[ProcessId], *local_states: Local) -> Observations:
+            return self._inspector.of_state(GlobalState(self._in_order(processes, local_states)))
+
+        self._violates(evaluate, self._tables.system.processes, *first.locals)
+
+    def check_queued(self, workers: Sequence[Worker]) -> None:
+        """Check every argument that the kernels have reported since the last call."""
+        self._check_flagged()
+        for worker in workers:
+            for key in add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs):
+                self._check_pair(*unpack_key(key))
+        for worker in workers:
+            keys, rows = worker.combinations.drain()
+            for key, (view, *local_ids) in zip(keys.tolist(), rows.tolist(), strict=True):
+                self._check_combination(key, view, local_ids)
+        for worker in workers:
+            for key in add_new_keys(worker.watched.drain()[0].tolist(), self._known_steps):
+                self._check_step(*unpack_key(key))
+
+    def replay(self, entries: Iterator[int]) -> None:
+        """Evaluate the properties on every argument in a stored journal, without recording it again."""
+        tables, journal, self.journal = self._tables, self.journal, None
+        for kind in entries:
+            first = next(entries)
+            if kind == LOCAL:
+                tables.program.local_seen[first] = CHECKED
+                self._check_local(first)
+            elif kind == MESSAGE:
+                tables.program.message_seen[first] = CHECKED
+                self._check_message(first)
+            elif kind == ALL:
+                local_ids = [*islice(entries, len(tables.system.processes))]
+                self._check_combination(
+                    int(tables.view_keys(first, np.array([local_ids]))[0]), first, local_ids
+                )
+            else:
+                known = self._known_pairs if kind == PAIR else self._known_steps
+                check = self._check_pair if kind == PAIR else self._check_step
+                second = next(entries)
+                if add_new_keys([_key(first, second)], known):
+                    check(first, second)
+        self.journal = journal
+
+    def _record(self, *entry: int) -> None:
+        if self.journal is not None:
+            self.journal.extend(entry)
+
+    def _check_flagged(self) -> None:
+        tables = self._tables
+        flag_arrays = (tables.program.local_seen, tables.program.message_seen, tables.program.taken)
+        new_locals, new_messages, new_outcomes = (
+            np.flatnonzero(flags == SEEN).tolist() for flags in flag_arrays
+        )
+        for flags, new in zip(flag_arrays, (new_locals, new_messages, new_outcomes), strict=True):
+            flags[new] = CHECKED
+        for value_id in new_locals:
+            self._check_local(value_id)
+        for value_id in new_messages:
+            self._check_message(value_id)
+        for key in add_new_keys(dict.fromkeys(tables.watched_steps(new_outcomes)), self._known_steps):
+            self._check_step(*unpack_key(key))
+
+    def _check_local(self, value_id: int) -> None:
+        self._record(LOCAL, value_id)
+        if self._violates(self._inspector.of_local, self._tables.locals[value_id]):
+            self.bad_locals.add(value_id)
+
+    def _check_message(self, value_id: int) -> None:
+        self._record(MESSAGE, value_id)
+        if self._violates(self._inspector.of_message, self._tables.messages[value_id]):
+            self.bad_messages.add(value_id)
+
+    def _check_pair(self, a: int, b: int) -> None:
+        self._record(PAIR, a, b)
+        if self._violates(self._inspector.of_pair, self._tables.projections[a], self._tables.projections[b]):
+            self.bad_pairs.add(_key(a, b))
+
+    def _check_combination(self, key: int, view: int, local_ids: Sequence[int]) -> None:
+        if key in self._known_combinations:
+            return
+        self._known_combinations.add(key)
+        self._record(ALL, view, *local_ids)
+        local_states = [self._tables.locals[local] for local in local_ids]
+        if self._violates(partial(self._evaluate_global, view), self._tables.system.processes, *local_states):
+            self.bad_combinations.add((view, key))
+
+    def _check_step(self, before: int, after: int) -> None:
+        self._record(STEP, before, after)
+        old, new = self._tables.locals[before], self._tables.locals[after]
+        if self._violates(self._inspector.of_local_step, old, new):
+            self.bad_steps.add((before, after))
+
+    def _evaluate_global(
+        self, view: int, processes: Sequence[ProcessId], *local_states: Local
+    ) -> Observations:
+        """Evaluate a group of global properties on processes and their local states, given in any order."""
+        return self._inspector.of_all(self._tables.views[view], self._in_order(processes, local_states))
+
+    def _in_order(self, processes: Sequence[ProcessId], local_states: Sequence[Local]) -> tuple[Local, ...]:
+        """Sort local states into the system's process order."""
+        by_process = dict(zip(processes, local_states, strict=True))
+        return tuple(by_process[process] for process in self._tables.system.processes)
+
+    def _violates(self, evaluate: Callable[..., Observations], *arguments: Any) -> bool:
+        """Evaluate properties and record the result. Raises WrongUsage if a renaming changes it."""
+        first = evaluate(*arguments)
+        for renaming in self._tables.renamings[1:]:
+            other = evaluate(*map(renaming.of, arguments))
+            differs = {observation.prop.name for observation in first} ^ {
+                observation.prop.name for observation in other
+            }
+            if differs:
+                raise WrongUsage(
+                    f"invalid --symmetry: {' and '.join(sorted(differs))} distinguishes interchangeable ids "
+                    "or values. Make the property symmetric, or omit --symmetry"
+                )
+        return bool(first) and self.note(first)
+
+    # Locating the first violation
+
+    def first_violation(self, level: Level, next_level: Level, origin: Callable[[int], Step]) -> Step | None:
+        """Return the first step from a level that violates a property or leads to a violating state.
+
+        `origin` maps an index in `next_level` to the step that discovered that state.
+        """
+        first = next(self._bad_states(next_level), None)
+        by_state = None if first is None else origin(first)
+        end = level.size if by_state is None else by_state[0] + 1
+        by_step = self._first_bad_step(level, end)
+        return min((step for step in (by_state, by_step) if step is not None), default=None)
+
+    def _bad_states(self, level: Level) -> Iterator[int]:
+        """Yield the indices of the violating states in a level."""
+        if not (self.bad_locals or self.bad_messages or self.bad_pairs or self.bad_combinations):
+            return
+        tables = self._tables
+        processes = len(tables.system.processes)
+        pairs = np.array(sorted(self.bad_pairs), np.uint64)
+        for first, block, used in level.blocks():
+            local_states, messages = block[:used, :processes], block[:used, processes:]
+            bad = np.isin(local_states, list(self.bad_locals)).any(axis=1)
+            bad |= np.isin(messages, list(self.bad_messages)).any(axis=1)
+            # A process without a projection has id -1, which cannot match a recorded pair.
+            projections = tables.program.projections[local_states].astype(np.uint64)
+            for a in range(processes) if len(pairs) else ():
+                others = np.delete(projections, a, axis=1)
+                keys = (projections[:, a, None] << np.uint64(32) | others) + np.uint64(1)
+                bad |= np.isin(keys, pairs).any(axis=1)
+            for view, key in self.bad_combinations:
+                bad |= tables.view_keys(view, local_states) == np.uint64(key)
+            yield from (first + np.flatnonzero(bad)).tolist()
+
+    def _first_bad_step(self, level: Level, end: int) -> Step | None:
+        """Return the first violating step from the first `end` rows, by running the model."""
+        before = sorted({old for old, _ in self.bad_steps})
+        for first, block, used in level.blocks() if before else ():
+            rows = block[:used]
+            local_states = rows[:, : len(self._tables.system.processes)]
+            for offset in np.flatnonzero(np.isin(local_states, before).any(axis=1)).tolist():
+                if first + offset >= end:
+                    return None
+                index = self._bad_action(rows[offset])
+                if index is not None:
+                    return first + offset, index
+        return None
+
+    def _bad_action(self, row: Array) -> int | None:
+        """Return the index of the first candidate action from a row that violates a step property."""
+        system, state = self._tables.system, self._tables.state_of(row)
+        for index, action in enumerate(system.candidates(state)):
+            stepped = system.step(state, action)
+            if stepped is not None and not stepped[1]:
+                observations = self._inspector.of_step(state, stepped[0])
+                if any(observation.is_violation for observation in observations):
+                    return index
+        return None
+
+
+def _key(first: int, second: int) -> int:
+    """The inverse of `unpack_key`."""
+    return (first << 32 | second) + 1

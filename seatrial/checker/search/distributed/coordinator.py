@@ -1,0 +1,329 @@
+"""The coordinator of a distributed search. It searches locally until a level is worth distributing."""
+
+from bisect import bisect_right
+from collections.abc import Callable, Sequence
+from itertools import accumulate, product
+from logging import getLogger
+from operator import sub
+from time import monotonic
+from typing import Any, TypeVar
+
+import numpy as np
+from attrs import evolve
+
+from seatrial.checker.search.checkpoint import INTERVAL_FACTOR
+from seatrial.checker.search.compiled.arrays import Array, add_new_keys, resized
+from seatrial.checker.search.compiled.fingerprints import collision_probability
+from seatrial.checker.search.compiled.monitor import Step
+from seatrial.checker.search.compiled.search import Exploration
+from seatrial.checker.search.compiled.store.disk import DiskStore
+from seatrial.checker.search.compiled.store.levels import Level
+from seatrial.checker.search.compiled.store.memory import StateStore
+from seatrial.checker.search.distributed.node import (
+    NO_QUERY,
+    NodeResult,
+    Problem,
+    QueryLog,
+    SyncedExpansion,
+    partition_by_owner,
+)
+from seatrial.checker.search.distributed.transport import NodeLostError, Transport
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, Violation
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+
+LOG = getLogger("seatrial")
+
+T = TypeVar("T")
+
+MIN_DISTRIBUTED_LEVEL = 20_000
+"""Smaller levels do not repay the cost of starting the nodes and synchronizing them."""
+
+BATCH_SIZE = 1 << 17
+"""Rows that a node expands before it sends the successors to their owners."""
+
+MAX_PENDING_CALLS = 3
+"""Limits the memory used by successors in transit."""
+
+MAX_IMBALANCE = 1.25
+"""Rows are rebalanced when a node holds this multiple of the average."""
+
+MAX_NODE_LOSSES = 3
+"""How often a level is retried after losing a node."""
+
+
+class Coordinator(SyncedExpansion, Exploration):
+    """A search that delegates large levels to nodes and combines their results."""
+
+    has_nodes = True
+
+    def __init__(
+        self,
+        problem: Problem,
+        limits: Limits,
+        on_progress: ProgressCallback,
+        transport: Transport,
+        *,
+        until: str | None = None,
+        store: StateStore | None = None,
+    ) -> None:
+        arguments = problem.system, problem.properties, limits, on_progress, until, problem.symmetric
+        Exploration.__init__(self, *arguments, workers=1, store=store)
+        self.sync_queries, self.query_batches = QueryLog().sync_queries, []
+        self._transport, self._is_distributed = transport, False
+        self._initial: list[tuple[Array, Array, Array]] = []
+        """Each node's initial rows, fingerprints and buckets."""
+        self._records: list[Json] = []
+        """Each node's latest checkpoint record, which supersedes its initial data."""
+        self._split_depth = self._saved_depth = 0
+        """The depths at which the search was distributed, and at which the nodes last saved."""
+        self._node_depth = -1
+        """The depth that the nodes have reached, or -1 if they are not running."""
+        self._held: list[list[int]] = []
+        self._found: list[list[int]] = []
+        """Each node's row offset in each level, after rebalancing (`_held`) and before (`_found`)."""
+        self._combinations = 0
+        self._repeated, self._to_repeat = set[tuple[int, int]](), list[Array]()
+        """Model queries that nodes evaluated locally: those repeated here, and those still to repeat."""
+        self._due = 0.0
+
+    def run(self) -> Result:
+        try:
+            return super().run()
+        finally:
+            self._transport.close()
+
+    @property
+    def states(self) -> int:
+        return super().states + sum(offsets[-1] for offsets in self._found[1:])
+
+    def _advance(self, level: Level, next_level: Level, done: int) -> None:
+        if not self._is_distributed:
+            # Nodes cannot stop within a level, where a rebuild may have to be compared.
+            if done or level.size < MIN_DISTRIBUTED_LEVEL or (self.baseline and self.baseline.done):
+                super()._advance(level, next_level, done)
+                return
+            self._distribute(level)
+        if self.store.is_due and monotonic() >= self._due:
+            self._save_checkpoint(level, next_level, 0)
+        reports = self._on_nodes(self.depth, self._find_level)
+        self._memoize(NO_QUERY)
+        self._merge_reports(reports)
+        next_level.size = self._found[-1][-1]
+        if not next_level.size or self.monitor.violated:
+            digest = self.tables.digest()
+            self._on_nodes(self.depth + 1, lambda: self._on_all("compare", digest))
+
+    def _distribute(self, level: Level) -> None:
+        """Partition a level and the visited set among the nodes."""
+        self._transport.open(None)
+        self._is_distributed = True
+        nodes, table = self._transport.nodes, self.store.visited.table
+        buckets = np.nonzero(table)[0].astype(np.uint16)
+        visited = partition_by_owner(table[table != 0], buckets, buckets, nodes)
+        rows = np.array_split(np.concatenate([rows[:used] for _, rows, used in level.blocks()]), nodes)
+        self._initial = [(chunk, *owned[:2]) for chunk, owned in zip(rows, visited, strict=True)]
+        self._split_depth = self._saved_depth = self.depth
+        self._found = [[0, *accumulate(map(len, rows))]]
+
+    def _on_nodes(self, depth: int, operation: Callable[[], T]) -> T:
+        """Bring the nodes to `depth` and call `operation`. If a node is lost, restart them all and retry."""
+        for _ in range(MAX_NODE_LOSSES + 1):
+            try:
+                if self._node_depth < 0:
+                    self._start()
+                while self._node_depth < depth:
+                    self._find_level()
+                return operation()
+            except NodeLostError as error:
+                self._node_depth = -1
+                LOG.warning("a node of the cluster was lost (%s): resuming from the last saved level", error)
+        raise WrongUsage(
+            f"the cluster has lost nodes {MAX_NODE_LOSSES + 1} times in one level. "
+            "Check that the machines stay up and have enough memory"
+        )
+
+    def _on_all(self, method: str, *args: Any) -> list[Any]:
+        """Call a method on every node, and return the results."""
+        return self._transport.get(
+            [self._transport.call(node, method, *args) for node in range(self._transport.nodes)]
+        )
+
+    def _start(self) -> None:
+        """Start the nodes from their last checkpoint, or from their initial data."""
+        directories: list[tuple[str, Json]] = []
+        if isinstance(self.store, DiskStore):
+            path = self.store.checkpoint.path.resolve()
+            records = self._records or [None] * self._transport.nodes
+            directories = [(str(path / f"node-{node}"), record) for node, record in enumerate(records)]
+        self._transport.start(self.query_batches, directories)
+        self.sync_queries = self._transport.sync_queries
+        self._on_all("prepare", self.tables.hasher.aliases, self.tables.digest())
+        for node, initial in enumerate(() if self._records else self._initial):
+            self._transport.call(node, "begin", *initial)
+        self._node_depth = self._saved_depth
+        del (
+            self._found[self._node_depth - self._split_depth + 1 :],
+            self._held[self._node_depth - self._split_depth :],
+        )
+
+    def _find_level(self) -> list[NodeResult]:
+        """Compute the next level on the nodes, and return their reports."""
+        call, get, nodes = self._transport.call, self._transport.get, range(self._transport.nodes)
+        held = self._rebalance()
+        in_flight, partitions = list[list[Any]](), list[list[Any]]()
+
+        def forward() -> None:
+            in_flight.append([call(node, "submit", *[parts[node] for parts in partitions]) for node in nodes])
+
+        for begin in range(0, max(map(sub, held[1:], held)), BATCH_SIZE):
+            if self._node_depth == self.depth and self._limit_reached(
+                max(0, held[-1] - begin * len(nodes)), 0
+            ):
+                break
+            expanded = [call(node, "expand", begin, begin + BATCH_SIZE, parts=len(nodes)) for node in nodes]
+            forward()  # overlap the transfer of the previous batch with the expansion of this one
+            partitions = expanded
+            if len(in_flight) > MAX_PENDING_CALLS:
+                get(in_flight.pop(0))
+        forward()
+        self._catch_up()  # while the nodes work
+        new_keys = [call(node, "deduplicate", held[:-1], parts=len(nodes)) for node in nodes]
+        reports: list[NodeResult] = get(
+            [call(node, "finish_level", *[keys[node] for keys in new_keys]) for node in nodes]
+        )
+        self._held.append(held)
+        self._found.append([0, *accumulate(report.new for report in reports)])
+        self._node_depth += 1
+        return reports
+
+    def _rebalance(self) -> list[int]:
+        """Rebalance the newest level if necessary, and return each node's row offset."""
+        call, nodes = self._transport.call, self._transport.nodes
+        found, total = self._found[-1], self._found[-1][-1]
+        is_even = (
+            max(map(sub, found[1:], found)) <= MAX_IMBALANCE * total / nodes + MIN_DISTRIBUTED_LEVEL // nodes
+        )
+        if is_even:
+            for node, begin in enumerate(found[:-1]):
+                call(node, "start_level", begin)
+            return found
+        held = [total * node // nodes for node in range(nodes + 1)]
+        transfers: list[list[Any]] = [[] for _ in range(nodes)]
+        for sender, receiver in product(range(nodes), repeat=2):
+            first, last = max(found[sender], held[receiver]), min(found[sender + 1], held[receiver + 1])
+            if first < last:
+                transfers[receiver].append(
+                    call(sender, "export_rows", first - found[sender], last - found[sender])
+                )
+        for node, chunks in enumerate(transfers):
+            call(node, "import_rows", held[node], *chunks)
+        return held
+
+    def _merge_reports(self, reports: Sequence[NodeResult]) -> None:
+        """Merge the nodes' reports into the search's totals."""
+        for report in reports:
+            self.transitions += report.transitions
+            self.bounds |= report.bounds
+            self.orbits += report.orbits
+            taken = resized(report.taken, (max(len(report.taken), len(self.taken)),))
+            taken[: len(self.taken)] += self.taken
+            self.taken = taken
+            if self.stuck is None:
+                self.stuck = report.stuck
+            self.monitor.violated |= report.violated
+            self.monitor.witnesses = {**report.witnesses, **self.monitor.witnesses}
+            self.inspector.evaluated |= report.evaluated
+            self._to_repeat.append(report.plain)
+            if self.monitor.journal is not None:
+                self.monitor.journal.extend(report.arguments)
+        self._combinations = sum(report.combinations for report in reports)
+
+    def _catch_up(self) -> None:
+        """Repeat the nodes' model queries here, where rule calls are counted for the report."""
+        self._memoize(NO_QUERY)
+        while self._to_repeat:
+            new = add_new_keys(map(tuple, self._to_repeat.pop().tolist()), self._repeated)
+            if new:
+                self._memoize_locally(np.array(new, np.int64))
+
+    # Trace reconstruction
+
+    def _first_violation(self, level: Level, next_level: Level) -> Step | None:
+        if not self._is_distributed:
+            return super()._first_violation(level, next_level)
+        if not self.monitor.violated:
+            return None
+        steps = self._on_nodes(self.depth + 1, lambda: self._on_all("first_violation"))
+        return next((step for step in steps if step is not None), None)
+
+    def _path(self, depth: int, index: int) -> list[int]:
+        if not self._is_distributed or depth <= self._split_depth:
+            return super()._path(depth, index)
+        transport, level = self._transport, depth - self._split_depth
+
+        def origin() -> tuple[int, int]:
+            found = self._found[level]
+            node = bisect_right(found, index) - 1
+            ((parent, action),) = transport.get([transport.call(node, "origin", level, index - found[node])])
+            return self._held[level - 1][node] + parent, action
+
+        parent, action = self._on_nodes(self.depth + 1, origin)
+        return [*self._path(depth - 1, parent), action]
+
+    # Checkpoints
+
+    def _save_checkpoint(self, level: Level, next_level: Level, done: int) -> None:
+        if self._is_distributed and self.store.is_persistent and not self.monitor.violated:
+            self._catch_up()
+            self._records = self._on_nodes(self.depth, self._save_nodes)
+            self._saved_depth = self.depth
+        super()._save_checkpoint(level, next_level, done)
+
+    def _save_nodes(self) -> list[Json]:
+        """Checkpoint every node, and schedule the next checkpoint so that saving takes little of the run."""
+        started = monotonic()
+        records = self._on_all("save_checkpoint")
+        self._due = monotonic() + INTERVAL_FACTOR * (monotonic() - started)
+        return records
+
+    def _sizes(self) -> list[Json]:
+        return [*super()._sizes(), *(offsets[-1] for offsets in self._found[1:])]
+
+    def _snapshot(self) -> dict[str, Json]:
+        shared: Json = [self._split_depth, self._found, self._held, self._records, self._combinations]
+        return {**super()._snapshot(), "shared": shared if self._records else None}
+
+    def _resume(self) -> tuple[Level, Level, int]:
+        level, next_level, done = super()._resume()
+        self.query_batches = [*self.store.queries()]
+        self.sync_queries = QueryLog(self.query_batches).sync_queries
+        shared = self.store.saved and self.store.saved["search"].get("shared")
+        if shared:
+            self._split_depth, self._found, self._held, self._records, self._combinations = shared
+            self._check_partitions(level)
+            self._saved_depth = self.depth
+            if level.size:
+                self._transport.open(len(self._records))
+                self._is_distributed = True
+        return level, next_level, done
+
+    def _check_partitions(self, level: Level) -> None:
+        """Raise WrongUsage unless the stored offsets match the nodes' rows: kernels do no bounds checking."""
+        assert isinstance(self.store, DiskStore)
+        sizes = [stored["size"] for record in self._records for stored in record["levels"][-1:]]
+        if (
+            {len(offsets) for offsets in (*self._found, *self._held)} != {len(self._records) + 1}
+            or self._found[-1:] != [[0, *accumulate(sizes)]]
+            or sum(sizes) != level.size
+            or (level.size and not len(self._found) - 1 == len(self._held) == self.depth - self._split_depth)
+        ):
+            raise self.store.checkpoint.damaged("the partitions of the nodes do not match")
+
+    def _result(self, violation: Violation | None) -> Result:
+        result = super()._result(violation)
+        if not self._is_distributed:
+            return result
+        self._catch_up()
+        risk = collision_probability(self.states, self.transitions, self._combinations)
+        return evolve(result, workers=self._transport.nodes, collision_probability=risk)

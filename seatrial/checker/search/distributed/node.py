@@ -1,0 +1,288 @@
+"""A worker process in a distributed search, and the query log that keeps ids consistent across nodes."""
+
+from array import array
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+import numpy as np
+from attrs import evolve, frozen
+
+from seatrial.checker.search.checkpoint import CheckpointPart
+from seatrial.checker.search.compiled.arrays import Array, add_new_keys
+from seatrial.checker.search.compiled.expansion import Expansion
+from seatrial.checker.search.compiled.fingerprints import Numbers
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF
+from seatrial.checker.search.compiled.monitor import Step
+from seatrial.checker.search.compiled.store.candidates import Candidates
+from seatrial.checker.search.compiled.store.disk import ALL, DiskStore
+from seatrial.checker.search.compiled.store.levels import CHUNK, Level
+from seatrial.checker.search.compiled.store.memory import StateStore
+from seatrial.checker.search.compiled.worker import ROWS
+from seatrial.core.errors import WrongUsage
+from seatrial.core.property import Property, PropertyKind
+from seatrial.core.system import System
+
+RECENT_CAPACITY = 256
+"""Entries per bucket in the cache that avoids sending a fingerprint twice."""
+
+NO_QUERY: Array = np.empty((0, 2), np.int64)
+
+SyncQueries = Callable[[int, Array], Sequence[Array]]
+"""The signature of `QueryLog.sync_queries`."""
+
+Successors = tuple[Array, Array, Array]
+"""Fingerprints, their buckets, and the keys of the steps that reach them."""
+
+
+NOTHING: Successors = np.empty(0, np.uint64), np.empty(0, np.uint16), np.empty(0, np.int64)
+
+
+class QueryLog:
+    """A totally ordered log of the model queries, (local state, event), that assign new ids.
+
+    Every node evaluates the whole log in order, so all assign the same ids and can exchange rows.
+    """
+
+    def __init__(self, batches: Iterable[Array] = ()) -> None:
+        self._batches = [*batches]
+        self._seen = {pair for batch in self._batches for pair in map(tuple, batch.tolist())}
+
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        """Append the new queries in `missing`, and return all batches after the first `known`."""
+        new = add_new_keys(map(tuple, missing.tolist()), self._seen)
+        if new:
+            self._batches.append(np.array(new, np.int64))
+        return self._batches[known:]
+
+
+@frozen
+class Problem:
+    """The system and the properties to check, and whether to use symmetry reduction."""
+
+    system: System
+    properties: Sequence[Property]
+    symmetric: bool = False
+
+    @classmethod
+    def rebuild(
+        cls,
+        factory: Callable[[], tuple[System, Sequence[Property]]],
+        kinds: Sequence[tuple[str, PropertyKind]],
+        *,
+        symmetric: bool,
+    ) -> "Problem":
+        """Recreate a problem on another machine, with the property names and kinds in `kinds`."""
+        system, known = factory()
+        by_name = {prop.name: prop for prop in known}
+        return cls(system, [evolve(by_name[name], kind=kind) for name, kind in kinds], symmetric)
+
+
+@frozen
+class NodeResult:
+    """One node's results for a level, which the coordinator merges."""
+
+    new: int
+    transitions: int
+    bounds: int
+    orbits: int
+    taken: Array
+    stuck: int | None
+    combinations: int
+    violated: frozenset[str]
+    witnesses: Mapping[str, str]
+    evaluated: frozenset[str]
+    plain: Array
+    """The (local state, event) pairs that this node evaluated without the shared log."""
+    arguments: Sequence[int]
+    """The journal of the node's `PropertyMonitor`, for the coordinator's checkpoint."""
+
+
+class SyncedExpansion(Expansion):
+    """A level expander whose tables follow the shared query log."""
+
+    sync_queries: SyncQueries
+    query_batches: list[Array]
+
+    def _memoize(self, missing: Array) -> None:
+        for batch in self.sync_queries(len(self.query_batches), missing):
+            self._memoize_locally(batch)
+            self.query_batches.append(batch)
+
+    def _memoize_locally(self, missing: Array) -> None:
+        """Evaluate queries without adding them to the shared log."""
+        super()._memoize(missing)
+
+
+class SearchNode(SyncedExpansion):
+    """Holds a contiguous range of each level and one partition of the visited set.
+
+    For each level, the coordinator calls `start_level` (or `export_rows` and `import_rows` to rebalance),
+    `expand` and `submit`, `deduplicate`, and `finish_level`. With a `directory`, the node can write
+    checkpoints and resume from them.
+    """
+
+    def __init__(
+        self,
+        index: int,
+        nodes: int,
+        problem: Problem,
+        sync_queries: SyncQueries,
+        directory: CheckpointPart | None = None,
+    ) -> None:
+        store = StateStore() if directory is None else DiskStore(directory, ALL)
+        super().__init__(problem.system, problem.properties, store, 1, symmetric=problem.symmetric)
+        self.sync_queries, self.query_batches, self._directory = sync_queries, [], directory
+        self._index, self._nodes, self._offset = index, nodes, 0
+        self.pool.workers[0].recent = np.zeros((BUCKETS, RECENT_CAPACITY), np.uint64)
+        self._pending = Candidates()
+        self._own: list[Successors] = []
+        self._local_queries = [NO_QUERY]
+        self._held = self._found = Level(len(self.system.processes))
+
+    def prepare(self, aliases: Mapping[Numbers, Numbers], digest: str) -> None:
+        """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
+        self.tables.hasher.add_aliases(aliases)
+        self.tables.row_of(self.system.initial(), len(self.system.processes))
+        self.compare(digest)
+        if isinstance(self.store, DiskStore) and self.store.saved:
+            self._found = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
+
+    def compare(self, digest: str) -> None:
+        """Raise WrongUsage unless the tables match the coordinator's digest."""
+        self._memoize(NO_QUERY)
+        if self.tables.digest() != digest:
+            raise WrongUsage(
+                "invalid --cluster: the model behaves differently on a node. Use the same seatrial, Python "
+                "and model on all machines, and make sure that the model is deterministic"
+            )
+
+    def _memoize(self, missing: Array) -> None:
+        is_local = np.array([self.tables.needs_no_new_ids(*pair) for pair in missing.tolist()], np.bool_)
+        if not is_local.all() or not len(is_local):
+            super()._memoize(missing[~is_local])
+        if is_local.any():
+            self._local_queries.append(missing[is_local])
+            self._memoize_locally(missing[is_local])
+
+    def begin(self, rows: Array, fingerprints: Array, buckets: Array) -> None:
+        """Load the initial rows and visited fingerprints."""
+        self.store.begin(fingerprints, buckets)
+        self._found = self.store.level(rows.shape[1])
+        _append(self._found, rows)
+
+    def save_checkpoint(self) -> Any:
+        """Write a checkpoint, and return the record to resume from."""
+        assert self._directory is not None
+        self.store.save_checkpoint([self._found], {}, {})
+        return self._directory.mark
+
+    def export_rows(self, begin: int, end: int) -> Array:
+        """Return a range of the newest level's rows."""
+        blocks = self._found.blocks(begin)
+        return np.concatenate(
+            [rows[max(0, begin - offset) : end - offset] for offset, rows, _ in blocks if offset < end]
+        )
+
+    def import_rows(self, begin: int, *chunks: Array) -> None:
+        """Replace this node's rows after rebalancing, then call `start_level`."""
+        self._found = Level(max((rows.shape[1] for rows in chunks), default=self._found.width))
+        for rows in chunks:
+            _append(self._found, rows)
+        self.start_level(begin)
+
+    def start_level(self, begin: int) -> None:
+        """Prepare to expand this node's rows, which start at index `begin` of the whole level."""
+        self._memoize(NO_QUERY)
+        self.monitor.journal = array("i") if self.store.is_persistent else None
+        self._offset, self._held = begin, self._found
+        self._found = self._level(self._held.width)
+        self.transitions, self.bounds, self.orbits, self.stuck = 0, 0, 0, None
+        self.taken, self.visits, self._local_queries = (
+            np.zeros(0, np.int64),
+            np.zeros(0, np.int64),
+            [NO_QUERY],
+        )
+
+    def expand(self, begin: int, end: int) -> list[Successors]:
+        """Expand a range of rows, and return the successors by owner. This node's own are retained."""
+        partitions = [[NOTHING] * self._nodes]
+        end = min(end, self._held.size)
+        assert CHUNK % ROWS == 0, "a batch is within one block"
+        for offset in range(begin, end, ROWS):
+            first = offset // CHUNK * CHUNK
+            self._expand(self._held, self._found, first, offset - first, min(end, offset + ROWS) - first)
+            (worker,) = self.pool.workers
+            keys = worker.steps.keys[: worker.found] + (self._offset + first << 16)
+            successors = partition_by_owner(
+                worker.steps.fingerprints, worker.steps.buckets, keys, self._nodes
+            )
+            self._own.append(successors[self._index])
+            successors[self._index] = NOTHING
+            partitions.append(successors)
+            self._count(first)
+            self.monitor.check_queued(self.pool.workers)
+        return [joined(successors) for successors in zip(*partitions, strict=True)]
+
+    def submit(self, *successors: Successors) -> None:
+        """Add successors that this node owns to the pending table, unless they are visited."""
+        for fingerprints, buckets, keys in (*self._own, *successors):
+            self._pending.submit(self.store.visited.table, (fingerprints, buckets, keys, len(keys)))
+        self._own = []
+
+    def deduplicate(self, offsets: Sequence[int]) -> list[Array]:
+        """Return the keys of the new states, split by source node according to the row `offsets`."""
+        keys = self._pending.deduplicate(self.store.begin)
+        return np.split(keys, np.searchsorted(keys, np.array(offsets[1:], np.uint64) << np.uint64(16)))
+
+    def finish_level(self, *keys: Array) -> NodeResult:
+        """Build the new states that this node discovered, and report on the level."""
+        own_keys = np.sort(np.concatenate(keys)) - np.uint64(self._offset << 16)
+        self.build(self._held, self._found, own_keys)
+        return NodeResult(
+            self._found.size,
+            self.transitions,
+            self.bounds,
+            self.orbits,
+            self.counted(),
+            None if self.stuck is None else self._offset + self.stuck,
+            self.monitor.combinations,
+            frozenset(self.monitor.violated),
+            self.monitor.witnesses,
+            frozenset(self.inspector.evaluated),
+            np.concatenate(self._local_queries),
+            self.monitor.journal or (),
+        )
+
+    def first_violation(self) -> Step | None:
+        """Return the first violating step from this node's rows."""
+        origin = partial(self.predecessors.of, len(self.predecessors.starts) - 1)
+        step = self.monitor.first_violation(self._held, self._found, origin)
+        return None if step is None else (self._offset + step[0], step[1])
+
+    def origin(self, level: int, index: int) -> Step:
+        """Return the parent's index on this node and the action index for a state discovered here."""
+        return self.predecessors.of(level, index)
+
+
+def _append(level: Level, rows: Array) -> None:
+    """Append rows to a level that is at least as wide."""
+    offset, done = level.reserve(len(rows)), 0
+    while done < len(rows):
+        block, begin, count = level.span(offset + done, len(rows) - done)
+        block[begin : begin + count, : rows.shape[1]] = rows[done : done + count]
+        block[begin : begin + count, rows.shape[1] :] = -1
+        done += count
+
+
+def joined(successors: Iterable[Successors]) -> Successors:
+    fingerprints, buckets, keys = zip(*successors, strict=True)
+    return np.concatenate(fingerprints), np.concatenate(buckets), np.concatenate(keys)
+
+
+def partition_by_owner(fingerprints: Array, buckets: Array, keys: Array, nodes: int) -> list[Successors]:
+    """Split successors by the node that owns their fingerprint."""
+    # Use the middle bits: the low ones select the slot, and symmetry reduction biases the high ones to 0.
+    owners = (fingerprints[: len(keys)] >> HALF & np.uint64(0xFFFF)) * np.uint64(nodes) >> np.uint64(16)
+    chosen = (np.flatnonzero(owners == node) for node in range(nodes))
+    return [(fingerprints[indices], buckets[indices], keys[indices]) for indices in chosen]

@@ -1,0 +1,162 @@
+"""Run search nodes as Ray actors. No other module imports Ray.
+
+Ray discovers the machines, schedules the actors and transfers arrays between them.
+"""
+
+import os
+import re
+import socket
+import sys
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from time import monotonic, sleep
+from typing import Any, cast
+
+from seatrial.checker.search.checkpoint import CheckpointPart
+from seatrial.checker.search.compiled.arrays import Array
+from seatrial.checker.search.distributed.node import Problem, QueryLog, SearchNode
+from seatrial.checker.search.distributed.transport import NodeLostError
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.core.modules import as_typed, load_module
+
+# Keep Ray's worker exit messages out of the report. Ray reads this variable on import.
+os.environ.setdefault("RAY_DEDUP_LOGS_SKIP_REGEX", ".")
+
+import ray
+from ray.exceptions import RayError, RayTaskError
+
+RESPONSE_SECONDS = 5.0
+"""Seconds to wait for a machine to respond, or for killed actors to release their cores."""
+
+
+QUIET: dict[str, Any] = {"logging_level": "ERROR", "log_to_driver": False}
+
+
+class Actor:
+    """A Ray actor that wraps a `SearchNode`."""
+
+    def __init__(
+        self,
+        index: int,
+        nodes: int,
+        make: Callable[[], Problem],
+        queries: Any,
+        location: tuple[str, Json] | None,
+    ) -> None:
+        directory = None if location is None else CheckpointPart(Path(location[0]), location[1])
+        self._node = SearchNode(
+            index, nodes, make(), lambda *new: ray.get(queries.sync_queries.remote(*new)), directory
+        )
+
+    def invoke(self, parts: int, method: str, *args: Any) -> Any:
+        """Call a method of the node. Ray does not unpack a result with a single part, so do that here."""
+        result = getattr(self._node, method)(*args)
+        return result[0] if parts == 1 else result
+
+
+def _make_after_loading(files: Sequence[str], make: Callable[[], Problem]) -> Problem:
+    """Load the modules that the user named by path. A machine without such a file imports it by name."""
+    for file in files:
+        if Path(file).is_file():
+            load_module(file, file)
+    return make()
+
+
+class RayTransport:
+    """A `Transport` with one node per free core of a Ray cluster. Each calls `make` to build the problem."""
+
+    def __init__(self, address: str, make: Callable[[], Problem]) -> None:
+        files = [str(sys.modules[name].__file__) for name in [*sys.modules] if as_typed(name) != name]
+        self._address, self._make = address, partial(_make_after_loading, files, make)
+        self._actors, self._query_log = list[Any](), cast("Any", None)
+        self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
+        self.nodes = 0
+        if not self._is_local:
+            _connect(address)
+            self.open(None)
+
+    def open(self, nodes: int | None) -> None:
+        if self._is_local and not ray.is_initialized():
+            ray.init("local", num_cpus=int(self._address[6:]), include_dashboard=False, **QUIET)
+        free = int(_free_cores())
+        if not free:
+            ray.shutdown()
+            raise WrongUsage(
+                f"invalid --cluster: {self._address} has no free core. Check its load with ray status"
+            )
+        self.nodes = nodes or free
+
+    def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
+        self._kill_actors()
+        deadline = monotonic() + RESPONSE_SECONDS
+        while (free := _free_cores()) < self.nodes and monotonic() < deadline:
+            sleep(0.1)
+        # After a machine is lost, several nodes may have to share a core.
+        cpus = min(1.0, int(100 * free / self.nodes) / 100)
+        self._query_log = ray.remote(QueryLog).options(num_cpus=0).remote(query_batches)
+        actor = ray.remote(Actor).options(num_cpus=cpus, scheduling_strategy="SPREAD")
+        per_node: Sequence[tuple[str, Json] | None] = directories or [None] * self.nodes
+        arguments = self.nodes, self._make, self._query_log
+        self._actors = [actor.remote(index, *arguments, location) for index, location in enumerate(per_node)]
+
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        query_batches: list[Sequence[Array]] = self.get([self._query_log.sync_queries.remote(known, missing)])
+        return query_batches[0]
+
+    def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
+        future = self._actors[node].invoke.options(num_returns=parts or 1).remote(parts, method, *args)
+        return [future] if parts == 1 else future
+
+    def get(self, futures: list[Any]) -> list[Any]:
+        try:
+            result: list[Any] = ray.get(futures)
+        except RayError as error:
+            cause = error.cause if isinstance(error, RayTaskError) else error
+            if isinstance(cause, RayError):
+                raise NodeLostError(type(cause).__name__) from None
+            raise cause from None
+        return result
+
+    def _kill_actors(self) -> None:
+        for actor in [*self._actors, self._query_log]:
+            if actor is not None:
+                ray.kill(actor)
+
+    def close(self) -> None:
+        self._kill_actors()
+        ray.shutdown()
+
+
+def _free_cores() -> float:
+    """Return the number of idle cores in the cluster."""
+    return float(ray.available_resources().get("CPU", 0))
+
+
+def _connect(address: str) -> None:
+    """Connect to a running cluster. Raises WrongUsage within seconds if there is none."""
+    remote = re.fullmatch(r"([^:/]+):(\d+)", address)
+    if remote is None and address != "auto":
+        raise WrongUsage(
+            f"invalid --cluster: {address}. Use auto, an address such as 10.0.0.1:6379, or local:3"
+        )
+    try:
+        if remote:
+            _probe(remote[1], int(remote[2]))
+        ray.init(address, **QUIET)
+    except (OSError, RuntimeError, ValueError) as error:
+        reason = getattr(error, "strerror", None) or " ".join(str(error).split()).partition(". ")[0]
+        raise WrongUsage(
+            f"invalid --cluster: {address}: {reason}. Start a cluster with ray start --head, using the same "
+            "versions of Ray and Python"
+        ) from error
+
+
+def _probe(host: str, port: int) -> None:
+    """Raise OSError unless the address speaks HTTP/2. Ray itself would keep retrying for minutes."""
+    with socket.create_connection((host, port), RESPONSE_SECONDS) as connection:
+        settings = b"\0\0\0\4\0\0\0\0\0"
+        connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings)
+        if connection.recv(4)[3:] != settings[3:4]:
+            raise OSError("not a Ray server")

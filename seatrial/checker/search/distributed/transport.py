@@ -1,0 +1,38 @@
+"""The interface between a distributed search and the framework that runs its nodes."""
+
+from collections.abc import Sequence
+from typing import Any, Protocol
+
+from seatrial.checker.search.compiled.arrays import Array
+from seatrial.core.encoding import Json
+
+
+class NodeLostError(Exception):
+    """A node has died or is unreachable. The coordinator recovers by restarting all nodes."""
+
+
+class Transport(Protocol):
+    """Starts search nodes and calls their methods. `call` and `get` may raise `NodeLostError`."""
+
+    nodes: int
+
+    def open(self, nodes: int | None) -> None:
+        """Set the number of nodes. None selects one per free core."""
+
+    def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
+        """Replace all nodes and the query log. `directories` is empty, or has a path and record per node."""
+
+    def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
+        """Call `QueryLog.sync_queries` on the shared log."""
+
+    def call(self, node: int, method: str, *args: Any, parts: int = 0) -> Any:
+        """Queue a method call and return a future, or one future for each of the result's `parts`.
+
+        A node runs its calls in order. A future passed as an argument is resolved directly between nodes.
+        """
+
+    def get(self, futures: list[Any]) -> list[Any]:
+        """Wait for futures and return their values."""
+
+    def close(self) -> None:
+        """Stop the nodes."""

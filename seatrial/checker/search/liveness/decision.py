@@ -1,0 +1,218 @@
+"""Decide whether each liveness property holds in every fair run of a complete state graph.
+
+Bounds prune transitions, so there are three outcomes:
+
+1. *Violated*: a fair lasso violates the property. Pruned actions count as enabled, so the lasso is fair
+   both with and without the bounds.
+2. *Undetermined*: there is no such lasso, but a bound prunes a fair action while the property could still
+   be violated. The shortest run to that state is reported, with the action and the bound.
+3. *Holds*: neither of these occurs.
+
+An `eventually` property can no longer be violated once its goal is reached. The other kinds can be violated
+after any finite run.
+
+Pruning an action without fairness, such as a crash, does not make a property undetermined. As for safety,
+that bound is an assumption of the scenario.
+"""
+
+from collections.abc import Sequence
+from functools import partial
+from time import monotonic
+from typing import Any
+
+import numpy as np
+from attrs import evolve, frozen
+
+from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.liveness.fairness import (
+    NO_UNIT,
+    Grouping,
+    Units,
+    classes_are_fair,
+    find_fair_components,
+    units_of,
+)
+from seatrial.checker.search.liveness.graph import Array, Graph
+from seatrial.checker.search.liveness.lasso import Loops, path
+from seatrial.checker.search.liveness.stuttering import with_stuttering
+from seatrial.checker.search.liveness.validation import LivenessStatus, validate_lasso
+from seatrial.checker.search.runs import lifted
+from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
+from seatrial.core.errors import WrongUsage
+from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator
+
+RENAMED = "{}: fairness to individual messages could not be decided on the quotient of the state space"
+
+
+def check_liveness(
+    result: Result, graph: Graph, liveness: Sequence[LivenessProperty], limits: Limits = Limits()
+) -> Result:
+    """Add the status of each liveness property to the result of a complete search.
+
+    The reported run is for the first violated property, or else the first undetermined one. Without either, a
+    property that cannot be decided makes the result incomplete.
+    """
+    started = monotonic()
+    counterexamples: dict[str, Violation] = {}
+    outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {
+        prop.name: (LivenessResult("unchecked"), None) for prop in liveness
+    }
+    budget, stopped_by = Budget(limits), None
+    try:
+        for prop in liveness:
+            outcomes[prop.name] = budget.call(partial(_check_property, graph, prop))
+    except LimitReached as error:
+        stopped_by = f"{error}, during liveness analysis"
+    for outcome, violation in outcomes.values():
+        if violation is not None:
+            counterexamples.setdefault(outcome.status, violation)
+    statuses = {name: outcome.status for name, (outcome, _) in outcomes.items()}
+    unchecked = [name for name, status in statuses.items() if status == "unchecked"]
+    worst = next(
+        (verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples),
+        None,
+    )
+    return evolve(
+        result,
+        verdict=worst or (Verdict.INCOMPLETE if unchecked else result.verdict),
+        violation=None if worst is None else counterexamples[worst.value],
+        violated=tuple(sorted(name for name, status in statuses.items() if status == "violated")),
+        liveness=statuses,
+        untriggered=tuple(name for name, (outcome, _) in outcomes.items() if not outcome.was_triggered),
+        stopped_by=(stopped_by or RENAMED.format(" and ".join(unchecked)))
+        if unchecked
+        else result.stopped_by,
+        seconds=result.seconds + monotonic() - started,
+    )
+
+
+@frozen
+class LivenessResult:
+    """The status of a liveness property, with a `run` of transition indices as evidence.
+
+    The run repeats ``run[loop:]``, or ends at a bound if `loop` is None. A property that was never triggered
+    holds vacuously.
+    """
+
+    status: LivenessStatus
+    run: tuple[int, ...] = ()
+    loop: int | None = None
+    was_triggered: bool = True
+
+
+def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[LivenessResult, Violation | None]:
+    """Return the status of a property and its validated counterexample, if any.
+
+    A quotient loses the identity of messages between loop iterations, so message fairness is approximated:
+    per class, then per representative action, then not at all. A counterexample is accepted only if
+    validation, which tracks each message, finds it fair. The absence of one is conclusive only if
+    `classes_are_fair`, or if no message fairness was assumed.
+    """
+    has_quotient = graph.system.quotient is not None
+    graph = with_stuttering(graph, prop)
+    for granularity in (
+        (Grouping.CLASSES, Grouping.ACTIONS, Grouping.NO_MESSAGES) if has_quotient else (Grouping.ACTIONS,)
+    ):
+        outcome = decide(graph, prop, granularity)
+        if (
+            outcome.status == "holds"
+            and granularity is Grouping.CLASSES
+            and classes_are_fair(graph, prop.fairness)
+        ):
+            break
+        violation = _validated_counterexample(graph, prop, outcome)
+        if violation is not None:
+            return outcome, violation
+    return outcome if outcome.status == "holds" else evolve(outcome, status="unchecked"), None
+
+
+def _validated_counterexample(
+    graph: Graph, prop: LivenessProperty, outcome: LivenessResult
+) -> Violation | None:
+    """Lift a run from the graph and validate it. Return None if there is none or it starves a message."""
+    if outcome.status == "holds":
+        return None
+    actions = (graph.actions[graph.labels[step]] for step in outcome.run)
+    run = lifted(graph.system, [action for action in actions if action.parts])  # stuttering is not a step
+    validation = validate_lasso(graph.system, prop, run, outcome.loop)
+    if validation.starves:
+        return None
+    assert validation.status == outcome.status, f"the counterexample is invalid: {validation}"
+    assert validation.message is not None
+    return Violation(prop.name, validation.message, run, outcome.loop, validation.returns)
+
+
+def decide(graph: Graph, prop: LivenessProperty, granularity: Grouping = Grouping.ACTIONS) -> LivenessResult:
+    """Decide a property on the graph alone, without validating the counterexample."""
+    condition = _violation_condition(graph, prop)
+    units = units_of(graph, prop.fairness, granularity)
+    pruned = _pruned_units(graph, units)
+    component = find_fair_components(graph, units, condition.region, grouping=pruned, visit=condition.visit)
+    found = path(graph, component >= 0, condition.origins, condition.region)
+    if found is not None:
+        entry, stem = found
+        loop = Loops(graph, units, component == component[entry], pruned, condition.visit).at(entry)
+        return LivenessResult("violated", (*stem, *loop), len(stem))
+    is_at_bound = np.zeros(graph.size, bool)
+    is_at_bound[pruned[:, 0]] = True
+    found = path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided) if len(pruned) else None
+    if found is not None:
+        return LivenessResult("undetermined", tuple(found[1]))
+    return LivenessResult("holds", was_triggered=condition.is_triggered)
+
+
+@frozen(eq=False)
+class _ViolationCondition:
+    """A run violates a property if it reaches one of `origins` and then stays in `region` forever.
+
+    If `visit` is given, it must also visit one of those states infinitely often. A violation remains possible
+    while the run has stayed within `undecided` since the initial state.
+    """
+
+    origins: Array
+    region: Array
+    undecided: Array
+    visit: Array | None = None
+    is_triggered: bool = True
+
+
+def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCondition:
+    unmet = ~graph.evaluate(prop, _type_checked(prop, prop.unmet_goal))
+    everywhere = np.ones(graph.size, bool)
+    initial = np.zeros(1, np.int64)
+    match prop.when:
+        case TemporalOperator.EVENTUALLY:
+            return _ViolationCondition(initial, unmet, unmet)
+        case TemporalOperator.ALWAYS_EVENTUALLY:
+            # Any path leads into the region: all that matters is where the run stays.
+            return _ViolationCondition(np.arange(graph.size), unmet, everywhere)
+        case TemporalOperator.EVENTUALLY_ALWAYS:
+            return _ViolationCondition(initial, everywhere, everywhere, visit=unmet)
+        case TemporalOperator.LEADS_TO:
+            assert prop.trigger is not None, "a leads-to property has a trigger"
+            triggered = ~graph.evaluate(prop, _type_checked(prop, prop.trigger))
+            origins = np.flatnonzero(triggered & unmet)
+            return _ViolationCondition(origins, unmet, everywhere, is_triggered=bool(triggered.any()))
+
+
+def _type_checked(prop: LivenessProperty, goal: Goal) -> Goal:
+    """Wrap a goal or trigger to raise WrongUsage unless it returns a string or None."""
+
+    def checked(projection: tuple[Any, ...]) -> GoalResult:
+        message = goal(projection)
+        if message is not None and not isinstance(message, str):
+            raise WrongUsage(
+                f"{prop.name} returned {message!r}; return None, or a message that describes the unmet "
+                "goal (in a trigger, the triggering condition)"
+            )
+        return message
+
+    return checked
+
+
+def _pruned_units(graph: Graph, units: Units) -> Array:
+    """Return the (state, unit) pairs of fair actions pruned by a bound, sorted by state."""
+    unit = units.of_action[graph.pruned[:, 1]]
+    pairs = np.stack([graph.pruned[:, 0], unit.astype(np.int64)], axis=1)[unit != NO_UNIT]
+    ordered: Array = pairs[np.argsort(pairs[:, 0], kind="stable")]
+    return ordered

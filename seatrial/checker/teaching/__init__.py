@@ -1,0 +1,1 @@
+"""Material for teaching: the interactive play page and its server, the trace gallery, and the course."""

@@ -1,0 +1,146 @@
+"""Actions of the cluster's environment: users, operators, health checks, partitions and host failures."""
+
+from collections.abc import Iterator
+from itertools import product
+
+from seatrial.core.process import Event, ProcessId
+from seatrial.core.system import Action
+from seatrial.core.text import say
+from seatrial.model.kubernetes.actions import events as on
+from seatrial.model.kubernetes.actions import faults
+from seatrial.model.kubernetes.actions.faults import FAULTS
+from seatrial.model.kubernetes.spec import (
+    BALANCER,
+    Spec,
+    apiserver_on,
+    cuttable,
+    kubelet_on,
+    member_of,
+    processes_on,
+    reads_cache,
+)
+from seatrial.model.kubernetes.store.objects import Role
+from seatrial.model.kubernetes.store.state import ETCD
+
+ProcessEvent = tuple[ProcessId, Event]
+
+
+def submissions(spec: Spec) -> Iterator[Action]:
+    user = spec.user.id
+    endpoints = [BALANCER] if spec.balancer else [apiserver_on(host) for host in spec.entrances]
+    endpoints += [ETCD] if spec.user_reaches_store else []
+    for number, request in enumerate(spec.plan, start=1):
+        for endpoint in endpoints:
+            event = on.Submit(number, request, endpoint)
+            yield Action(
+                "submit", ((user, event),), description=say("{} asks {}: {}", user, endpoint, request)
+            )
+
+
+def give_ups(spec: Spec) -> Iterator[Action]:
+    if spec.budgets.give_ups:
+        parts = ((spec.user.id, on.GiveUp()), (FAULTS, faults.Spend("give_ups")))
+        yield Action("give-up", parts, description=say("{} gives up waiting", spec.user.id))
+
+
+def readings(spec: Spec) -> Iterator[Action]:
+    """Yield the user's linearizable and serializable reads through each API server."""
+    if not spec.user_reads:
+        return
+    user = spec.user.id
+    for host in spec.entrances:
+        apiserver = apiserver_on(host)
+        colocated = member_of(spec, apiserver)
+        targets = [(True, member) for member in spec.severed or (colocated,)]
+        targets += [
+            (False, member) for member in (spec.topology.member_hosts if colocated is None else (colocated,))
+        ]
+        for is_quorum, member in targets:
+            if spec.read is not None and member not in spec.read:
+                continue
+            show = on.Show(user, Role.USER, None, apiserver, member, is_quorum)
+            parts = ((user, on.BeginList(is_cached=not is_quorum)), (apiserver, on.Serve()), (ETCD, show))
+            template = "{0} reads through the quorum, by {1}"
+            if not is_quorum:
+                template = "{0} reads what the member on {2} has, by {1}"
+            elif spec.severed:
+                template = "{0} reads through the quorum, asking the member on {2}, by {1}"
+            yield Action("read", parts, description=say(template, user, apiserver, member))
+
+
+def operations(spec: Spec) -> Iterator[Action]:
+    """Yield the operator's actions: back up and restore etcd, stop and start API servers and kubelets."""
+    if not spec.operator:
+        return
+    for host in spec.topology.member_hosts:
+        yield _operate(
+            ((ETCD, on.Save(host)),), say("the operator saves a snapshot of the member on {}", host)
+        )
+    apiservers = [apiserver_on(host) for host in spec.topology.control_hosts]
+    for apiserver in apiservers:
+        yield _operate(((apiserver, on.Restart()),), say("the operator starts {}", apiserver))
+    watchers = [kubelet_on(node) for node in spec.nodes if reads_cache(spec, kubelet_on(node), Role.KUBELET)]
+    guards: tuple[ProcessEvent, ...] = tuple((process, on.StandBy()) for process in (*apiservers, *watchers))
+    yield _operate((*guards, (ETCD, on.Restore())), "the operator restores the store from the snapshot")
+    for apiserver in apiservers:
+        yield _operate(((apiserver, on.Stop()),), say("the operator stops {}", apiserver))
+    for watcher in watchers:
+        count_crash = (FAULTS, faults.Spend("crashes"))
+        yield _operate(((watcher, on.Crash()), count_crash), say("the operator stops {}", watcher))
+        yield _operate(((watcher, on.Restart()),), say("the operator starts {}", watcher))
+
+
+def probes(spec: Spec) -> Iterator[Action]:
+    for host in spec.entrances if spec.balancer and spec.checks_health else ():
+        apiserver = apiserver_on(host)
+        for passed, answers in product((True, False), repeat=2):
+            event = on.Probe(apiserver, passed, answers)
+            template = "{} passes the check of the {}" if passed else "{} fails the check of the {}"
+            yield Action(
+                "probe",
+                ((BALANCER, event), (apiserver, event)),
+                description=say(template, apiserver, BALANCER),
+            )
+
+
+def hangs(spec: Spec) -> Iterator[Action]:
+    for host in spec.entrances if spec.hangs else ():
+        apiserver = apiserver_on(host)
+        yield Action("hang", ((apiserver, on.Hang()),), description=say("{} no longer answers", apiserver))
+
+
+def cuts(spec: Spec) -> Iterator[Action]:
+    for client in cuttable(spec) if spec.budgets.cuts else ():
+        yield Action("cut", ((FAULTS, faults.CutOff(client)),), description=say("{} is cut off", client))
+    for host in spec.severed if spec.budgets.cuts else ():
+        parts = ((FAULTS, faults.Spend("cuts")), (ETCD, on.CutMember(host)))
+        yield Action("cut", parts, description=say("the member on {} is cut off from the others", host))
+
+
+def heals(spec: Spec) -> Iterator[Action]:
+    for client in cuttable(spec) if spec.budgets.cuts else ():
+        description = say("{} is connected again", client)
+        yield Action("heal", ((FAULTS, faults.Heal(client)),), description=description)
+    for host in spec.severed if spec.budgets.cuts else ():
+        description = say("the member on {} is connected again", host)
+        yield Action("heal", ((ETCD, on.HealMember(host)),), description=description)
+
+
+def deaths(spec: Spec) -> Iterator[Action]:
+    for host in spec.mortal if spec.budgets.deaths else ():
+        crashes = tuple((process, on.Crash(with_host=True)) for process in processes_on(spec, host))
+        members = ((ETCD, on.CrashMember(host)),) if host in spec.topology.member_hosts else ()
+        parts = ((FAULTS, faults.Die(host)), *crashes, *members)
+        yield Action("die", parts, description=say("the host {} dies", host))
+
+
+def returns(spec: Spec) -> Iterator[Action]:
+    for host in dict.fromkeys((*spec.mortal, *sorted(spec.dead))) if spec.budgets.returns else ():
+        starts = tuple((process, on.Restart()) for process in processes_on(spec, host))
+        members = ((ETCD, on.RestartMember(host)),) if host in spec.topology.member_hosts else ()
+        parts = ((FAULTS, faults.Return(host)), *members, *starts)
+        yield Action("return", parts, description=say("the host {} returns", host))
+
+
+def _operate(parts: tuple[ProcessEvent, ...], description: str) -> Action:
+    return Action("operate", parts, description=description)

@@ -1,0 +1,170 @@
+"""Compile a property of a Python model into the properties that the engines check."""
+
+import warnings
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from attrs import evolve, field, frozen
+
+from seatrial.core.errors import ModelError, ModelWarning, WrongUsage
+from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator
+from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
+from seatrial.core.rule import description_of
+from seatrial.objects.actions import fairness_of
+from seatrial.objects.binding import MESSAGE, Binder, Binding
+from seatrial.objects.bytecode import layers
+from seatrial.objects.message import Call
+from seatrial.objects.predicate import Predicate, States, located, only_links_differ
+from seatrial.objects.system import State, System
+
+PropertyFunction = Callable[..., Any]
+
+
+class _StatesOf(type):
+    """Metaclass of a class whose instances are the states of some processes: engines select by class."""
+
+    processes: Collection[str]
+
+    def __instancecheck__(cls, state: object) -> bool:
+        return isinstance(state, State) and state.place_ in cls.processes
+
+
+@frozen
+class PropertyDefinition:
+    """A property as the user wrote it: its `function`, `when` it must hold, and its trigger `after`."""
+
+    name: str
+    function: PropertyFunction
+    when: PropertyKind | TemporalOperator
+    after: PropertyFunction | None = None
+    _warned: set[str] = field(factory=set, init=False, eq=False, repr=False)
+
+    @property
+    def description(self) -> str:
+        """The summary in its docstring, or its name in words."""
+        summaries = filter(None, map(description_of, layers(self.function)))
+        return next(summaries, f"{self.name.replace('-', ' ').capitalize()}.")
+
+    def compile(self, system: System, parameters: Mapping[str, Any]) -> Sequence[Property | LivenessProperty]:
+        """Return one property, or one liveness property per binding. Raises WrongUsage if it is invalid."""
+        try:
+            return list(self._compile(system, parameters))
+        except ModelError as error:
+            raise WrongUsage(located(self.name, self.function, error)) from None
+
+    def _compile(
+        self, system: System, parameters: Mapping[str, Any]
+    ) -> Iterable[Property | LivenessProperty]:
+        binder = Binder(self.function, system, parameters)
+        predicate = Predicate(self.name, self.function, self.when, system)
+        if self.when is PropertyKind.STEP:
+            binding, processes = binder.step_binding()
+            predicate.preflight.validate(processes)
+            states = _StatesOf("State", (), {"processes": processes})
+            prop = self._property(Shape.STEP, states, predicate.step_check(binding))
+            return [evolve(prop, skips=only_links_differ)]
+        bindings = self._bindings(binder, predicate)
+        if not bindings[0].names:
+            raise ModelError(
+                "it takes no process; add a parameter named like one, or annotated with its class"
+            )
+        if MESSAGE in bindings[0].names:
+            return [self._property(Shape.MESSAGE, Call, predicate.message_check(bindings[0]))]
+        if isinstance(self.when, TemporalOperator):
+            return self._liveness(system, parameters, predicate, bindings)
+        return [self._state_property(predicate, bindings)]
+
+    def _bindings(self, binder: Binder, predicate: Predicate, shared: Binding | None = None) -> list[Binding]:
+        """Return the validated bindings of the property or its trigger."""
+        bindings = binder.bindings(shared)
+        if not bindings:
+            raise ModelError(
+                "it needs more distinct processes than the System has; remove a parameter or add a process"
+            )
+        names = {name for binding in bindings for name in binding.names}
+        if MESSAGE in names and (len(names) > 1 or isinstance(self.when, TemporalOperator)):
+            raise ModelError(
+                "InFlight is supported only in always and sometimes, without process parameters; assert in "
+                "the message's handler, or record the message in a field"
+            )
+        predicate.preflight.validate(names - {MESSAGE})
+        if binder.warnings and not self._warned:
+            text = located(self.name, self.function, binder.warnings[0])
+            warnings.warn(text, ModelWarning, stacklevel=1)
+            self._warned.add(text)
+        return bindings
+
+    def _property(
+        self, shape: Shape, of: type, check: Callable[..., PropertyResult], projection: Projection = None
+    ) -> Property:
+        assert isinstance(self.when, PropertyKind)
+        return Property(self.name, self.description, "", self.when, shape, of, check, projection)
+
+    def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
+        """Return a property of the narrowest shape, which the engines tabulate best."""
+        checks: dict[tuple[str, ...], list[Callable[[States], PropertyResult]]] = {}
+        for binding in bindings:
+            checks.setdefault(predicate.preflight.scope(binding.names), []).append(
+                predicate.state_check(binding)
+            )
+        used = {name for scope in checks for name in scope}
+
+        def check_some(*local_states: State) -> PropertyResult:
+            states = _by_name(local_states)
+            return _first(check(states) for check in checks.get(tuple(states), ()))
+
+        def check_all(local_states: tuple[State | None, ...]) -> PropertyResult:
+            states = _by_name(local_states)  # without failed processes, which no-failure reports
+            complete = (scope for scope in checks if all(map(states.__contains__, scope)))
+            return _first(check(states) for scope in complete for check in checks[scope])
+
+        size = len(bindings[0].singles)
+        if size <= 2 and all(len(scope) == size for scope in checks):
+            return self._property(Shape.PAIR if size == 2 else Shape.ONE, State, check_some)
+        return self._property(
+            Shape.ALL, State, check_all, lambda state: state if state.place_ in used else None
+        )
+
+    def _liveness(
+        self, system: System, parameters: Mapping[str, Any], goal: Predicate, bindings: Sequence[Binding]
+    ) -> Iterator[LivenessProperty]:
+        assert isinstance(self.when, TemporalOperator)
+        for binding in bindings:
+            trigger = None
+            if self.after is not None:
+                condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
+                causes = self._bindings(Binder(self.after, system, parameters), condition, binding)
+                trigger = _goal(condition, causes, f"{goal.title(', '.join(binding.names))} is called for")
+            yield LivenessProperty(
+                name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.names]),
+                description=self.description,
+                cites="",
+                when=self.when,
+                of=State,
+                fairness=fairness_of(system),
+                unmet_goal=_goal(goal, [binding]),
+                trigger=trigger,
+                family=self.name,
+            )
+
+
+def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
+    """Return a function of all local states that gives the first check's message, or `text` instead."""
+    checks = [predicate.state_check(binding) for binding in bindings]
+
+    def goal(local_states: tuple[State, ...]) -> PropertyResult:
+        states = _by_name(local_states)
+        for check in checks:
+            if (message := check(states)) is not None:
+                return text or message
+        return None
+
+    return goal
+
+
+def _first(messages: Iterable[PropertyResult]) -> PropertyResult:
+    return next(filter(None, messages), None)
+
+
+def _by_name(local_states: Iterable[State | None]) -> States:
+    return {state.place_: state for state in local_states if state is not None}

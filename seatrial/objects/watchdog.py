@@ -1,0 +1,60 @@
+"""Interrupt a step or a property that does not return."""
+
+from collections.abc import Callable, Hashable
+from time import process_time
+from types import TracebackType
+from typing import Any
+
+from seatrial.core.cleanup import on_finish
+from seatrial.core.errors import ModelError
+from seatrial.core.platform import POLL_SECONDS, call_with_watchdog
+
+MAX_CALL_SECONDS = 5.0
+"""The CPU time that one call may take, in seconds."""
+
+_timeouts: dict[Hashable, TracebackType | None] = {}
+"""The traceback of each call that timed out, so that building its trace does not wait again."""
+on_finish(_timeouts.clear)
+
+
+class Interrupted(BaseException):
+    """Raised by the watchdog inside a call that has used up its CPU time."""
+
+
+class CallTimeoutError(TimeoutError):
+    """A call did not return in time. A model may raise a plain TimeoutError of its own."""
+
+
+def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
+    """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
+    if _timeouts and key in _timeouts:
+        raise _timeout(_timeouts[key])
+    used = 0.0
+    previous: float | None = None
+
+    def is_overdue() -> bool:
+        nonlocal used, previous
+        now = process_time()
+        if previous is not None:  # capped, so that a long garbage collection is not charged to the call
+            used += min(now - previous, 10 * POLL_SECONDS)
+        previous = now
+        return used >= MAX_CALL_SECONDS
+
+    traceback = None
+    try:
+        result = call_with_watchdog(function, is_overdue, Interrupted)
+        if used < MAX_CALL_SECONDS:  # otherwise a bare ``except`` swallowed the interruption
+            return result
+    except BaseException as error:
+        if used < MAX_CALL_SECONDS or isinstance(error, KeyboardInterrupt | ModelError):
+            raise
+        traceback = error.__traceback__
+    if key is not None:
+        _timeouts[key] = traceback
+    raise _timeout(traceback)
+
+
+def _timeout(traceback: TracebackType | None) -> TimeoutError:
+    return CallTimeoutError(f"it did not return within {MAX_CALL_SECONDS:g} seconds").with_traceback(
+        traceback
+    )

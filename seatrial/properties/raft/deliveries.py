@@ -1,0 +1,97 @@
+"""Summarize the effect of delivering a Raft message, such as "n3 votes for n2 in term 2"."""
+
+from collections.abc import Iterator, Sequence
+
+from seatrial.core.process import Message
+from seatrial.core.text import Text, say
+from seatrial.model.raft.messages import (
+    AppendEntries,
+    AppendEntriesResponse,
+    PreVoteResponse,
+    RequestPreVote,
+    RequestVote,
+    RequestVoteResponse,
+)
+from seatrial.model.raft.state import Role, Server
+
+
+def describe_delivery(  # noqa: PLR0911  # one return per message type
+    message: Message, before: Server, after: Server, sent: Sequence[Message]
+) -> Text | None:
+    """Describe a message's effect on its receiver, or return None to use the action's own description."""
+    if before.volatile is None or after.volatile is None:
+        return None
+    receiver, sender = after.id, str(message.source)
+    response = next((reply.payload for reply in sent if reply.destination == message.source), None)
+    match message.payload, response:
+        case RequestVote(term), RequestVoteResponse(vote_granted=granted):
+            return say(
+                "{} votes for {} in term {}" if granted else "{} does not vote for {}", receiver, sender, term
+            )
+        case RequestPreVote(), PreVoteResponse(vote_granted=granted):
+            return say("{} would vote for {}" if granted else "{} would not vote for {}", receiver, sender)
+        case RequestVoteResponse(vote_granted=granted), _:
+            return _describe_vote(before, after, sender, granted=granted)
+        case AppendEntries(term), AppendEntriesResponse(success=False):
+            is_stale = term < after.durable.current_term
+            if is_stale:
+                return say("{} rejects {}, whose term is stale", receiver, sender)
+            return say("{} lacks earlier entries and rejects {}", receiver, sender)
+        case AppendEntries(), _:
+            return _describe_append(before, after, sender)
+        case AppendEntriesResponse(success=success), _:
+            return _describe_ack(before, after, sender, success=success)
+    return None
+
+
+def _describe_vote(before: Server, after: Server, voter: str, *, granted: bool) -> Text:
+    """Describe the effect of a RequestVote response."""
+    if after.leads() and not before.leads():
+        return say("{} wins the election of term {}", after.id, after.durable.current_term)
+    if _role(before) is Role.CANDIDATE and _role(after) is Role.FOLLOWER:
+        return say("{} learns of term {}, and is no longer a candidate", after.id, after.durable.current_term)
+    if after == before:
+        return say("{} ignores the response from {}", after.id, voter)
+    return say("{} has the vote of {}" if granted else "{} does not get the vote of {}", after.id, voter)
+
+
+def _describe_append(before: Server, after: Server, leader: str) -> Text:
+    """Describe the effect of an accepted AppendEntries."""
+    old, new = before.durable.log, after.durable.log
+    common = next(
+        (index for index, pair in enumerate(zip(old, new, strict=False)) if pair[0] != pair[1]), None
+    )
+    common = min(len(old), len(new)) if common is None else common
+    removed, added = [entry.value for entry in old[common:]], [entry.value for entry in new[common:]]
+    if removed and added:
+        return say("{} replaces {} with {}", after.id, removed, added)
+    if removed or added:
+        return say("{} stores {}" if added else "{} removes {}", after.id, added or removed)
+    committed = list(_newly_committed(before, after))
+    if committed:
+        return say("{} learns that {} is committed", after.id, committed)
+    return say("{} hears from its leader {}", after.id, leader)
+
+
+def _describe_ack(before: Server, after: Server, follower: str, *, success: bool) -> Text | None:
+    """Describe the effect of an AppendEntries response."""
+    committed = list(_newly_committed(before, after))
+    if committed:
+        return say("{} commits {}", after.id, committed)
+    if before.leads() and not after.leads():
+        return say("{} learns of term {} and steps down", after.id, after.durable.current_term)
+    if not after.leads():
+        return None
+    template = "{} learns what {} has stored" if success else "{} learns that {} lacks earlier entries"
+    return say(template, after.id, follower)
+
+
+def _role(server: Server) -> Role | None:
+    return None if server.volatile is None else server.volatile.role
+
+
+def _newly_committed(before: Server, after: Server) -> Iterator[object]:
+    """Yield the values that the server's commit index passed in this step."""
+    if before.volatile is not None and after.volatile is not None:
+        new = slice(before.volatile.commit_index, after.volatile.commit_index)
+        yield from (entry.value for entry in after.durable.log[new])

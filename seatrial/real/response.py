@@ -1,0 +1,86 @@
+"""Validate and compare the JSON responses of a driver. docs/real-code.md specifies the protocol."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import chain
+from typing import Any
+
+Response = Mapping[str, Any]
+
+# Schemas map each required key to its type, or to a tuple of allowed values.
+VIEW = {
+    **dict.fromkeys(("term", "vote", "lead", "commit"), int),
+    **dict.fromkeys(("log", "peers"), list),
+    "up": bool,
+    "role": ("follower", "precandidate", "candidate", "leader", ""),
+    "votes": dict,
+}
+ENTRY = {"term": int, "value": str}
+PEER = dict.fromkeys(("id", "match", "next"), int)
+MESSAGE_KINDS = ("Vote", "PreVote", "App", "Heartbeat")
+MESSAGE = {
+    "type": (
+        *(f"Msg{kind}{suffix}" for kind in MESSAGE_KINDS for suffix in ("", "Resp")),
+        "MsgTimeoutNow",
+        "MsgSnap",
+    ),
+    **dict.fromkeys(("from", "to", "term"), int),
+}
+
+TYPES = {bool: "true or false", str: "a string", int: "a number", list: "a list", dict: "an object"}
+
+MAX_SHOWN = 300
+"""Maximum number of characters of a request or response to quote in an error."""
+
+
+def truncate(text: str) -> str:
+    """Collapse `text` to one line and truncate it for an error message."""
+    text = " ".join(text.split())
+    return text if len(text) <= MAX_SHOWN else f"{text[:MAX_SHOWN]}…"
+
+
+def protocol_error(response: Response, peers: int) -> str | None:
+    """Describe the first protocol error in a response, or return None. `peers` is the cluster size."""
+    state, view = response.get("state"), response.get("view")
+    if not (isinstance(state, str) and state and isinstance(view, dict)):
+        if response.get("not") is True or isinstance(response.get("panic"), str):
+            return None
+        if "error" in response:
+            return f"an error: {response['error']}"
+        return (
+            f"{truncate(json.dumps(response))}, but must return 'state' and 'view', 'not', 'panic' or 'error'"
+        )
+    return next(_find_errors(view, response.get("sends") or [], peers), None)
+
+
+def _find_errors(view: Response, sends: Iterable[Any], peers: int) -> Iterator[str]:
+    yield from _check_schema("view", [view], VIEW)
+    yield from _check_schema("peer", view["peers"], PEER)
+    yield from _check_schema("message", sends, MESSAGE)
+    for node in (message[key] for message in sends for key in ("from", "to")):
+        if not 0 < node <= peers:
+            yield f"a message with node id {node}, but ids must be 1 to {peers}"
+    logs = (message.get("entries") or [] for message in sends)
+    yield from _check_schema("log entry", chain(view["log"], *logs), ENTRY)
+
+
+def _check_schema(label: str, items: Iterable[Any], schema: Mapping[str, Any]) -> Iterator[str]:
+    for item in items:
+        if not isinstance(item, dict):
+            yield f"{truncate(json.dumps(item))} as a {label}, which must be an object"
+            continue
+        for name, kind in schema.items():
+            value = item.get(name)
+            if value not in kind if isinstance(kind, tuple) else type(value) is not kind:
+                problem = f"has {truncate(json.dumps(value))} for" if name in item else "lacks"
+                choices = isinstance(kind, tuple) and f"one of {', '.join(filter(None, kind))}"
+                yield f"a {label} that {problem} {name!r}, which must be {choices or TYPES[kind]}"
+
+
+def first_difference(before: Response, after: Response) -> str:
+    """Describe the first key that differs between two responses, including the keys of their views."""
+    old, new = ({**response.get("view", {}), **response, "view": None} for response in (before, after))
+    name = next(name for name in {**old, **new} if old.get(name) != new.get(name))
+    return (
+        f"{name!r} was {truncate(json.dumps(old.get(name)))}, and then {truncate(json.dumps(new.get(name)))}"
+    )
