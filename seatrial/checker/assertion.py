@@ -70,7 +70,7 @@ def check(
     target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
-    deadline, resolved = time_limit(seconds), _find(scenario, seconds)
+    deadline, resolved = time_limit(seconds), _resolve(scenario, seconds)
     for parameter in resolved.parameters:
         if parameter.name in RESERVED_ARGUMENTS:
             raise WrongUsage(
@@ -110,7 +110,7 @@ def check(
     return report
 
 
-def _find(scenario: Any, seconds: float) -> Scenario:
+def _resolve(scenario: Any, seconds: float) -> Scenario:
     """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
     __tracebackhide__ = True
     try:

@@ -42,7 +42,7 @@ class Case:
         liveness: The selected liveness properties.
         witness: The witness selected with ``--property``, if any. It is checked as an invariant ("never
             reached"), so that the counterexample is a run that reaches it.
-        watch: Records calls of the mutated rule, if there is a mutant.
+        rule_monitor: Records calls of the mutated rule, if there is a mutant.
         coverage: Records which rules are called, if there is no mutant.
         secondary: Properties that get a verdict of their own, such as availability beside safety.
     """
@@ -129,8 +129,8 @@ def case_of(
     count_calls: bool = False,
 ) -> Case:
     """Like `make_case`, for a scenario that is already resolved."""
-    overrides: object = mutant
-    if not isinstance(overrides, type | str | None):
+    unchecked_mutant: object = mutant
+    if not isinstance(unchecked_mutant, type | str | None):
         kind = type(mutant).__name__
         raise WrongUsage(f"the mutant is an instance of {kind}; pass the class itself: mutant={kind}")
     if isinstance(mutant, type):
@@ -141,11 +141,11 @@ def case_of(
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)
-    watch, coverage = None, None
+    rule_monitor, coverage = None, None
     if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
         system, coverage = build_with_coverage(scenario, parameters, scenario.protocol, counts=count_calls)
     else:
-        system, watch = build_system(scenario, parameters, mutation)
+        system, rule_monitor = build_system(scenario, parameters, mutation)
     _validate_properties(scenario, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
@@ -159,11 +159,21 @@ def case_of(
                 evolve(only, kind=PropertyKind.STEP if only.shape is Shape.STEP else PropertyKind.ALWAYS),
                 no_failure,
             )
-    apart = tuple(
+    secondary = tuple(
         prop for prop in checked if prop.name in scenario.independent_properties and property is None
     )
     return Case(
-        scenario, name, parameters, mutant, checked, system, liveness, witness, watch, coverage, apart
+        scenario,
+        name,
+        parameters,
+        mutant,
+        checked,
+        system,
+        liveness,
+        witness,
+        rule_monitor,
+        coverage,
+        secondary,
     )
 
 

@@ -234,10 +234,8 @@ def confirm_vacuity(
         result = Engine(REFERENCE).search(case.system, case.checked, VACUITY_LIMITS)
     if result.interrupted:
         raise KeyboardInterrupt
-    if result.stopped_by and not VACUITY_LIMITS.reached(
-        result.states, 0
-    ):  # out of time or memory: no evidence
-        return (), result.violation
+    if result.stopped_by and not VACUITY_LIMITS.reached(result.states, 0):
+        return (), result.violation  # out of time or memory: no evidence
     missing = [name for name in _unexercised_in_search(case, result, never) if name in unexercised]
     if result.verdict is not Verdict.HOLDS:
         properties = {prop.name for prop in case.checked if not prop.is_witness}

@@ -15,8 +15,8 @@ class _Clock:
         self._state: tuple[float, float | None] = 0.0, None  # the offset, and the reading while paused
 
     def now(self) -> float:
-        offset, frozen = self._state
-        return monotonic() - offset if frozen is None else frozen
+        offset, paused_at = self._state
+        return monotonic() - offset if paused_at is None else paused_at
 
     @contextmanager
     def paused(self) -> Iterator[None]:

@@ -15,8 +15,10 @@ def unbuilt_case(scenario: Scenario | str, given: Mapping[str, Any], mutant: typ
     name = scenario if isinstance(scenario, str) else scenario.name
     system = System((ProcessId(name),), (None,), lambda *_: None, ())
     parameters = tuple(Parameter(key, key, None) for key in given)
-    outline = Scenario(name, name, parameters, lambda *_: system, ())
-    return Case(outline, name, given, mutant.__qualname__ if isinstance(mutant, type) else mutant, (), system)
+    placeholder = Scenario(name, name, parameters, lambda *_: system, ())
+    return Case(
+        placeholder, name, given, mutant.__qualname__ if isinstance(mutant, type) else mutant, (), system
+    )
 
 
 def while_building(error: BaseException) -> str:

@@ -64,7 +64,8 @@ def deepen(
     with deadline, suppress(KeyboardInterrupt, LimitReached):
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
-            if len(frontier.sizes).bit_count() == 1 and best.result.engine != REFERENCE:
+            is_power_of_two = len(frontier.sizes).bit_count() == 1
+            if is_power_of_two and best.result.engine != REFERENCE:
                 found = run_ahead(best.case, frontier.ahead(runs // LOOKAHEAD.runs), runs, limits.memory)
                 increments = increments if found is None else frontier.needed(found[0])
                 runs += LOOKAHEAD.runs
@@ -93,7 +94,7 @@ class Spaces:
         }
         self.sizes: dict[Steps, int] = {}
         self._growth = [GROWTH if value else GROWTH / 2 for value in self.bounds.values()]
-        self._clean: list[Steps] = []
+        self._violation_free: list[Steps] = []
         self._queue: dict[Steps, None] = {}
         self.add((0,) * len(self.bounds), first)
 
@@ -102,18 +103,18 @@ class Spaces:
         self.sizes[increments] = states = report.result.states
         self._queue.pop(increments, None)
         if report.result.verdict is not Verdict.UNDETERMINED:
-            self._clean.append(increments)
+            self._violation_free.append(increments)
         reached, values = set(map(_dashed, report.result.bounds_reached)), self.values(increments)
         for index, bound in enumerate(self.bounds):
-            value, wider, before = (
+            value, wider, narrower = (
                 values[bound.name],
-                _changed(increments, index, 1),
-                _changed(increments, index, -1),
+                _adjusted(increments, index, 1),
+                _adjusted(increments, index, -1),
             )
-            if before in self.sizes:
-                self._growth[index] = states / self.sizes[before]
-            can_show_more = (bound.name in reached or not value) and self.sizes.get(before) != states
-            if can_show_more and bound.can_grow(value, values) and wider not in self.sizes:
+            if narrower in self.sizes:
+                self._growth[index] = states / self.sizes[narrower]
+            may_add_states = (bound.name in reached or not value) and self.sizes.get(narrower) != states
+            if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 
     def smallest(self) -> Steps | None:
@@ -123,7 +124,7 @@ class Spaces:
     def values(self, increments: Steps) -> Values:
         """Return the parameters of a space."""
         wider = zip(self.bounds.items(), increments, strict=True)
-        return {**self.start, **{bound.name: value + times for (bound, value), times in wider}}
+        return {**self.start, **{bound.name: value + increment for (bound, value), increment in wider}}
 
     def ahead(self, turn: int) -> Values:
         """Return look-ahead parameters. Bounds grow every two turns, and odd turns enable all faults."""
@@ -137,7 +138,9 @@ class Spaces:
     def summary(self, following: Steps | None, runs: int) -> Deepening:
         """Summarize the largest bounds without a violation, and the next bounds to search."""
         maximal = [
-            space for space in self._clean if sum(all(map(le, space, other)) for other in self._clean) == 1
+            space
+            for space in self._violation_free
+            if sum(all(map(le, space, other)) for other in self._violation_free) == 1
         ]
         clean = tuple(self.scenario.display_values(self.values(space)) for space in maximal)
         after = None if following is None else self.scenario.display_values(self.values(following))
@@ -148,10 +151,12 @@ class Spaces:
         estimates = [
             self.sizes[before] * growth * (RARE if growth == 1 else 1)
             for index, growth in enumerate(self._growth)
-            if (before := _changed(increments, index, -1)) in self.sizes
+            if (before := _adjusted(increments, index, -1)) in self.sizes
         ]
-        new = sum(times for value, times in zip(self.bounds.values(), increments, strict=True) if not value)
-        return max(estimates) * RARE ** max(0, new - 1)
+        added_faults = sum(
+            increment for value, increment in zip(self.bounds.values(), increments, strict=True) if not value
+        )
+        return max(estimates) * RARE ** max(0, added_faults - 1)
 
     def _is_valid(self, increments: Steps) -> bool:
         with suppress(WrongUsage):
@@ -163,22 +168,24 @@ def run_ahead(case: Case, wider: Values, seed: int, memory: int | None) -> Found
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
     from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415  # only where it is used
 
-    ahead = Budget(Limits(memory=memory)).call(partial(case_of, case.scenario, case.name, wider, case.mutant))
-    with ahead.confirming():
-        simulation = walk(ahead.system, case.checked, evolve(LOOKAHEAD, seed=seed), memory=memory)
+    wider_case = Budget(Limits(memory=memory)).call(
+        partial(case_of, case.scenario, case.name, wider, case.mutant)
+    )
+    with wider_case.confirming():
+        simulation = walk(wider_case.system, case.checked, evolve(LOOKAHEAD, seed=seed), memory=memory)
         if simulation.interrupted:
             raise KeyboardInterrupt
         if simulation.violation is None:
             return None
         violated = next(prop for prop in case.checked if prop.name == simulation.violation.property)
-        found = shrink(ahead.system, violated, simulation.violation)
-    states = states_of(ahead.system, found.actions)
+        shrunk = shrink(wider_case.system, violated, simulation.violation)
+    states = states_of(wider_case.system, shrunk.actions)
     local_states = {local for state in states for local in state.locals}
     needs = {"in-flight": max(len(state.messages) for state in states)}
-    for bound in ahead.system.bounds:
+    for bound in wider_case.system.bounds:
         measured = (bound.measure(local) for local in local_states if isinstance(local, bound.of))
         needs[_dashed(bound.name)] = max(measured, default=0)
-    return needs, found
+    return needs, shrunk
 
 
 def _informativeness(report: Report) -> tuple[bool, int]:
@@ -200,5 +207,5 @@ def _dashed(name: str) -> str:
     return name.replace("_", "-")  # parameter names use hyphens
 
 
-def _changed(increments: Steps, index: int, by: int) -> Steps:
+def _adjusted(increments: Steps, index: int, by: int) -> Steps:
     return (*increments[:index], increments[index] + by, *increments[index + 1 :])

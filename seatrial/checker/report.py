@@ -33,9 +33,9 @@ class Report:
         result: Search statistics, such as ``states``, ``transitions``, ``depth`` and ``seconds``.
         trace: The counterexample, or the run that reaches a selected witness. None if there is neither.
         symmetric: Whether symmetry reduction was used.
-        tally: Call statistics for the mutated rule, if there is a mutant.
-        idle: Witnesses, properties and action kinds that were required to occur but did not.
-        at_first: The verdict without the properties that `answers` reports separately.
+        rule_calls: Call statistics for the mutated rule, if there is a mutant.
+        unexercised: Witnesses, properties and action kinds that were required to occur but did not.
+        primary_verdict: The verdict without the properties that `answers` reports separately.
         deepened: The bounds covered by iterative deepening, if it was used.
 
     Example:
@@ -88,7 +88,7 @@ class Report:
         for value in self.case.system.interned:
             kind = type(value)
             for name in () if issubclass(kind, Message) else fields_of(kind) or ():
-                if not name.endswith("_") and name not in bounded:
+                if not name.endswith("_") and name not in bounded:  # a trailing underscore: internal
                     values.setdefault(f"{kind.__name__}.{name}", set()).add(getattr(value, name))
         counts = [(name, len(distinct)) for name, distinct in values.items()]
         return max(counts, key=lambda item: item[1], default=None)
@@ -159,7 +159,7 @@ class Report:
 
     def as_json(self) -> Json:
         """Return the object that ``seatrial check --format json`` prints."""
-        case, result, rules = self.case, self.result, self.case.coverage
+        case, result, coverage = self.case, self.result, self.case.coverage
         reached = {case.witness.name} if case.witness is not None and self.is_reached else set[str]()
         return {
             "verdict": self.verdict,
@@ -185,8 +185,8 @@ class Report:
             "actions": dict(result.taken),
             "never_occurred": list(self.unexercised),
             "most_varied": self.most_varied(),
-            "rules_called": None if rules is None or not rules.counts else dict(rules.called()),
-            "rules_never_called": None if rules is None else list(rules.never_called()),
+            "rules_called": None if coverage is None or not coverage.counts else dict(coverage.called()),
+            "rules_never_called": None if coverage is None else list(coverage.never_called()),
             "messages_never_received": list(case.scenario.never_received(case.system)),
             "bounds_reached": list(result.bounds_reached),
             "witnesses": sorted(reached.union(result.witnesses)),

@@ -7,7 +7,7 @@ from pathlib import Path
 from shutil import rmtree
 
 UNUSED = 30 * 24 * 60 * 60
-"""How long an unused cache entry is kept."""
+"""How long an unused cache entry is kept, in seconds."""
 
 
 def cache() -> Path:

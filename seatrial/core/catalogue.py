@@ -159,8 +159,8 @@ def scenario_name(typed: str) -> str:
     # The catalogue is slow to load, so consult it last.
     path_has_at = "@" in source and isfile(source) and not _is_built_in(source.partition("@")[0])  # noqa: PTH113  # never raises
     if "@" in (attribute if path_has_at else typed):
-        model, _, code = typed.partition("@")
-        return f"{scenario_name(model)}@{code}"
+        model, _, suffix = typed.partition("@")
+        return f"{scenario_name(model)}@{suffix}"
     if attribute:
         return reference_name(typed)
     if not is_path(source) and ":" not in typed:
@@ -304,13 +304,13 @@ def real_code() -> Mapping[str, str]:
     }
 
 
-def is_command(code: str) -> bool:
+def is_command(suffix: str) -> bool:
     """Return whether the part of a scenario name after ``@`` is a driver command."""
-    return " " in code or "/" in code or "\\" in code
+    return " " in suffix or "/" in suffix or "\\" in suffix
 
 
-def _on_real_code(scenario: str, code: str) -> Scenario:
-    implementation, _, version = (COMMAND, "", code) if is_command(code) else code.partition("-")
+def _on_real_code(scenario: str, suffix: str) -> Scenario:
+    implementation, _, version = (COMMAND, "", suffix) if is_command(suffix) else suffix.partition("-")
     known = real_code()
     if implementation not in known:
         raise unknown_name("real implementation", implementation, known)
@@ -341,9 +341,9 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
     return found
 
 
-def scenario_of(thing: Any) -> Any:
+def scenario_of(value: Any) -> Any:
     """Compile a ``@scenario`` function. Any other value is returned unchanged."""
-    return thing.as_scenario() if _is_decorated(thing) else thing
+    return value.as_scenario() if _is_decorated(value) else value
 
 
 def _is_decorated(value: object) -> bool:
@@ -441,9 +441,9 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     ]
     if others:
         raise WrongUsage(f"{name} is not a mutant of {scenario.name}, but of {' and '.join(others)}")
-    namesakes = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
+    same_named = [getattr(module, "__dict__", {}).get(name) for module in list(sys.modules.values())]
     modules = [
-        cls.__module__ for cls in namesakes if isinstance(cls, type) and scenario.protocol in cls.__mro__[1:]
+        cls.__module__ for cls in same_named if isinstance(cls, type) and scenario.protocol in cls.__mro__[1:]
     ]
     if modules:
         raise WrongUsage(f"{scenario.name} has no mutant {name!r}; did you mean {modules[0]}:{name}?")

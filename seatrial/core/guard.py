@@ -62,7 +62,7 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
     sends to an unknown process. That message names the `mutant`.
     """
     calls, safe_react = 0, _catch_errors(system, mutant)
-    last: tuple[Local, str] = None, repr(None)
+    cached_repr: tuple[Local, str] = None, repr(None)
     repeated = {process for kind in system.kinds for action in kind.static for process in _repeated(action)}
     kinds = (
         kind
@@ -73,7 +73,7 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
     bounds = (evolve(bound, measure=_checked_measure(bound)) for bound in system.bounds)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-        nonlocal calls, last
+        nonlocal calls, cached_repr
         # The rest of a joint action must not disable the step that failed.
         if type(event) is Failed:
             return Outcome(local, passes=event)
@@ -82,9 +82,9 @@ def guarded(system: System, mutant: Mutant | None = None) -> System:
         calls += 1
         if system.checks_purity or (calls > INITIAL_PURITY_CHECKS and calls % PURITY_CHECK_INTERVAL):
             return safe_react(process, local, event)
-        if last[0] is not local:  # engines try several events on one local state in a row
-            last = local, repr(local)
-        before = last[1]
+        if cached_repr[0] is not local:  # engines try several events on one local state in a row
+            cached_repr = local, repr(local)
+        before = cached_repr[1]
         outcome, second = safe_react(process, local, event), safe_react(process, local, event)
         if repr(local) != before:
             raise WrongUsage(

@@ -52,21 +52,21 @@ def load_module(module_name: str, name: str) -> ModuleType:
     Raises WrongUsage if that fails. The message starts with `name`, the whole argument that the user gave.
     """
     file = _python_file(module_name) if is_path(module_name) else None
-    here = str(Path.cwd())
+    cwd = str(Path.cwd())
     try:
         if file is not None:
             module = _import_file(file)
             _paths[module.__name__] = module_name
             return module
-        # Search the current directory only if necessary: it may hold a stranger's jinja2.py.
-        if module_name.partition(".")[0] not in sys.modules and here not in sys.path:
-            sys.path.insert(0, here)
+        # Search the current directory only if necessary: an untrusted jinja2.py there would be run.
+        if module_name.partition(".")[0] not in sys.modules and cwd not in sys.path:
+            sys.path.insert(0, cwd)
         return import_module(module_name)
     except (Exception, SystemExit) as error:
         kind = "" if isinstance(error, WrongUsage) else f"{type(error).__name__}: "
         reason = " ".join(f"{kind}{error}".split())
         if isinstance(error, ModuleNotFoundError) and error.name == module_name:
-            reason += f"; put it in {here} or on PYTHONPATH, or give the path of its file"
+            reason += f"; put it in {cwd} or on PYTHONPATH, or give the path of its file"
         elif "null bytes" in reason or "codec can't decode" in reason:
             reason += "; save the file as UTF-8"
         raise WrongUsage(f"{name}: the module {module_name!r} cannot be imported: {reason}") from error
@@ -97,7 +97,7 @@ def _import_file(file: Path) -> ModuleType:
         root = root.parent
     top = file if root == file.parent else root / parts[0] / "__init__.py"
 
-    _forget_namesakes(root)
+    _unload_shadowing(root)
     # A model called queue.py must neither be mistaken for the standard library's module nor replace it.
     name = parts[0]
     while _is_taken(name, top):
@@ -106,7 +106,7 @@ def _import_file(file: Path) -> ModuleType:
         with suppress(ImportError):
             import_module(parts[0])  # while the file's directory does not hide it
     if _file_of(sys.modules.get(name)) != top.resolve():
-        _forget(name)
+        _unload(name)
     # The modules beside the file come first while it loads, but do not shadow libraries afterwards.
     sys.path[:] = [entry for entry in sys.path if entry not in _directories]
     if str(root) not in sys.path:
@@ -127,7 +127,7 @@ def prefer_current_directory(reference: str) -> None:
         load_module(f"{module}.py", reference)
 
 
-def _forget_namesakes(root: Path) -> None:
+def _unload_shadowing(root: Path) -> None:
     """Unload users' modules that would hide those in `root`, such as another student's helpers.py."""
     for entry in root.iterdir():
         if entry.suffix == ".py" or (entry.is_dir() and entry.name.isidentifier()):
@@ -136,7 +136,7 @@ def _forget_namesakes(root: Path) -> None:
                 file and not _is_library(entry.stem, file) and not file.is_relative_to(entry.resolve())
                 for file in files
             ) and (entry.suffix or any(entry.glob("*.py"))):
-                _forget(entry.stem)
+                _unload(entry.stem)
 
 
 def _package_members(package: str) -> list[str]:
@@ -145,7 +145,7 @@ def _package_members(package: str) -> list[str]:
     return [name for name in list(sys.modules) if name.partition(".")[0] == package]
 
 
-def _forget(package: str) -> None:
+def _unload(package: str) -> None:
     for name in _package_members(package):
         del sys.modules[name]
 

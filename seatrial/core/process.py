@@ -28,7 +28,7 @@ def replace(record: Record, /, **changes: Any) -> Record:
     That is the common case in a model, and it preserves the cached hash and comparison by identity.
     """
     for name, value in changes.items():
-        if getattr(record, name, changes) is not value:
+        if getattr(record, name, changes) is not value:  # `changes` is a sentinel for an unknown field
             break
     else:
         return record

@@ -177,8 +177,8 @@ def _check_arguments(protocol: type, rule: str) -> None:
     if not is_method:
         raise TypeError(f"{protocol.__name__}.{rule} is not a method; define {rule}({names})")
     try:
-        (_, *positional) = [name for name, p in expected.items() if p.kind is not p.KEYWORD_ONLY]
-        keywords = {name: None for name, p in expected.items() if p.kind is p.KEYWORD_ONLY}
+        (_, *positional) = [name for name, spec in expected.items() if spec.kind is not spec.KEYWORD_ONLY]
+        keywords = {name: None for name, spec in expected.items() if spec.kind is spec.KEYWORD_ONLY}
         # Bind it first, because static and class methods do not take self.
         bound = override.__get__(object(), protocol) if hasattr(override, "__get__") else override
         signature(bound).bind(*positional, **keywords)
@@ -190,6 +190,6 @@ def _check_arguments(protocol: type, rule: str) -> None:
         ) from None
 
 
-def description_of(thing: object) -> str:
+def description_of(documented: object) -> str:
     """Return the first paragraph of an object's docstring on one line."""
-    return " ".join((inspect.getdoc(thing) or "").split("\n\n")[0].split())
+    return " ".join((inspect.getdoc(documented) or "").split("\n\n")[0].split())

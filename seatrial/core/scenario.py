@@ -348,10 +348,10 @@ class Scenario:
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
-        off = (
+        switched_off = (
             p for p in self.parameters if p.enables and values[p.name] == 0 and p.default_value(values) != 0
         )
-        return {*self.never, *(name for parameter in off for name in parameter.enables)}
+        return {*self.never, *(name for parameter in switched_off for name in parameter.enables)}
 
     def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""

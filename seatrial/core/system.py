@@ -190,8 +190,8 @@ class System:
     interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""
 
-    # Memoized versions of `react`, with the exceeded bounds, and of each kind's `for_message`.
     reaction: Callable[[ProcessId, Local, Event], Reaction] = field(init=False, eq=False, repr=False)
+    """`react`, memoized, with the bounds that its outcome exceeds."""
     _index: dict[ProcessId, int] = field(init=False, eq=False, repr=False)
     action_table: tuple[tuple[tuple[Action, ...], MessageAction | None], ...] = field(
         default=Factory(lambda self: _action_table(self.kinds), takes_self=True),
@@ -199,6 +199,7 @@ class System:
         eq=False,
         repr=False,
     )
+    """For each kind, its static actions and its memoized `for_message`."""
     _urgent: frozenset[str] = field(init=False, eq=False, repr=False)
     _waiting: frozenset[str] = field(init=False, eq=False, repr=False)
     _faults: frozenset[str] = field(init=False, eq=False, repr=False)
@@ -297,11 +298,11 @@ class System:
             reaction = self.reaction(process, after[index], passed if isinstance(event, Passed) else event)
             if reaction is None:
                 return None
-            outcome, more = reaction
+            outcome, exceeded_bounds = reaction
             passed = outcome.passes
             after[index] = outcome.local
             sends += outcome.sends
-            pruned_by += more
+            pruned_by += exceeded_bounds
         messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
         state = GlobalState(tuple(after), messages)
         if self.quotient is not None:

@@ -38,8 +38,8 @@ def check_conformance(command: Sequence[str]) -> Iterator[str]:
     resend(DriverClient(command), responses, "in another process", responses)
     yield "The driver is deterministic: a second process gave the same responses."
     for seed in range(3):
-        when = "when its state was first reached by another path, so the state id is incomplete"
-        resend(DriverClient(command), responses, when, shuffled_requests(responses, seed))
+        circumstance = "when its state was first reached by another path, so the state id is incomplete"
+        resend(DriverClient(command), responses, circumstance, shuffled_requests(responses, seed))
     yield f"State ids are consistent: {driver.states} states gave the same responses in every order tried."
 
 
@@ -99,16 +99,18 @@ def shuffled_requests(responses: Mapping[str, Message], seed: int) -> Iterator[s
         ready += waiting.pop(responses[line].get("state", ""), ())
 
 
-def resend(driver: DriverClient, responses: Mapping[str, Message], when: str, order: Iterable[str]) -> None:
+def resend(
+    driver: DriverClient, responses: Mapping[str, Message], circumstance: str, order: Iterable[str]
+) -> None:
     """Resend requests in `order`, and raise ConformanceError if a response differs from the recording."""
     for line in order:
         response = driver.request(json.loads(line))
         if response != responses[line]:
-            raise _mismatch(line, responses[line], response, when)
+            raise _mismatch(line, responses[line], response, circumstance)
 
 
-def _mismatch(line: str, before: Message, after: Message, when: str) -> ConformanceError:
+def _mismatch(line: str, before: Message, after: Message, circumstance: str) -> ConformanceError:
     return ConformanceError(
-        f"A request got a different response {when}: {first_difference(before, after)}; "
+        f"A request got a different response {circumstance}: {first_difference(before, after)}; "
         f"the request was {truncate(line)}"
     )

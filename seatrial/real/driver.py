@@ -59,10 +59,10 @@ class DriverClient:
     Any driver failure raises WrongUsage with the request and the offending output.
     """
 
-    def __init__(self, command: Sequence[str], patience: float = RESPONSE_SECONDS) -> None:
+    def __init__(self, command: Sequence[str], timeout: float = RESPONSE_SECONDS) -> None:
         self.command = tuple(command)
         self.requests = 0
-        self._timeout = patience
+        self._timeout = timeout
         self._state_ids: set[str] = set()
         self._last: tuple[str, Response] = ("", {})
         self._stdin: IO[bytes] | None = None
@@ -86,9 +86,9 @@ class DriverClient:
         response = self._round_trip(request)
         if problem := protocol_error(response, body["peers"]):
             raise self._failure(request, f"returned {problem}")
-        previous, self._last = self._last, (request, response)
-        if previous[0] == request and previous[1] != response:  # the engine repeats some calls to test purity
-            raise self._failure(request, f"is not deterministic: {first_difference(previous[1], response)}")
+        (last_request, last_response), self._last = self._last, (request, response)
+        if last_request == request and last_response != response:  # the engine repeats calls to test purity
+            raise self._failure(request, f"is not deterministic: {first_difference(last_response, response)}")
         if "state" in response:
             self._state_ids.add(response["state"])
         return response

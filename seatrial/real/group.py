@@ -42,7 +42,7 @@ def real_group(
     driver: DriverClient,
     bounds: RaftBounds,
     protocol: type[Raft],
-    more: Mapping[str, int] = MappingProxyType({}),
+    operations: Mapping[str, int] = MappingProxyType({}),
 ) -> System:
     """Build a cluster of real nodes whose transitions are compared with `protocol`.
 
@@ -50,7 +50,7 @@ def real_group(
     """
     servers = servers_of(bounds)
     rules = protocol(servers, bounds.batch)
-    settings = _settings(rules, bounds, more)
+    settings = _settings(rules, bounds, operations)
     model = _build_model(bounds, protocol)
 
     def send(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -73,7 +73,7 @@ def real_group(
         response = send(local, local.state_, request)
         if "panic" in response:
             return Outcome(evolve(local, panic=response["panic"]))
-        if "not" in response:
+        if "not" in response:  # the event is disabled
             return None
         after = server_of(local, response, event)
         if isinstance(event, Transfer | TransferTimeout) and after.state_ == local.state_:
@@ -89,18 +89,20 @@ def real_group(
         for kind in model.kinds
         if kind.name != "leave"  # the library leaves a joint phase by itself
     ]
-    kinds += kinds_of(servers, {**more, "losses": bounds.losses}, check_quorum=settings["checkQuorum"] == 1)
-    crash_kinds = _mid_step_crashes(kinds) if more.get("torn") and bounds.crashes else ()
+    kinds += kinds_of(
+        servers, {**operations, "losses": bounds.losses}, check_quorum=settings["checkQuorum"] == 1
+    )
+    crash_kinds = _mid_step_crashes(kinds) if operations.get("torn") and bounds.crashes else ()
     initial_servers = (
         _initial_server(server, send(server, "", {"do": "crash" if server.volatile is None else "look"}))
-        for server in model.initial_locals[:-1]
+        for server in model.initial_locals[:-1]  # the last process is the environment
     )
     return evolve(
         model,
         react=react,
         initial_locals=(*initial_servers, Requests()),
         kinds=(*kinds, *crash_kinds),
-        bounds=(*model.bounds, *(environment.budget(name, more.get(name, 0)) for name in BUDGETS)),
+        bounds=(*model.bounds, *(environment.budget(name, operations.get(name, 0)) for name in BUDGETS)),
         symmetries=(),
     )
 
@@ -149,25 +151,29 @@ def _heartbeat(server: ServerId) -> Action:
 def _mid_step_crashes(kinds: Sequence[ActionKind]) -> Iterator[ActionKind]:
     """Yield variants of requests, timeouts and deliveries in which the server crashes mid-step."""
     steps = [step for kind in kinds if kind.name in {"request", "time-out"} for step in kind.static]
-    for moment in CRASH_POINTS:
-        name, crashes = f"crash-{moment}-saving", f"a server crashes {moment} it saves"
+    for point in CRASH_POINTS:
+        name, crashes = f"crash-{point}-saving", f"a server crashes {point} it saves"
         yield ActionKind(
-            name, f"{crashes} the result of a step", tuple(_with_crash(moment, name, step) for step in steps)
+            name, f"{crashes} the result of a step", tuple(_with_crash(point, name, step) for step in steps)
         )
         for kind in kinds:
             if kind.name == "deliver" and kind.for_message is not None:
-                about = partial(_delivery_with_crash, kind.for_message, moment, f"{name}-message")
-                yield ActionKind(f"{name}-message", f"{crashes} the result of a delivery", for_message=about)
+                for_message = partial(_delivery_with_crash, kind.for_message, point, f"{name}-message")
+                yield ActionKind(
+                    f"{name}-message", f"{crashes} the result of a delivery", for_message=for_message
+                )
 
 
-def _delivery_with_crash(about: MessageAction, moment: str, name: str, message: Message) -> Action | None:
-    step = about(message)
-    return step and _with_crash(moment, name, step)
+def _delivery_with_crash(
+    for_message: MessageAction, point: str, name: str, message: Message
+) -> Action | None:
+    step = for_message(message)
+    return step and _with_crash(point, name, step)
 
 
-def _with_crash(moment: str, name: str, step: Action) -> Action:
+def _with_crash(point: str, name: str, step: Action) -> Action:
     """Add a crash to `step`, whose last event must belong to a server."""
     *others, (server, event) = step.parts
-    parts = (*others, (ENVIRONMENT, Spend("crashes")), (server, Torn(event, moment)))
-    description = say(f"{{}}, and {{}} crashes {moment} it saves", step, server)
+    parts = (*others, (ENVIRONMENT, Spend("crashes")), (server, Torn(event, point)))
+    description = say(f"{{}}, and {{}} crashes {point} it saves", step, server)
     return evolve(step, kind=name, parts=parts, description=description)

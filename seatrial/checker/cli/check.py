@@ -57,7 +57,7 @@ from seatrial.core.errors import WrongUsage
 @click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
 @click.option(
     "--deepen/--no-deepen",
-    "deepens",
+    "should_deepen",
     default=None,
     help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
     "On by default for your own mutant if you set no parameters.",
@@ -90,7 +90,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     output: Path | None,
     *,
     coverage: bool,
-    deepens: bool | None,
+    should_deepen: bool | None,
     deadlock: bool,
     symmetry: bool,
     no_fairness: bool,
@@ -118,10 +118,10 @@ def check(  # noqa: PLR0917  # click passes every option by name
         deadlock=deadlock,
     )
     search_engine = Engine(engine, workers, symmetry, cluster=cluster)
-    if deepens and open_checkpoint:
+    if should_deepen and open_checkpoint:
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
-    if deepens is None:
-        deepens = open_checkpoint is None and mutant is not None and ":" in mutant and not given
+    if should_deepen is None:  # a mutant with a colon in its name is the user's own
+        should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
 
         def search(parameters: Mapping[str, object], limits: Limits) -> Report:
@@ -139,7 +139,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
                 open_checkpoint=open_checkpoint,
             )
 
-        if deepens:
+        if should_deepen:
             from seatrial.checker.deepen import deepen  # noqa: PLC0415  # it loads the simulation, too
 
             report = deepen(search, given, limits)

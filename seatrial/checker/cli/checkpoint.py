@@ -50,15 +50,16 @@ def status(directory: Path, form: str) -> None:
     Once the search levels start to shrink, the remaining states are estimated from them. The true number can
     be half the estimate, or three times as much.
     """
-    stored = read_header(directory)
+    header = read_header(directory)
     progress = {
         "state": "running" if is_running(directory) else "not running",
         "seconds_ago": round(time() - (directory / HEADER_FILE).stat().st_mtime),
-        "run": stored["of"],
-        **{name: value for name, value in stored["told"].items() if name in Status.__annotations__},
+        "run": header["of"],
+        **{name: value for name, value in header["told"].items() if name in Status.__annotations__},
     }
     levels = progress.get("levels", [])
     if levels and "verdict" not in progress:
+        # The last level is still being filled.
         progress["states_left"] = estimate_remaining([size for size in levels if size][:-1])
     print_result(dump(progress) if form == "json" else "\n".join(map(printable, _lines(**progress))))
 
@@ -74,10 +75,10 @@ def _lines(
         return
     sizes, seconds = [size for size in progress["levels"] if size], progress["seconds"]
     rate = sum(sizes) / max(seconds, 0.001)
-    steps = progress["transitions"]
-    yield f"  {sum(sizes):,} states, {steps:,} transitions, {seconds:,.0f} s, {rate:,.0f} states/s"
-    last = ["…"] * (len(sizes) > MAX_LEVELS) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
-    yield from paragraph(f"states by level: {', '.join(last)}", "  ", "    ")
+    transitions = progress["transitions"]
+    yield f"  {sum(sizes):,} states, {transitions:,} transitions, {seconds:,.0f} s, {rate:,.0f} states/s"
+    recent = ["…"] * (len(sizes) > MAX_LEVELS) + [f"{size:,}" for size in sizes[-MAX_LEVELS:]]
+    yield from paragraph(f"states by level: {', '.join(recent)}", "  ", "    ")
     if verdict is None and progress["states_left"] is None:
         yield "  no estimate of the remaining states yet: the levels are not shrinking"
     elif verdict is None:
@@ -89,13 +90,14 @@ def estimate_remaining(levels: Sequence[int]) -> int | None:
     """Extrapolate the number of remaining states from the level sizes. None if they are not shrinking."""
     if len(levels) < 7 or levels[-1] >= levels[-4]:
         return None
+    # Fit a parabola to the logarithms of three sizes, three levels apart.
     first, middle, last = map(log, levels[-7::3])
-    rate, change = (last - middle) / 3, min(0.0, (last - 2 * middle + first) / 9)
+    slope, curvature = (last - middle) / 3, min(0.0, (last - 2 * middle + first) / 9)
     size, remaining = float(levels[-1]), 0.0
     for _ in range(MAX_FORECAST):
         if size < 1:
             return int(remaining)
-        rate += change
-        size *= exp(rate)
+        slope += curvature
+        size *= exp(slope)
         remaining += size
     return None

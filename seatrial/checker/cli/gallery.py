@@ -55,8 +55,8 @@ def gallery(
         _write_counterexamples(traces / ZOO)
     count = len(trace_files(traces))
     with progress_line() as on_progress:
-        pages, players = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
-        site = pages | build_gallery(traces, players, drivers)
+        pages, play_urls = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
+        site = pages | build_gallery(traces, play_urls, drivers)
         site |= {
             lesson.to_play: exercise_html(lesson, on_progress) for lesson in load_course(traces, drivers)
         }
@@ -70,9 +70,9 @@ def gallery(
 def _write_counterexamples(directory: Path) -> None:
     """Run every mutation test and save each counterexample under its mutant's name."""
     directory.mkdir(parents=True, exist_ok=True)
-    for test in zoo_entries():
-        print_error(f"checking mutant {test.name}")
-        result = run_mutation_test(test)
+    for entry in zoo_entries():
+        print_error(f"checking mutant {entry.name}")
+        result = run_mutation_test(entry)
         if result.trace is None:
-            raise WrongUsage(f"mutant {test.name} has no counterexample to save: {result.verdict}")
-        write_text(directory / f"{test.name}.json", serialize(result.trace))
+            raise WrongUsage(f"mutant {entry.name} has no counterexample to save: {result.verdict}")
+        write_text(directory / f"{entry.name}.json", serialize(result.trace))

@@ -58,7 +58,8 @@ class Commands(click.Group):
         known = COMMANDS if cmd_name in COMMANDS else _commands()
         if cmd_name not in known:
             raise unknown_name("command", cmd_name, known, "seatrial --help")
-        module, _, name = known[cmd_name][0].partition(":")
+        reference, _ = known[cmd_name]
+        module, _, name = reference.partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
         command.context_class = ExamplesContext
         return command

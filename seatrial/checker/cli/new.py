@@ -53,12 +53,12 @@ def new(name: str, like: str) -> int:
     """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
     if like not in examples():
         raise unknown_name("example", like, examples(), "seatrial new --help")
-    name, old = name.replace("-", "_"), like.replace("-", "_")
+    name, example_name = name.replace("-", "_"), like.replace("-", "_")
     module = _module(like)
-    _check_name(name, {*vars(module), *seatrial.__all__} - {old})
+    _check_name(name, {*vars(module), *seatrial.__all__} - {example_name})
     files = {
         Path(f"{name}.py"): re.sub(
-            rf"^(def |@|){old}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE
+            rf"^(def |@|){example_name}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE
         ),
         Path(f"test_{name}.py"): TEST.format(name=name),
     }

@@ -235,7 +235,7 @@ REAL = (
 )
 
 
-def _on_real_code(scenario: str, real: str | None, version: str | None) -> str:
+def _with_implementation(scenario: str, real: str | None, version: str | None) -> str:
     """Combine a scenario name with ``--real`` and ``--real-version`` into ``scenario@real-version``."""
     if real is None:
         if version is not None:
@@ -258,12 +258,12 @@ class ScenarioCommand(click.Command):
         """Return the options of the command, and those of its scenario as soon as that is known."""
         # Hidden because format_epilog lists them, but visible to shell completion.
         scenario_options = [
-            click.Option([parameter.option, _key(parameter)], hidden=not ctx.resilient_parsing)
+            click.Option([parameter.option, _option_key(parameter)], hidden=not ctx.resilient_parsing)
             for parameter in _parameters(ctx)
             if not parameter.option.startswith("--set ")
         ]
-        *options, usage = super().get_params(ctx)
-        return [SCENARIO, *options, *REAL, SET, usage, *scenario_options]
+        *options, help_option = super().get_params(ctx)
+        return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse twice: first to find the scenario, then with its parameters added as options."""
@@ -273,20 +273,26 @@ class ScenarioCommand(click.Command):
         words = [word for word in (parsed.get("scenario"), *extra) if isinstance(word, str)]
         reference = _scenario_word(words)
         if reference is not None:
-            name = _on_real_code(scenario_name(reference), parsed.get("real"), parsed.get("real_version"))
+            name = _with_implementation(
+                scenario_name(reference), parsed.get("real"), parsed.get("real_version")
+            )
             ctx.obj = evolve(find_scenario(name), name=name)
         rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
         if ctx.params.get("scenario"):
-            ctx.params["scenario"] = _on_real_code(scenario_name(ctx.params["scenario"]), *real)
-        given = {parameter.name: ctx.params.pop(_key(parameter), None) for parameter in _parameters(ctx)}
+            ctx.params["scenario"] = _with_implementation(scenario_name(ctx.params["scenario"]), *real)
+        given = {
+            parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in _parameters(ctx)
+        }
         given |= dict(ctx.params.pop("settings", ()))
-        texts = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
+        textual = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
         for parameter in _parameters(ctx):
             if parameter.is_switch and (text := given[parameter.name]):
                 given[parameter.name] = _BOOLEANS.get(text.lower(), text)
         ctx.params["given"] = {
-            name: text if name in texts else _value(text) for name, text in given.items() if text is not None
+            name: text if name in textual else _parse_value(text)
+            for name, text in given.items()
+            if text is not None
         }
         return rest
 
@@ -337,7 +343,7 @@ def _parameters(ctx: click.Context) -> tuple[Parameter, ...]:
     return ctx.obj.parameters if ctx.obj else ()
 
 
-def _key(parameter: Parameter) -> str:
+def _option_key(parameter: Parameter) -> str:
     return f"given_{parameter.name.replace('-', '_')}"
 
 
@@ -350,7 +356,7 @@ def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str
     return f"{parameter.option}{separator}{parameter.metavar}", description
 
 
-def _value(text: str) -> int | str | None:
+def _parse_value(text: str) -> int | str | None:
     if text.lower() == "none":
         return None
     try:

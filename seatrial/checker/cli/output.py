@@ -38,7 +38,7 @@ def publish(
 
     Args:
         report: The report as JSON.
-        text: Renders the report as text, given the annotations of its trace.
+        text: Renders the report as text, given the narrative of its trace.
         form: The ``--format`` value. Defaults to text on the screen and JSON in a file.
         output: The ``--output`` path.
         trace: The report's trace. The formats in `TRACE_FORMATS` contain nothing else.

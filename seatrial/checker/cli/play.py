@@ -86,14 +86,15 @@ def trace_at(link: str, case: Case) -> Trace:
 
     Raises WrongUsage if the run is impossible, or does not end in a violation or witness.
     """
-    found = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
-    if found is None:
+    match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
+    if match is None:
         raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")
-    if found[1] == "1":  # a mutant's page has the correct protocol as its second model
+    model, indices = match.groups()  # each step is a base-36 index among the enabled actions
+    if model == "1":  # a mutant's page has the correct protocol as its second model
         case = make_case(case.name, case.parameters)
     state = before = case.system.initial()
     actions = []
-    for number, index in enumerate(filter(None, found[2].split(".")), start=1):
+    for number, index in enumerate(filter(None, indices.split(".")), start=1):
         steps = [*case.system.actions(state)]
         if int(index, 36) >= len(steps):
             raise WrongUsage(
@@ -108,7 +109,7 @@ def trace_at(link: str, case: Case) -> Trace:
     inspector = Inspector(case.checked)
     results = (*inspector.of_step(before, state), *inspector.of_state(state))
     if not results:
-        hint = " Was the page made with --mutant?" if case.mutant is None and found[1] == "0" else ""
+        hint = " Was the page made with --mutant?" if case.mutant is None and model == "0" else ""
         raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
     reported = max(results, key=lambda result: result.is_violation)
     violation = Violation(reported.prop.name, reported.message, tuple(actions))

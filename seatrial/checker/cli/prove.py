@@ -77,13 +77,13 @@ def prove(
         raise WrongUsage("--mutant cannot be combined with --trace, which names its own mutant; remove one")
     if mutant or trace:
         induction = _induction(name)
-        comparison = (
+        analysis = (
             analyze_run(induction, replay(trace, driver=drivers))
             if trace
             else analyze_mutant(induction, str(mutant))
         )
-        publish(analysis_json(comparison), lambda _: render_analysis(comparison), form, output)
-        return exit_code(is_wrong=comparison.deviation is not None, is_open=True)
+        publish(analysis_json(analysis), lambda _: render_analysis(analysis), form, output)
+        return exit_code(is_wrong=analysis.deviation is not None, is_open=True)
     goals = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)
     proofs = [run_proof(goal) for goal in goals if isinstance(goal, Lemma)]
     results = [prove_induction(goal) for goal in goals if isinstance(goal, Induction)]

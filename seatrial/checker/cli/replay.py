@@ -25,7 +25,9 @@ from seatrial.core.plural import plural
     metavar="NAME",
     help="Replay the steps on a real implementation: a built-in driver or a quoted command.",
 )
-@click.option("--play", "plays", is_flag=True, help="Open the trace in a browser, to continue from any step.")
+@click.option(
+    "--play", "interactive", is_flag=True, help="Open the trace in a browser, to continue from any step."
+)
 @trace_modules
 @trace_drivers
 @report_options(FORMATS)
@@ -36,17 +38,19 @@ def replay_command(
     form: str | None,
     output: Path | None,
     *,
-    plays: bool,
+    interactive: bool,
 ) -> int:
     """Check whether TRACE, a file or a trace id, still reproduces its violation.
 
     Exits with the code that `seatrial check` gave if it does, and with 0 if the violation is gone.
     """
     replayed = replay(trace, driver=(*drivers, real) if real else drivers)
-    if plays:
+    if interactive:
         return _play(replayed)
     if real is not None:
-        return _on_real_code(replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output)
+        return _replay_on_real_code(
+            replayed, f"{replayed.trace.scenario.partition('@')[0]}@{real}", form, output
+        )
     publish(_report(replayed), lambda _: f"{replayed.trace.id}: {_describe(replayed)}.", form, output)
     return _exit_code(replayed)
 
@@ -74,7 +78,7 @@ def _play(replayed: Replay) -> int:
     return 0
 
 
-def _on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
+def _replay_on_real_code(replayed: Replay, name: str, form: str | None, output: Path | None) -> int:
     """Replay a model's trace on a real implementation, and report whether it behaves the same."""
     rejected_step, message = replay_on(name, replayed.trace)
     if rejected_step is not None:
@@ -91,7 +95,7 @@ def _report(replayed: Replay) -> Json:
     status = {"reached" if replayed.is_witness else "violated": reproduced and not replayed.undetermined}
     if replayed.trace.loop is not None or replayed.undetermined:
         status["undetermined"] = replayed.undetermined
-    gone = {} if reproduced else {"why_gone": _why_gone(replayed)}
+    gone = {} if reproduced else {"why_gone": _stale_reason(replayed)}
     return {"id": replayed.trace.id, **status, "finding": replayed.finding, **gone}
 
 
@@ -100,12 +104,11 @@ def _describe(replayed: Replay) -> str:
         after = plural(replayed.seen_after or 0, "step")
         still = "still undetermined" if replayed.undetermined else "still there"
         return f"{still} after {after}: {replayed.finding}"
-    return (
-        f"gone: every step is possible, {'and' if replayed.why_gone is None else 'but'} {_why_gone(replayed)}"
-    )
+    conjunction = "and" if replayed.why_gone is None else "but"
+    return f"gone: every step is possible, {conjunction} {_stale_reason(replayed)}"
 
 
-def _why_gone(replayed: Replay) -> str:
+def _stale_reason(replayed: Replay) -> str:
     if replayed.why_gone is not None:
         return replayed.why_gone
     return holds(replayed.trace.property, replayed.kind)

@@ -66,7 +66,7 @@ def format_search_progress(progress: Progress) -> str:
 
 def format_simulation_progress(progress: Progress) -> str:
     """Format the progress line of a simulation, where `states` counts runs and `transitions` steps."""
-    if not progress.frontier:
+    if not progress.frontier:  # it holds the planned number of runs, or 0 in a macro-step search
         return f"macro-step search: {progress.states:,} states, depth {progress.depth}"
     rate = progress.transitions / progress.seconds if progress.seconds else 0
     return (

@@ -42,7 +42,7 @@ from seatrial.checker.render.text.zoo import (
 )
 from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
 from seatrial.checker.search.verdict import INTERRUPTED, Limits
-from seatrial.checker.search.verdict import exit_code as code_of
+from seatrial.checker.search.verdict import exit_code as combined_exit_code
 from seatrial.core.catalogue import scenario_name
 from seatrial.core.errors import WrongUsage
 
@@ -171,18 +171,18 @@ def _simulate(
     with progress_of(len(entries), format_simulation_progress) as progress:
         for number, entry in enumerate(entries, start=1):
             if entry not in skipped:
-                results.append((entry, simulate_mutant(entry, plan, progress(number, entry.name), memory)))
-                if results[-1][1].simulation.interrupted:
+                report = simulate_mutant(entry, plan, progress(number, entry.name), memory)
+                results.append((entry, report))
+                if report.simulation.interrupted:
                     break
     if mutant is None:
         publish(
             simulations_json(results, skipped), lambda _: render_simulations(results, skipped), form, output
         )
     else:
-        (first,) = results
-        publish(
-            simulation_json(*first), partial(render_simulated_mutant, *first), form, output, first[1].trace
-        )
+        ((entry, report),) = results
+        render = partial(render_simulated_mutant, entry, report)
+        publish(simulation_json(entry, report), render, form, output, report.trace)
     if any(report.simulation.interrupted for _, report in results):
         return INTERRUPTED
-    return code_of(is_wrong=False, is_open=any(report.trace is None for _, report in results))
+    return combined_exit_code(is_wrong=False, is_open=any(report.trace is None for _, report in results))

@@ -50,7 +50,10 @@ class StoredZoo(TypedDict):
 
 @frozen
 class StoredDetails:
-    """The parts of a `MutationResult` needed for the summary table."""
+    """The parts of a `MutationResult` needed for the summary table.
+
+    `walked` holds the fields of the fallback `SimulationReport` that follow its case.
+    """
 
     result: Result
     trace: Trace | None

@@ -63,8 +63,8 @@ class _Lookup:
     def __init__(self, coverage: RuleCoverage, name: str) -> None:
         self._coverage, self._name = coverage, name
 
-    def __get__(self, rules: Any, owner: type) -> Callable[..., Any]:
-        receiver = owner if rules is None else rules
+    def __get__(self, instance: Any, owner: type) -> Callable[..., Any]:
+        receiver = owner if instance is None else instance
         rule = getattr(super(self._coverage.protocol, receiver), self._name)
         return self._coverage.note(self._name, rule)
 

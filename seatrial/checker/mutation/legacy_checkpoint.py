@@ -53,9 +53,9 @@ class _Reader(Unpickler):
         qualified = f"{module}.{name}"
         if module.partition(".")[0] in sys.stdlib_module_names and qualified not in IGNORED:
             raise UnpicklingError(f"it refers to {qualified}, which is not a record of seatrial")
-        is_read = qualified in RECORDS or qualified == "builtins.getattr"
+        keeps_fields = qualified in RECORDS or qualified == "builtins.getattr"
         # A new class each time, so that a pickle cannot modify a shared one.
-        return type("Stored", (_Record if is_read else _Placeholder,), {})
+        return type("Stored", (_Record if keeps_fields else _Placeholder,), {})
 
     def persistent_load(self, pid: Any) -> Any:
         return pid
@@ -83,4 +83,5 @@ def read_results(text: str) -> Json:
 
 def _counts(result: _Record) -> Json:
     counts = {name: result.fields[name] for name in ("states", "transitions", "seconds")}
+    # An enum member is pickled as Verdict(value) or as getattr(Verdict, name).
     return {**counts, "verdict": result.fields["verdict"].arguments[-1].lower()}

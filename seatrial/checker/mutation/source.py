@@ -30,7 +30,8 @@ NO_SOURCE = RuleSource("", "", "", ())
 def correct_and_mutated(mutant: Mutant) -> tuple[RuleSource, RuleSource]:
     """Return the source of the correct rule and of the mutated rule."""
     sources = [source_of(cls, mutant.rule) for cls in mutant.protocol.__mro__ if mutant.rule in vars(cls)]
-    mutated, correct, *_ = [*sources, NO_SOURCE, NO_SOURCE]  # a field may have no value in its class
+    # If the mutant overrides a field that is not a class attribute, fewer than two classes define the name.
+    mutated, correct, *_ = [*sources, NO_SOURCE, NO_SOURCE]
     return correct, mutated
 
 

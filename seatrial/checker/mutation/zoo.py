@@ -26,7 +26,7 @@ from seatrial.checker.search.verdict import (
     Verdict,
     ignore_progress,
 )
-from seatrial.checker.search.verdict import exit_code as code_of
+from seatrial.checker.search.verdict import exit_code as combined_exit_code
 from seatrial.checker.trace.file import Trace
 from seatrial.core.catalogue import find_scenario, scenarios
 from seatrial.core.encoding import Json
@@ -45,7 +45,7 @@ SAMPLE_STATES = 10_000
 @renamed(hunt="test")
 @frozen
 class ZooEntry:
-    """A mutation test and the scenario that it runs in."""
+    """A mutation test and its scenario. `found_as` is the name that the scenario was looked up by."""
 
     scenario: Scenario
     found_as: str
@@ -268,7 +268,7 @@ def exit_code(results: Iterable[MutationResult]) -> int:
     if any(result.interrupted for result in results):
         return INTERRUPTED
     controls = {result.control.verdict for result in results if result.control is not None}
-    return code_of(
+    return combined_exit_code(
         is_wrong=Verdict.VIOLATED in controls or any(result.verdict == "survived" for result in results),
         is_open=any(
             not result.is_killed

@@ -29,45 +29,45 @@ def _lines(narrative: Narrative) -> Iterator[str]:
     yield f"    title {escaped(phrases.title(narrative))}"
     for process, identifier in ids.items():
         yield f"    participant {identifier} as {escaped(narrative.name(process))}"
-    indent, everyone = "    ", _span(list(ids.values()))
+    indent, full_span = "    ", _span(list(ids.values()))
     for ends, cut in zip(narrative.moments[0].cuts, phrases.initial_partitions(narrative), strict=True):
-        over = _span([ids[process] for process in ids if process in ends]) or everyone
+        over = _span([ids[process] for process in ids if process in ends]) or full_span
         yield f"{indent}Note over {over}: {escaped(cut)}"
     notice = phrases.stale_notice(narrative)
     if notice is not None:
-        yield f"    Note over {everyone}: {escaped(notice)}"
+        yield f"    Note over {full_span}: {escaped(notice)}"
     if narrative.loop == 0 and narrative.steps():
         yield f"{indent}loop forever"
         indent = "        "
     for moment in narrative.steps():
-        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, everyone))
+        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span))
         if narrative.loop == moment.number < len(narrative.steps()):
             yield f"{indent}loop forever"
             indent = "        "
-    if len(indent) > 4:
+    if len(indent) > 4:  # a loop block is open
         yield "    end"
     loop_text = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns)
     if loop_text is not None:
-        yield f"    Note over {everyone}: {escaped(loop_text)}"
+        yield f"    Note over {full_span}: {escaped(loop_text)}"
 
 
-def _step(narrative: Narrative, moment: Moment, ids: dict[str, str], everyone: str) -> Iterator[str]:
+def _step(narrative: Narrative, moment: Moment, ids: dict[str, str], full_span: str) -> Iterator[str]:
     """Yield an arrow or a note for a step, followed by notes for its effects."""
     arrow = _arrow(narrative, moment, ids)
     actors = [ids[process] for process in moment.actors if process in ids]
     if arrow is not None:
         yield arrow
     else:
-        yield f"Note over {_span(actors) or everyone}: {escaped(f'{moment.number}. {moment.description}')}"
+        yield f"Note over {_span(actors) or full_span}: {escaped(f'{moment.number}. {moment.description}')}"
     before = narrative.moments[moment.number - 1]
     for state in moment.states:
         if state.process in ids and state.summary != before.state(state.process).summary:
             yield f"Note over {ids[state.process]}: {escaped(state.summary)}"
     for deviation in moment.deviations:
-        where = ids.get(deviation.process, everyone)
+        where = ids.get(deviation.process, full_span)
         yield f"Note over {where}: {escaped(phrases.sentence(phrases.describe_deviation(deviation)))}"
     for status in phrases.new_violations(moment):
-        yield f"Note over {everyone}: {escaped(phrases.sentence(phrases.violated_here(status)))}"
+        yield f"Note over {full_span}: {escaped(phrases.sentence(phrases.violated_here(status)))}"
 
 
 def _arrow(narrative: Narrative, moment: Moment, ids: dict[str, str]) -> str | None:

@@ -36,10 +36,8 @@ Clock = dict[str, int]
 def trace_shiviz(narrative: Narrative) -> str:
     """Return a trace as a log: the parser's expression, the delimiter, then the events, two lines each."""
     divergence = narrative.divergence
-    has_two_runs, notice = (
-        divergence is not None and bool(divergence.moments),
-        phrases.stale_notice(narrative),
-    )
+    has_two_runs = divergence is not None and bool(divergence.moments)
+    notice = phrases.stale_notice(narrative)
     lines = [PARSER, DELIMITER if has_two_runs or notice is not None else ""]
     if notice is not None:
         # The execution name is the format's only free text.
@@ -87,7 +85,7 @@ def _text(moment: Moment, process: str) -> str:
         for deviation in moment.deviations
         if deviation.process == process
     ]
-    if process == moment.actors[-1:][0] if moment.actors else True:
+    if not moment.actors or process == moment.actors[-1]:  # report violations once per step
         parts += map(phrases.violated_here, phrases.new_violations(moment))
     return " ".join("; ".join(parts).split())
 

@@ -70,7 +70,7 @@ class Quiz:
 
 @frozen
 class Lesson:
-    """A lesson. Blank lines in `text` separate paragraphs."""
+    """A lesson, with walkthroughs to `watch`. Blank lines in `text` separate paragraphs."""
 
     name: str
     title: Bilingual
@@ -133,10 +133,10 @@ def load_course(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ..
 _CONVERTER = Converter(forbid_extra_keys=True)
 
 
-def match_pictures(watch: Walkthrough, narrative: Narrative) -> Iterator[tuple[Picture, Moment]]:
+def match_pictures(walkthrough: Walkthrough, narrative: Narrative) -> Iterator[tuple[Picture, Moment]]:
     """Pair each picture with its matching step. Raises WrongUsage if there is no match."""
     number = 0
-    for picture in watch.pictures:
+    for picture in walkthrough.pictures:
         found = next(
             (moment for moment in narrative.moments[number:] if _matches(picture.when, moment)), None
         )
@@ -146,7 +146,7 @@ def match_pictures(watch: Walkthrough, narrative: Narrative) -> Iterator[tuple[P
                 _list_summaries(process, narrative.moments[number:]) for process in picture.when
             )
             raise WrongUsage(
-                f"{watch.trace} has no state from step {number} on that matches {wanted} ({actual})"
+                f"{walkthrough.trace} has no state from step {number} on that matches {wanted} ({actual})"
             )
         number = found.number + 1
         yield picture, found
@@ -164,17 +164,17 @@ def _list_summaries(process: str, moments: Iterable[Moment]) -> str:
     return f"{process} has {', '.join(lines) or 'no state in these steps'}"
 
 
-def quiz_answer(question: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
+def quiz_answer(quiz: Quiz, narrative: Narrative) -> tuple[int, Bilingual]:
     """Return the correct step and its explanation. Raises WrongUsage if there is none."""
-    if question.property is None:
+    if quiz.property is None:
         if narrative.divergence is None:
-            raise WrongUsage(f"{question.trace} has no step at which the correct protocol diverges")
+            raise WrongUsage(f"{quiz.trace} has no step at which the correct protocol diverges")
         return narrative.divergence.at, to_bilingual(narrative.bug)
-    status = narrative.moments[-1].status_of(question.property)
+    status = narrative.moments[-1].status_of(quiz.property)
     if status is None:
         raise unknown_name(
-            "property", question.property, (other.property for other in narrative.moments[-1].statuses)
+            "property", quiz.property, (other.property for other in narrative.moments[-1].statuses)
         )
     if not status.since:
-        raise WrongUsage(f"{question.trace} has no step that violates or reaches {question.property}")
+        raise WrongUsage(f"{quiz.trace} has no step that violates or reaches {quiz.property}")
     return status.since, to_bilingual(status.message)

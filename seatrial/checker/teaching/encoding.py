@@ -64,9 +64,18 @@ class TableEncoder:
         self._labels = _labels(static, self._locate_action)
 
     def model(
-        self, first: Sequence[int], properties: Sequence[Property], bounds: Mapping[str, int], *, passes: bool
+        self,
+        initial_ids: Sequence[int],
+        properties: Sequence[Property],
+        bounds: Mapping[str, int],
+        *,
+        passes: bool,
     ) -> dict[str, Json]:
-        """Encode the parts of the model that do not change as its table grows."""
+        """Encode the parts of the model that do not change as its table grows.
+
+        `initial_ids` are the ids of the initial local states, and `bounds` gives each bound's bit in a mask.
+        `forwards_events` is whether each reaction ends with the event that it passes to the next part.
+        """
         case, texts, network = self._case, self._texts, self._case.system.network
         names = {process.id: process.name for process in self._processes}
         return {
@@ -75,7 +84,7 @@ class TableEncoder:
                 for process, card in zip(self._processes, self._card_by_process, strict=True)
             ],
             "cards": [[names.get(card, card), int(card in self._background)] for card in self._cards],
-            "first": [*first],
+            "first": [*initial_ids],
             "actionKinds": [
                 {"priority": kind.urgent - kind.waits_for_urgent, "perMessage": kind.for_message is not None}
                 for kind in case.system.kinds
@@ -108,9 +117,11 @@ class TableEncoder:
         """Encode the new entries of a table."""
         return {
             "figures": [self._encode_local(index, local) for index, local in delta.locals],
-            "messages": [self._message(message) for message in delta.messages],
+            "messages": [self._encode_message(message) for message in delta.messages],
             "order": delta.order,
-            "actions": [self._action(action, parts, message_numbers) for action, parts in delta.actions],
+            "actions": [
+                self._encode_action(action, parts, message_numbers) for action, parts in delta.actions
+            ],
             "actionKinds": delta.actions_by_kind,
             "reactions": _columns(delta.reactions),
             "classes": delta.classes,
@@ -153,7 +164,7 @@ class TableEncoder:
             "first": figure.stands_out,
         }
 
-    def _message(self, message: Message) -> Json:
+    def _encode_message(self, message: Message) -> Json:
         ends = [self._numbers[message.source], self._numbers[message.destination]]
         return [
             *ends,
@@ -161,7 +172,7 @@ class TableEncoder:
             self._case.scenario.description.epoch(message),
         ]
 
-    def _action(self, action: Action, parts: Sequence[int], numbers: Mapping[Message, int]) -> Json:
+    def _encode_action(self, action: Action, parts: Sequence[int], numbers: Mapping[Message, int]) -> Json:
         card, process = self._locate_action(action)
         encoded: dict[str, Json] = {
             "description": self._texts(action.description),
@@ -195,6 +206,7 @@ class TableEncoder:
 
 def _columns(reactions: Sequence[Sequence[int]]) -> list[list[Json]]:
     """Transpose reactions, which halves their compressed size. The last column lists sent messages."""
+    # See `TableDelta`: four fixed fields precede the sent messages, and a disabled reaction has only two.
     rows: list[list[Json]] = [
         [*reaction[:4], [*reaction[4:]]] if len(reaction) > 2 else [*reaction, None, 0, []]
         for reaction in reactions
@@ -214,14 +226,14 @@ def _labels(
         if card < 0 and len(group) == 1:
             labels[group[0]] = say("{}", group[0]), ""
             continue
-        common = set.intersection(*(set(_values(action)) for action in group))
+        common = set.intersection(*(set(_argument_words(action)) for action in group))
         for action in group:
-            detail = joined(" ", [word for word in _values(action) if word not in common])
+            detail = joined(" ", [word for word in _argument_words(action) if word not in common])
             labels[action] = say(kind.replace("-", " ")), detail
     return labels
 
 
-def _values(action: Action) -> list[str]:
+def _argument_words(action: Action) -> list[str]:
     """Return the words of a description that came from arguments; all if it has no template."""
     description = Text(action.description)
     from_arguments = {word for argument in description.arguments for word in _WORD.findall(str(argument))}

@@ -86,7 +86,8 @@ class GalleryEntry:
         """The trace's origin, one of `SOURCES`."""
         if self.narrative.mutant is None:
             return RUN if self.claim is None else CLAIM
-        return BUG if re.search(r"#\d", self.narrative.bug_cites) else TEXT
+        cites_issue = re.search(r"#\d", self.narrative.bug_cites)
+        return BUG if cites_issue else TEXT
 
     @property
     def is_wide(self) -> bool:
@@ -110,16 +111,16 @@ class GalleryEntry:
 
 
 def build_gallery(
-    traces: Path, players: Mapping[str, str] = {}, drivers: Collection[str] = ()
+    traces: Path, play_urls: Mapping[str, str] = {}, drivers: Collection[str] = ()
 ) -> dict[str, str]:
-    """Return the gallery's pages by file name. `players` maps trace ids to play page URLs.
+    """Return the gallery's pages by file name. `play_urls` maps trace ids to play page URLs.
 
     Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
     """
     captions = load_captions(traces)
     by_path = {
         path.relative_to(traces).with_suffix("").as_posix(): _load_entry(
-            path, traces, captions, players, drivers
+            path, traces, captions, play_urls, drivers
         )
         for path in trace_files(traces)
     }
@@ -147,8 +148,12 @@ def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], entries: Mapping[str,
         if path not in entries:
             raise unknown_name(f"trace for the lesson {lesson.name}", path, entries)
     walkthroughs = [
-        (entries[watch.trace], [*match_pictures(watch, entries[watch.trace].narrative)], watch.by_epoch)
-        for watch in lesson.watch
+        (
+            entries[walkthrough.trace],
+            [*match_pictures(walkthrough, entries[walkthrough.trace].narrative)],
+            walkthrough.by_epoch,
+        )
+        for walkthrough in lesson.watch
     ]
     quiz = entries[lesson.question.trace]
     answer, explanation = quiz_answer(lesson.question, quiz.narrative)
@@ -174,18 +179,18 @@ def build_play_pages(
 
     Traces with the same scenario, mutant and parameters share a page. Models that are too large get none.
     """
-    pages, players, tried = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
+    pages, play_urls, file_names = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
     for path in trace_files(traces):
         trace = load(path, drivers)
         key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
-        if key not in tried:
-            tried[key] = f"play-{path.stem}.html"
+        if key not in file_names:
+            file_names[key] = f"play-{path.stem}.html"
             case = make_case(trace.scenario, trace.parameters, trace.mutant)
             with suppress(WrongUsage):
-                pages[tried[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
-        if tried[key] in pages:
-            players[trace.id] = quote(tried[key])
-    return pages, players
+                pages[file_names[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
+        if file_names[key] in pages:
+            play_urls[trace.id] = quote(file_names[key])
+    return pages, play_urls
 
 
 def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progress) -> str:
@@ -272,7 +277,7 @@ def _load_entry(
     path: Path,
     traces: Path,
     captions: Mapping[str, Caption],
-    players: Mapping[str, str],
+    play_urls: Mapping[str, str],
     drivers: Collection[str],
 ) -> GalleryEntry:
     """Replay a trace file and return its gallery entry."""
@@ -284,7 +289,7 @@ def _load_entry(
             f"replace it with a trace that {shows(trace.property, replayed.kind, trace.loop)}."
         )
     caption = captions.get(path.relative_to(traces).as_posix())
-    play = (players[trace.id], parse_run_url(replayed)) if trace.id in players else None
+    play = (play_urls[trace.id], parse_run_url(replayed)) if trace.id in play_urls else None
     return GalleryEntry(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
 
 

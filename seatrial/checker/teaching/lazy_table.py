@@ -40,7 +40,7 @@ class LazyTable:
 
     def __init__(self, system: System, properties: Sequence[Property]) -> None:
         self.system = system
-        self.bounds = {"in-flight": 1, "copies": 2}
+        self.bounds = {"in-flight": 1, "copies": 2}  # the bit of each bound in a mask
         self.local_numbers: dict[tuple[int, Local], int] = {}
         self.message_numbers: dict[Message, int] = {}
         self._locals: list[Local] = []
@@ -50,11 +50,11 @@ class LazyTable:
         self._recorded: set[tuple[int, int]] = set()
         self._evaluated: set[tuple[int, ...]] = set()
         self._indices = {process: index for index, process in enumerate(system.processes)}
-        self._results = [PropertyTable(prop) for prop in properties]
-        self._exported = [(0, 0) for _ in properties]
+        self._property_tables = [PropertyTable(prop) for prop in properties]
+        self._exported = [(0, 0) for _ in properties]  # classes and results already taken, per property
         self._delta = self._empty_delta()
-        for kind, (static, _) in zip(self._delta.actions_by_kind, system.action_table, strict=True):
-            kind.extend(map(self._number_action, static))
+        for action_ids, (static, _) in zip(self._delta.actions_by_kind, system.action_table, strict=True):
+            action_ids.extend(map(self._number_action, static))
 
     def _empty_delta(self) -> TableDelta:
         return TableDelta(actions_by_kind=[[] for _ in self.system.action_table])
@@ -62,12 +62,12 @@ class LazyTable:
     def take_delta(self) -> TableDelta:
         """Return the entries added since the last call."""
         delta, self._delta = self._delta, self._empty_delta()
-        for number, (results, (class_count, result_count)) in enumerate(
-            zip(self._results, self._exported, strict=True)
+        for number, (table, (class_count, result_count)) in enumerate(
+            zip(self._property_tables, self._exported, strict=True)
         ):
-            delta.classes.append(results.classes[class_count:])
-            delta.results.append(dict([*results.results.items()][result_count:]))
-            self._exported[number] = len(results.classes), len(results.results)
+            delta.classes.append(table.classes[class_count:])
+            delta.results.append(dict([*table.results.items()][result_count:]))
+            self._exported[number] = len(table.classes), len(table.results)
         if delta.messages:
             in_order = sorted(self.message_numbers, key=order_of)
             ranks = {message: rank for rank, message in enumerate(in_order)}
@@ -101,7 +101,8 @@ class LazyTable:
             self._record_reaction(index, after[index], event, reaction)
             if reaction is None:
                 return False
-            after[index], passed = reaction[0].local, reaction[0].passes
+            outcome, _ = reaction
+            after[index], passed = outcome.local, outcome.passes
         return True
 
     def _record_reaction(self, index: int, local: Local, event: Event, reaction: Reaction) -> None:
@@ -116,7 +117,7 @@ class LazyTable:
         names = exceeded if self.system.quotient is None else ()  # a quotient bounds only representatives
         mask = sum(self.bounds.setdefault(name, 1 << len(self.bounds)) for name in names)
         sent = [self.number_message(message) for message in outcome.sends]
-        passed = -1 - self._number_event(0, outcome.passes)
+        passed = -1 - self._number_event(0, outcome.passes)  # negative, unlike a message id
         self._delta.reactions.append([*key, self.number_local(index, outcome.local), mask, *sent, passed])
 
     def _evaluate(self, before: GlobalState, state: GlobalState) -> None:
@@ -124,33 +125,31 @@ class LazyTable:
         numbers = tuple(self.number_local(index, local) for index, local in enumerate(state.locals))
         is_new = numbers not in self._evaluated
         self._evaluated.add(numbers)
-        for results in self._results:
-            if results.prop.shape is Shape.MESSAGE:
+        for table in self._property_tables:
+            if table.prop.shape is Shape.MESSAGE:
                 for message in state.messages:
-                    results.evaluate((self.number_message(message),), (message,))
-            elif results.prop.shape is Shape.STEP:
+                    table.evaluate((self.number_message(message),), (message,))
+            elif table.prop.shape is Shape.STEP:
                 for index, (old, new) in enumerate(zip(before.locals, state.locals, strict=True)):
                     if old != new:
-                        results.evaluate((self.number_local(index, old), numbers[index]), (old, new))
+                        table.evaluate((self.number_local(index, old), numbers[index]), (old, new))
             elif is_new:
-                self._evaluate_locals(results, [results.classes[number] for number in numbers], state.locals)
+                self._evaluate_locals(table, [table.classes[number] for number in numbers], state.locals)
 
     def _evaluate_locals(
-        self, results: PropertyTable, classes: Sequence[int], local_states: Sequence[Any]
+        self, table: PropertyTable, classes: Sequence[int], local_states: Sequence[Any]
     ) -> None:
         relevant = [
             (class_id, local) for class_id, local in zip(classes, local_states, strict=True) if class_id >= 0
         ]
-        if results.prop.shape is Shape.ALL:
-            results.evaluate(
-                tuple(class_id for class_id, _ in relevant), tuple(local for _, local in relevant)
-            )
+        if table.prop.shape is Shape.ALL:
+            table.evaluate(tuple(class_id for class_id, _ in relevant), tuple(local for _, local in relevant))
             return
         for class_id, local in relevant:
-            results.evaluate((class_id,), (local,))
-        if results.prop.shape is Shape.PAIR:
+            table.evaluate((class_id,), (local,))
+        if table.prop.shape is Shape.PAIR:
             for (class_id, first), (other, second) in permutations(relevant, 2):
-                results.evaluate((class_id, other), (first, second))
+                table.evaluate((class_id, other), (first, second))
 
     # Ids are assigned in order of discovery.
 
@@ -160,8 +159,8 @@ class LazyTable:
             self.local_numbers[index, local] = len(self.local_numbers)
             self._locals.append(local)
             self._delta.locals.append((index, local))
-            for results in self._results:
-                results.put(local)
+            for table in self._property_tables:
+                table.put(local)
         return self.local_numbers[index, local]
 
     def number_message(self, message: Message) -> int:
@@ -170,12 +169,12 @@ class LazyTable:
             self.message_numbers[message] = len(self.message_numbers)
             self._messages.append(message)
             self._delta.messages.append(message)
-            for kind, (_, make_action) in zip(
+            for action_ids, (_, make_action) in zip(
                 self._delta.actions_by_kind, self.system.action_table, strict=True
             ):
                 if make_action is not None:
                     action = make_action(message)
-                    kind.append(-1 if action is None else self._number_action(action))
+                    action_ids.append(-1 if action is None else self._number_action(action))
         return self.message_numbers[message]
 
     def _number_action(self, action: Action) -> int:

@@ -110,13 +110,13 @@ def build_page_data(
             for item in evaluated
             if item is not None and (any(item.results.values()) or not item.prop.is_witness)
         ]
-        first = [table.local_ids[index, local] for index, local in enumerate(variant.system.initial_locals)]
-        passes = table.forwards_events
-        models.append(
-            encoder.model(first, [item.prop for item in property_tables], table.bounds, passes=passes)
-        )
+        initial_ids = [
+            table.local_ids[index, local] for index, local in enumerate(variant.system.initial_locals)
+        ]
+        properties = [item.prop for item in property_tables]
+        models.append(encoder.model(initial_ids, properties, table.bounds, passes=table.forwards_events))
         encoded = encoder.grown(_as_delta(table, property_tables), table.message_numbers)
-        if number < len(cases) - 1:
+        if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
             encoded["correct"] = {
                 "locals": [tables[1].local_ids.get(item, -1) for item in table.local_ids],
                 "messages": [tables[1].message_numbers.get(item, -1) for item in table.messages],
@@ -200,10 +200,10 @@ class LivePage:
         self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []
         for variant, encoder, table in zip(cases, self._encoders, self.tables, strict=True):
-            first = [
+            initial_ids = [
                 table.number_local(index, local) for index, local in enumerate(variant.system.initial_locals)
             ]
-            self._models.append(encoder.model(first, _properties(variant), {}, passes=True))
+            self._models.append(encoder.model(initial_ids, _properties(variant), {}, passes=True))
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()
@@ -226,17 +226,17 @@ class LivePage:
         for locals_, messages in request["states"]:
             table.expand(table.state_of(locals_, messages))
         self._collect_deltas()
-        deltas, texts = request["has"]
-        return self._since(deltas, texts)
+        delta_count, text_count = request["has"]
+        return self._since(delta_count, text_count)
 
-    def _since(self, deltas: int, texts: int) -> dict[str, Json]:
-        return {"growths": self._deltas[deltas:], "texts": self._texts.in_both(texts)}
+    def _since(self, delta_count: int, text_count: int) -> dict[str, Json]:
+        return {"growths": self._deltas[delta_count:], "texts": self._texts.in_both(text_count)}
 
     def _collect_deltas(self) -> None:
         for number, (encoder, table) in enumerate(zip(self._encoders, self.tables, strict=True)):
             delta = table.take_delta()
             encoded = encoder.grown(delta, table.message_numbers)
-            if number < len(self.tables) - 1:
+            if number < len(self.tables) - 1:  # a mutant: map its ids to those of the correct protocol
                 correct = self.tables[-1]
                 encoded["correct"] = {
                     "locals": [correct.number_local(*local) for local in delta.locals],

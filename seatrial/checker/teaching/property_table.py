@@ -18,7 +18,7 @@ Query = tuple[tuple[int, ...], tuple[Any, ...]]
 class PropertyTable:
     """A property's memoized results, over classes of local states that it cannot distinguish.
 
-    `classes` gives each local state's class, or -1 if the property does not apply. `messages` maps a key to
+    `classes` gives each local state's class, or -1 if the property does not apply. `results` maps a key to
     the violation or witness message, or to None. Depending on the property's shape, a key holds the classes
     of one, two or all processes, the local state ids before and after a step, or a message id.
     """

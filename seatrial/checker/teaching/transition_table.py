@@ -118,19 +118,19 @@ def _closure(tables: Tables) -> list[list[int]] | None:
     Returns each process's local states. Returns None if there are too many reactions, or if actions pass
     events between parts, since such an event is valid for only one process.
     """
-    if (tables.program.parts[:, 1] == PASSED).any():
+    if (tables.program.parts[:, 1] == PASSED).any():  # column 1 is the event
         return None
-    first = tables.system.initial_locals
-    tables.row_of(tables.system.initial(), len(first))
-    bounded_locals = [{tables.local_ids[index, local]} for index, local in enumerate(first)]
-    events: list[list[int]] = [[] for _ in first]
+    initial = tables.system.initial_locals
+    tables.row_of(tables.system.initial(), len(initial))
+    bounded_locals = [{tables.local_ids[index, local]} for index, local in enumerate(initial)]
+    events: list[list[int]] = [[] for _ in initial]
     evaluated: set[tuple[int, int]] = set()
-    known = 0
+    event_count = 0
     while True:
-        for number, (process, event) in enumerate(tables.events[known:], known):
+        for number, (process, event) in enumerate(tables.events[event_count:], event_count):
             if event is not None:  # None is the placeholder for a passed event
                 events[tables.system.processes.index(process)].append(number)
-        known = len(tables.events)
+        event_count = len(tables.events)
         pairs = (product(*operands) for operands in zip(bounded_locals, events, strict=True))
         missing = set(chain.from_iterable(pairs)) - evaluated
         if not missing:
@@ -149,19 +149,19 @@ def _closure(tables: Tables) -> list[list[int]] | None:
 def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> TransitionTable:
     system, program = tables.system, tables.program
     rank = program.rank.tolist()
-    passes = bool((program.parts[:, 1] == PASSED).any())
+    forwards_events = bool((program.parts[:, 1] == PASSED).any())
     reactions: list[list[list[int]]] = [[] for _ in tables.locals]
     for local, event, outcome in _reactions(tables):
-        after, mask, first, last, *_ = program.outcomes[outcome].tolist()
-        sent = [rank[message] for message in program.sent[first:last].tolist()]
-        passed = [-1 - int(program.sent[last])] if passes else []
+        after, mask, start, end, *_ = program.outcomes[outcome].tolist()
+        sent = [rank[message] for message in program.sent[start:end].tolist()]
+        passed = [-1 - int(program.sent[end])] if forwards_events else []
         reactions[local].append([event, after, mask, *sent, *passed])
     action_rows = program.actions[: len(tables.actions)]
     ids = {id(action): number for number, action in enumerate(tables.actions)}
     messages = [tables.messages[old] for old in tables.in_order]
     actions_by_kind = []
-    for static, about in system.action_table:
-        actions = static if about is None else map(about, messages)
+    for static, for_message in system.action_table:
+        actions = static if for_message is None else map(for_message, messages)
         actions_by_kind.append([-1 if action is None else ids[id(action)] for action in actions])
     return TransitionTable(
         system=system,
@@ -170,7 +170,7 @@ def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> 
         messages=messages,
         message_numbers={message: number for number, message in enumerate(messages)},
         actions=tables.actions,
-        parts=[program.parts[first:last, :2].ravel().tolist() for first, last, *_ in action_rows.tolist()],
+        parts=[program.parts[start:end, :2].ravel().tolist() for start, end, *_ in action_rows.tolist()],
         actions_by_kind=actions_by_kind,
         reactions=reactions,
         bounds=tables.bounds,
@@ -190,5 +190,5 @@ def _reactions(tables: Tables) -> Iterator[tuple[int, int, int]]:
     for local, column in zip(*(found.tolist() for found in np.nonzero(program.dense >= 0)), strict=True):
         yield local, columns[owners[local]][column], int(program.dense[local, column])
     for key, outcome in zip(program.map_keys.tolist(), program.map_values.tolist(), strict=True):
-        if key and outcome >= 0:
+        if key and outcome >= 0:  # a key is (local << 32 | event) + 1, or 0 in an empty slot
             yield (key - 1) >> 32, (key - 1) & 0xFFFFFFFF, outcome

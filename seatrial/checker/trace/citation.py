@@ -38,11 +38,14 @@ class Citation:
 def make_citation(trace: Trace, path: Path) -> Citation:
     """Return the citation of a trace. Raises WrongUsage if a replay does not match the file."""
     replayed = replay(trace)
-    mismatches = tuple(differences(trace, replayed))
-    if replayed.finding is None and not mismatches:
+    contradictions = tuple(differences(trace, replayed))
+    if replayed.finding is None and not contradictions:
         reason = replayed.why_gone or holds(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
-    for difference in (*_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps), *mismatches):
+    for difference in (
+        *_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps),
+        *contradictions,
+    ):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {WHY}")
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
     steps = plural(len(trace.steps), "step")

@@ -79,11 +79,11 @@ class Describer:
         """
         if action.message is None:
             return None
-        fate = self._description.message_status(action)
-        if fate is None and action.consumes:
+        status = self._description.message_status(action)
+        if status is None and action.consumes:
             is_received = any(contains_value(event, action.message) for _, event in action.parts)
             return "received" if is_received else "lost"
-        return fate or "duplicated"
+        return status or "duplicated"
 
     def delivery(
         self,
@@ -133,9 +133,9 @@ class Describer:
             yield from ((name, format_value(value)) for name, value in described)
             return
         fields = [(path, value) for path, value in _flatten((), local) if (path, value) != (("id",), process)]
-        last = [path[-1] for path, _ in fields]
+        leaf_names = [path[-1] for path, _ in fields]
         for path, value in fields:
-            yield path[-1] if last.count(path[-1]) == 1 else ".".join(path), format_value(value)
+            yield path[-1] if leaf_names.count(path[-1]) == 1 else ".".join(path), format_value(value)
 
 
 def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:

@@ -39,8 +39,11 @@ def divergence_of(  # noqa: PLR0917  # describes two runs
             return None
         at = len(correct_states)
     moments, flights = narrate_run(correct, run[: len(correct_states) - 1])
+    mutated_moments, mutated_flights = narrated
     differences = (
-        tuple(_differences(narrated[0][at], narrated[1], moments[at], flights)) if moments[at:] else ()
+        tuple(_differences(mutated_moments[at], mutated_flights, moments[at], flights))
+        if moments[at:]
+        else ()
     )
     stopped_at = None if reason is None else len(correct_states)
     return Divergence(at, moments[at:], flights, differences, stopped_at, reason)
@@ -63,13 +66,16 @@ def _differences(
 ) -> Iterator[Difference]:
     """Yield the fields and sent messages in which two moments differ."""
     for actual, expected in zip(mutated.states, correct.states, strict=True):
-        before, after = actual.values, expected.values
-        for name in dict.fromkeys((*after, *before)):
-            if before.get(name) != after.get(name):
-                yield Difference(actual.process, name, before.get(name, NONE), after.get(name, NONE))
+        mutated_values, correct_values = actual.values, expected.values
+        for name in dict.fromkeys((*correct_values, *mutated_values)):
+            if mutated_values.get(name) != correct_values.get(name):
+                yield Difference(
+                    actual.process, name, mutated_values.get(name, NONE), correct_values.get(name, NONE)
+                )
     for state in correct.states:
-        pair = _sent(state.process, mutated, mutated_flights), _sent(state.process, correct, flights)
-        exclusive = (pair[0] - pair[1], pair[1] - pair[0])
+        mutated_sent = _sent(state.process, mutated, mutated_flights)
+        correct_sent = _sent(state.process, correct, flights)
+        exclusive = (mutated_sent - correct_sent, correct_sent - mutated_sent)
         if any(exclusive):
             texts = (joined(", ", sorted(sent.elements())) if sent else say("nothing") for sent in exclusive)
             yield Difference(state.process, "sent", *texts)

@@ -41,14 +41,14 @@ class Flights:
         before: GlobalState,
         after: GlobalState,
         action: Action,
-        fate: str | None,
+        status: str | None,
         sends: Sequence[tuple[ProcessId, Message]],
     ) -> MessageEvents:
-        """Record a step. `fate` is its effect on its message, and `sends` has (sender, message) pairs."""
+        """Record a step. `status` is its message's status, and `sends` has (sender, message) pairs."""
         remaining, message = Counter(before.messages), action.message
         if message is not None and action.consumes:
             remaining[message] -= 1
-        events = self._apply_fate(number, action, fate)
+        events = self._apply_status(number, action, status)
         new = Counter(after.messages) - remaining
         sent, resent = [], []
         for sender, outgoing in sends:
@@ -70,15 +70,15 @@ class Flights:
             self._end(dropped, number, "lost")
         return evolve(events, sent=tuple(sent), resent=tuple(dict.fromkeys(resent)))
 
-    def _apply_fate(self, number: int, action: Action, fate: str | None) -> MessageEvents:
+    def _apply_status(self, number: int, action: Action, status: str | None) -> MessageEvents:
         """Record the effect of an action on its own message."""
         message = action.message
         if message is None:
             return MessageEvents()
         if not action.consumes:
             oldest = self._in_flight[message][0]
-            return MessageEvents(read=oldest) if fate == "read" else MessageEvents(duplicated=oldest)
-        if fate == "lost":
+            return MessageEvents(read=oldest) if status == "read" else MessageEvents(duplicated=oldest)
+        if status == "lost":
             return MessageEvents(lost=self._end(message, number, "lost"))
         return MessageEvents(received=self._end(message, number, "received"))
 

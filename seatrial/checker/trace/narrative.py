@@ -177,7 +177,7 @@ class Divergence:
         at: The first step that differs.
         moments: The correct run from that step on; empty if the step is disabled.
         differences: The differences after that step.
-        stopped_at: The first step that the correct protocol cannot take, if any. `why` is the reason.
+        stopped_at: The first step that the correct protocol cannot take, if any, for `reason`.
     """
 
     at: int

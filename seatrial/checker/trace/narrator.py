@@ -43,10 +43,8 @@ def narrate(replayed: Replay) -> Narrative:
         moments, flights = narrator.describe_run(replayed.system, replayed.run)
     else:
         mutant = find_mutant(scenario, trace.mutant)[0]
-        (mutated, monitor), correct = (
-            build_system(scenario, parameters, mutant),
-            scenario.build(parameters, None),
-        )
+        mutated, monitor = build_system(scenario, parameters, mutant)
+        correct = scenario.build(parameters, None)
         moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
         mutant_fields = {
             **_describe_mutant(mutant),
@@ -129,10 +127,10 @@ class Narrator:
             first_visit.setdefault(state, number)
             if number:
                 action = run[number - 1]
-                fate = self.describer.message_status(action)
-                effects = _StepEffects(system, before, action, fate, monitor)
+                message_status = self.describer.message_status(action)
+                effects = _StepEffects(system, before, action, message_status, monitor)
                 actors, others = self._split_participants(effects)
-                events = flights.follow(number, before, state, action, fate, effects.sends)
+                events = flights.follow(number, before, state, action, message_status, effects.sends)
                 moment = evolve(
                     moment,
                     description=str(action),
@@ -194,10 +192,10 @@ class _StepEffects:
         system: System,
         state: GlobalState,
         action: Action,
-        fate: str | None,
+        message_status: str | None,
         monitor: RuleMonitor | None,
     ) -> None:
-        self.by_network = fate == "lost"
+        self.by_network = message_status == "lost"
         self.participants = tuple(dict.fromkeys(process for process, _ in action.parts))
         self.active = set[ProcessId]()
         self.sends = list[tuple[ProcessId, Message]]()
@@ -208,7 +206,7 @@ class _StepEffects:
             self.deviations += deviations
             self.sends += [(part.process, message) for message in sends]
             # Losses and duplicates are attributed to the network, whichever process executes them.
-            self.by_network |= fate == "duplicated" and action.message in sends
+            self.by_network |= message_status == "duplicated" and action.message in sends
             receives = action.message is not None and contains_value(part.event, action.message)
             if part.outcome.local != part.local or ((receives or sends) and not self.by_network):
                 self.active.add(part.process)

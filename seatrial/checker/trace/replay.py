@@ -134,7 +134,8 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
         if result is None:
             return number, None
         states.append(result[0])
-    return None, _first_violation(system, states, prop)[1]
+    _, message = _first_violation(system, states, prop)
+    return None, message
 
 
 def _replay(trace: Trace) -> Replay:
@@ -176,16 +177,17 @@ def _decode_run(
     for number, encoded in enumerate(actions, start=1):
         action = _find_action(scenario, system, states[-1], encoded)
         result = None if action is None else system.step(states[-1], action)
-        if action is None or result is None or result[1]:
+        after, exceeded_bounds = result or (None, ())
+        if action is None or after is None or exceeded_bounds:
             if action is None:
                 reason = f"its message is not in flight: {canonical(encoded.get('message'))}"
-            elif result is None:
+            elif after is None:
                 reason = str(system.disabled_reason(states[-1], action))
             else:
-                reason = f"it exceeds the bound on {' and '.join(result[1])}"
+                reason = f"it exceeds the bound on {' and '.join(exceeded_bounds)}"
             raise NotPossible(f"step {number} is not enabled ({action or encoded.get('kind')}): {reason}")
         run.append(action)
-        states.append(result[0])
+        states.append(after)
     return tuple(run), states
 
 
@@ -276,8 +278,8 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
 
 def is_reworded(stored: str, actual: str) -> bool:
     """Return whether two texts have the same digit-containing tokens; older files may differ in wording."""
-    names = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", text)) for text in (stored, actual)]
-    return names[0] == names[1]
+    tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", text)) for text in (stored, actual)]
+    return tokens[0] == tokens[1]
 
 
 def mismatches(field: str, stored: object, actual: object) -> Iterator[str]:

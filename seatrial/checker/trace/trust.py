@@ -72,8 +72,8 @@ def _is_available(module: str) -> bool:
 
 def driver_of(scenario: str) -> str | None:
     """Return the driver command in a scenario name, if there is one."""
-    code = scenario.partition("@")[2]
-    return code if is_command(code) else None
+    implementation = scenario.partition("@")[2]
+    return implementation if is_command(implementation) else None
 
 
 def modules_of(*names: object) -> tuple[str, ...]:

@@ -43,6 +43,7 @@ class Lane:
 
     @property
     def ups(self) -> Iterator[tuple[float, float]]:
+        """The intervals between the `downs`."""
         ends = (0.0, *(end for down in self.downs for end in down), self.bottom)
         yield from ((top, end) for top, end in zip(ends[::2], ends[1::2], strict=True) if top < end)
 
@@ -125,7 +126,7 @@ class Diagram:
 
 @frozen
 class DiagramRun:
-    """The run to lay out. `loop` is the step it returns to and `breaks` the violating step."""
+    """The run to lay out. `loop` is the step that it returns to."""
 
     processes: Sequence[ProcessView]
     moments: Sequence[Moment]
@@ -142,7 +143,7 @@ def lanes_of(*runs: DiagramRun) -> tuple[ProcessView, ...]:
         name
         for run in runs
         for moment in run.moments[1:]
-        for name in (*moment.actors, *moment.others, *(n for cut in moment.cuts for n in cut))
+        for name in (*moment.actors, *moment.others, *(end for cut in moment.cuts for end in cut))
     }
     busy |= {
         name for run in runs for flight in flights_of(run) for name in (flight.source, flight.destination)

@@ -74,9 +74,9 @@ class _Layout:
             )
             for moment in self.moments
         )
-        back = None
+        loop_span = None
         if self.loop is not None and self.first <= self.loop < self.last:
-            back = (self.y(self.last), self.y(self.loop))
+            loop_span = (self.y(self.last), self.y(self.loop))
         return Diagram(
             size=self.size,
             width=round(self.width, 1),
@@ -86,7 +86,7 @@ class _Layout:
             arrows=tuple(self._arrows()),
             marks=tuple(self._marks()),
             lines=tuple(self._lines()),
-            loop=back,
+            loop=loop_span,
         )
 
     def _lanes(self) -> Iterator[Lane]:
@@ -115,40 +115,44 @@ class _Layout:
         for flight in self.flights.values():
             if not self._is_shown(flight) or (flight.ended_at is None and flight.sent_after < self.first):
                 continue
-            fate: MessageStatus = flight.ending
-            if flight.copy_of is not None and fate == "received":
-                fate = "copy"
-            yield self._arrow(flight, fate, flight.ended_at if flight.ended_at is not None else self.last + 1)
+            status: MessageStatus = flight.ending
+            if flight.copy_of is not None and status == "received":
+                status = "copy"
+            yield self._arrow(
+                flight, status, flight.ended_at if flight.ended_at is not None else self.last + 1
+            )
         for moment in self.moments:
             if moment.read is not None and moment.read in self.flights:
                 flight = self.flights[moment.read]
                 if self._is_shown(flight):
                     yield self._arrow(flight, "copy", moment.number)
 
-    def _arrow(self, flight: Flight, fate: MessageStatus, at: int) -> Arrow:
+    def _arrow(self, flight: Flight, status: MessageStatus, at: int) -> Arrow:
         x1, x2 = self.x(flight.source), self.x(flight.destination)
         y1, y2 = self.y(flight.sent_after), self.y(min(at, self.last))
         if flight.sent_after < self.first:
             y1 = 0.0
         bend: tuple[float, float] | None = None
-        if at > self.last or fate == "still":
+        if at > self.last or status == "still":
             # Not delivered in this run: draw a stub towards the destination.
             y2 = min(y1 + self.size.row * STUB, self.bottom - 4)
             x2 = x1 + max(-1.0, min(1.0, (x2 - x1) / self.size.lane)) * self.size.lane * STUB / 2
-        elif fate == "lost":
-            x2 = self._lost_at(flight)
+        elif status == "lost":
+            x2 = self._loss_x(flight)
         else:
             if x1 == x2:
                 bend = (x1 + self.size.lane / 2, (y1 + y2) / 2)
             elif any(min(x1, x2) < x < max(x1, x2) for x in self.lane_x.values()):
                 bend = ((x1 + x2) / 2, (y1 + y2) / 2 + self.size.row / 2)
-            dx, dy = x2 - (bend or (x1,))[0], y2 - (bend or (0, y1))[1]
+            # End the arrow at the edge of the receiver's dot.
+            from_x, from_y = bend or (x1, y1)
+            dx, dy = x2 - from_x, y2 - from_y
             length, trim = hypot(dx, dy) or 1.0, self.size.dot + 1.5
             x2, y2 = x2 - dx / length * trim, y2 - dy / length * trim
         x1, y1, x2, y2 = (round(length, 1) for length in (x1, y1, x2, y2))
-        return Arrow(fate, flight.text, flight.sent_after, at, x1, y1, x2, y2, bend)
+        return Arrow(status, flight.text, flight.sent_after, at, x1, y1, x2, y2, bend)
 
-    def _new_cuts(self, moment: Moment) -> Iterator[tuple[str, ...]]:
+    def _changed_cuts(self, moment: Moment) -> Iterator[tuple[str, ...]]:
         before = self._before(moment)
         yield from (ends for ends in moment.cuts if before is None or ends not in before.cuts)
         yield from (ends for ends in (before.cuts if before else ()) if ends not in moment.cuts)
@@ -157,9 +161,9 @@ class _Layout:
         index = moment.number - self.first - 1
         return self.moments[index] if index >= 0 else None
 
-    def _rings(self) -> Iterator[Mark]:
+    def _isolation_marks(self) -> Iterator[Mark]:
         for moment in self.moments:
-            for ends in self._new_cuts(moment):
+            for ends in self._changed_cuts(moment):
                 if len(ends) == 1 and ends[0] in self.lane_x:
                     yield Mark("ring", moment.number, self.x(ends[0]), self.y(moment.number))
 
@@ -171,18 +175,18 @@ class _Layout:
                 kind = self._mark_kind(before.state(process.id), state, moment)
                 if kind is not None:
                     yield Mark(kind, moment.number, x, y)
-                if any(call.process == process.id for call in moment.deviations):
+                if any(deviation.process == process.id for deviation in moment.deviations):
                     yield Mark("wrong", moment.number, x, y)
-        yield from self._rings()
+        yield from self._isolation_marks()
         for flight in self.flights.values():
             at = flight.ended_at
             if flight.ending == "lost" and at is not None and at >= self.first and self._is_shown(flight):
-                yield Mark("lost", at, self._lost_at(flight), self.y(at))
+                yield Mark("lost", at, self._loss_x(flight), self.y(at))
 
     def _is_shown(self, flight: Flight) -> bool:
         return {flight.source, flight.destination} <= self.lane_x.keys()
 
-    def _lost_at(self, flight: Flight) -> float:
+    def _loss_x(self, flight: Flight) -> float:
         """Return the x at which a lost message is crossed out."""
         x1, x2 = self.x(flight.source), self.x(flight.destination)
         return round(x1 + (x2 - x1) * LOST, 1)
@@ -199,7 +203,7 @@ class _Layout:
     def _lines(self) -> Iterator[Connector]:
         for moment in self.moments:
             y = self.y(moment.number)
-            for ends in self._new_cuts(moment):
+            for ends in self._changed_cuts(moment):
                 if len(ends) == 2 and set(ends) <= self.lane_x.keys():
                     kind = "cut" if ends in moment.cuts else "healed"
                     left, right = sorted(map(self.x, ends))

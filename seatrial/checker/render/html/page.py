@@ -73,8 +73,8 @@ def render(
     `assets` names extra CSS and JavaScript files. `allow_fetch` permits same-origin requests.
     """
     style, script = (
-        "\n".join(read(name) for name in (first, *assets) if name.endswith(first[-3:]))
-        for first in ("style.css", "script.js")
+        "\n".join(read(name) for name in (base, *assets) if name.endswith(suffix))
+        for base, suffix in (("style.css", ".css"), ("script.js", ".js"))
     )
     policy = "default-src 'none'; base-uri 'none'; form-action 'none'; "
     policy += f"style-src '{_hash(style)}'; script-src '{_hash(script)}'"

@@ -38,7 +38,7 @@ class States:
         ]
 
     def tables(self) -> Iterator[StateTable]:
-        """Yield one table per group of processes with similar fields."""
+        """Yield one table per group of processes that share most of their fields."""
         groups: list[list[int]] = []
         for index, fields in enumerate(self._fields):
             for indices in groups:

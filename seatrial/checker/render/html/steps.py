@@ -51,8 +51,8 @@ def steps_of(
     """Yield a view of the first state and of each step after it."""
     by_id, name = {flight.id: flight for flight in flights}, narrative.name
 
-    def named(identities: Sequence[str]) -> tuple[Flight, ...]:
-        found = (by_id[key] for key in identities)
+    def named(flight_ids: Sequence[str]) -> tuple[Flight, ...]:
+        found = (by_id[key] for key in flight_ids)
         return tuple(
             evolve(flight, source=name(flight.source), destination=name(flight.destination))
             for flight in found
@@ -119,10 +119,10 @@ def elide_common_text(before: str | None, after: str | None) -> tuple[str | None
     if before is None or after is None or min(len(before), len(after)) < LONG:
         return before, after
     old, new = before.split(), after.split()
-    parts = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
-    shared = [(start, end) for tag, start, end, _, _ in parts if tag == "equal"]
-    shared_new = [(start, end) for tag, _, _, start, end in parts if tag == "equal"]
-    return " ".join(_elide(old, shared)), " ".join(_elide(new, shared_new))
+    opcodes = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
+    shared_old = [(start, end) for tag, start, end, _, _ in opcodes if tag == "equal"]
+    shared_new = [(start, end) for tag, _, _, start, end in opcodes if tag == "equal"]
+    return " ".join(_elide(old, shared_old)), " ".join(_elide(new, shared_new))
 
 
 def _elide(words: Sequence[str], shared: Sequence[tuple[int, int]]) -> Iterator[str]:

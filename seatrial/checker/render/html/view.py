@@ -151,7 +151,7 @@ class Page:
     def statuses(self, *, witnesses: bool) -> list[tuple[int, PropertyStatus, str, str | None]]:
         """Return each property's index, final status, status history and final message."""
         return [
-            (index, status, self._marks(index), self._message(index, self.last))
+            (index, status, self._history(index), self._message(index, self.last))
             for index, status in enumerate(self.narrative.moments[-1].statuses)
             if (status.kind is PropertyKind.SOMETIMES and self.claim is None) is witnesses
             if self._is_shown(status.property)
@@ -161,15 +161,15 @@ class Page:
         """Return whether to show a property. A claim's page shows only the checked one."""
         return self.claim is None or name == self.narrative.property
 
-    def _marks(self, index: int) -> str:
+    def _history(self, index: int) -> str:
         """Return a property's status history, one character per step."""
         narrative = self.narrative
-        marks = [HOLDS if moment.statuses[index].holds else FAILS for moment in narrative.moments]
+        history = [HOLDS if moment.statuses[index].holds else FAILS for moment in narrative.moments]
         is_violated = narrative.property_kind is PropertyKind.LIVENESS and narrative.loop is not None
-        is_this = narrative.moments[-1].statuses[index].property == narrative.property
-        if is_violated and is_this and narrative.reproduces:
-            marks[-1] = NEVER
-        return "".join(marks)
+        is_target = narrative.moments[-1].statuses[index].property == narrative.property
+        if is_violated and is_target and narrative.reproduces:
+            history[-1] = NEVER
+        return "".join(history)
 
     # For the script
 
@@ -205,11 +205,11 @@ class Page:
         by_step = ((number, self._message(index, number)) for number in range(self.last + 1))
         messages = {number: to_bilingual(message) for number, message in by_step if message is not None}
         encoded = {number: (text.english, text.chinese) for number, text in messages.items()}
-        return self.narrative.moments[0].statuses[index].kind.value, self._marks(index), encoded
+        return self.narrative.moments[0].statuses[index].kind.value, self._history(index), encoded
 
     def _message(self, index: int, number: int) -> str | None:
         """Return a property's violation or witness message at a step."""
-        if self._marks(index)[number] == NEVER:
+        if self._history(index)[number] == NEVER:
             return "The loop never satisfies it."
         status = self.narrative.moments[number].statuses[index]
         return status.message if not status.holds or status.kind is PropertyKind.SOMETIMES else None

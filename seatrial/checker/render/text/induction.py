@@ -24,8 +24,8 @@ def _lines(result: InductionResult) -> Iterator[str]:
     induction = result.induction
     yield f"{induction.name}: {'NOT PROVED' if result.open else 'PROVED'}"
     yield from paragraph(f"{induction.description} {induction.fault_model}", "  ", "  ")
-    for obligation, answer in result.open:
-        yield from paragraph(_describe_unproved(obligation, answer), "  ", "    ")
+    for obligation, status in result.open:
+        yield from paragraph(_describe_unproved(obligation, status), "  ", "    ")
     yield from _section("Conclusions", (*induction.conclusions, *induction.preserved))
     yield from _section("Inductive invariant (true initially, preserved by every step)", induction.invariant)
     yield from _section("Steps", induction.steps)
@@ -35,8 +35,8 @@ def _lines(result: InductionResult) -> Iterator[str]:
     yield f"  {plural(result.obligations, 'Z3 query', 'Z3 queries')}, {result.seconds:.1f} s"
 
 
-def _describe_unproved(obligation: Obligation, answer: ObligationResult) -> str:
-    outcome = "is not true" if answer is ObligationResult.REFUTED else "is undecided (Z3 timed out)"
+def _describe_unproved(obligation: Obligation, status: ObligationResult) -> str:
+    outcome = "is not true" if status is ObligationResult.REFUTED else "is undecided (Z3 timed out)"
     when = {FIRST: "in the initial state", ALWAYS: "in every state"}.get(
         obligation.after, f"after {obligation.after}"
     )
@@ -58,108 +58,110 @@ def induction_json(result: InductionResult) -> Json:
         "sentence": induction.description,
         "outcome": "not proved" if result.open else "proved",
         "open": [
-            {"after": obligation.after, "what": obligation.name, "answer": answer.value}
-            for obligation, answer in result.open
+            {"after": obligation.after, "what": obligation.name, "answer": status.value}
+            for obligation, status in result.open
         ],
         "questions": result.obligations,
         "seconds": round(result.seconds, 3),
     }
 
 
-def render_analysis(comparison: MutantAnalysis) -> str:
+def render_analysis(analysis: MutantAnalysis) -> str:
     """Describe the mutant's first step that the proof does not allow, or the bounds searched for one."""
-    return "\n".join(_comparison_lines(comparison))
+    return "\n".join(_analysis_lines(analysis))
 
 
-def _comparison_lines(comparison: MutantAnalysis) -> Iterator[str]:
-    mutant, departure = comparison.mutant, comparison.deviation
-    yield f"{mutant.name}: {'INCOMPLETE' if departure is None else 'NOT PROVED'}"
+def _analysis_lines(analysis: MutantAnalysis) -> Iterator[str]:
+    mutant, deviation = analysis.mutant, analysis.deviation
+    yield f"{mutant.name}: {'INCOMPLETE' if deviation is None else 'NOT PROVED'}"
     yield from paragraph(f"{mutant.description}{f' ({mutant.cites})' if mutant.cites else ''}", "  ", "  ")
-    if departure is None:
-        for text in _undecided(comparison):
+    if deviation is None:
+        for text in _describe_inconclusive(analysis):
             yield from ("", *paragraph(text, "  ", "  "))
         return
-    yield from ("", *paragraph(_introduce_step(comparison), "  ", "  "))
-    yield from paragraph(_event(comparison, departure), "    ", "      ")
-    yield from paragraph(phrases.sentence(departure.description), "  ", "  ")
-    if comparison.counterexample is not None:
-        part, step = comparison.counterexample.conjunct, comparison.counterexample.step
+    yield from ("", *paragraph(_introduce_step(analysis), "  ", "  "))
+    yield from paragraph(_describe_step(analysis, deviation), "    ", "      ")
+    yield from paragraph(phrases.sentence(deviation.description), "  ", "  ")
+    if analysis.counterexample is not None:
+        conjunct, step = analysis.counterexample.conjunct, analysis.counterexample.step
         yield from (
             "",
             *paragraph(
-                f"This invariant depends on that condition: {part.description} ({part.name})", "  ", "  "
+                f"This invariant depends on that condition: {conjunct.description} ({conjunct.name})",
+                "  ",
+                "  ",
             ),
         )
         yield "  Smallest counterexample to induction:"
-        for line in comparison.counterexample.state_lines:
+        for line in analysis.counterexample.state_lines:
             yield from paragraph(line, "    ", "      ")
-        yield f"  and then {step.template.format(**comparison.counterexample.arguments)}"
+        yield f"  and then {step.template.format(**analysis.counterexample.arguments)}"
 
 
-def _undecided(comparison: MutantAnalysis) -> Iterator[str]:
+def _describe_inconclusive(analysis: MutantAnalysis) -> Iterator[str]:
     """Describe an inconclusive comparison, and how to extend it."""
-    if comparison.run is not None:
+    if analysis.run is not None:
         yield (
-            f"The proof allows all {len(comparison.run.run)} steps of this run. Other runs of the "
+            f"The proof allows all {len(analysis.run.run)} steps of this run. Other runs of the "
             "mutant may contain a step that it does not allow."
         )
-    if comparison.stopped_by:
+    if analysis.stopped_by:
         yield (
-            f"The search stopped at {comparison.stopped_by}, before the mutant could be compared "
+            f"The search stopped at {analysis.stopped_by}, before the mutant could be compared "
             "with the proof "
-            f"within these bounds: {pairs(comparison.parameters)}."
+            f"within these bounds: {pairs(analysis.parameters)}."
         )
-    if comparison.report is None:
+    if analysis.report is None:
         return
-    yield f"No difference from the proof was found within these bounds: {pairs(comparison.parameters)}."
+    yield f"No difference from the proof was found within these bounds: {pairs(analysis.parameters)}."
     yield (
         "The mutant differs from the correct protocol in "
-        f"{plural(comparison.reactions, 'local transition')}, all of which the proof allows."
-        if comparison.reactions
+        f"{plural(analysis.reactions, 'local transition')}, all of which the proof allows."
+        if analysis.reactions
         else "The mutant behaves like the correct protocol within them."
     )
-    trace, scenario = comparison.report.trace, comparison.report.case.scenario.name
+    trace, scenario = analysis.report.trace, analysis.report.case.scenario.name
     if trace is not None:
         yield (
             f"It violates {trace.property}, which the proof does not cover. With --property NAME, "
             "seatrial check looks for a violation of another property."
         )
     yield (
-        f"This does not prove that there is no difference: {suggest_bounds(comparison.report)}. To search "
-        f"further, run seatrial check {scenario} --mutant {comparison.mutant.name} with larger values."
+        f"This does not prove that there is no difference: {suggest_bounds(analysis.report)}. To search "
+        f"further, run seatrial check {scenario} --mutant {analysis.mutant.name} with larger values."
     )
 
 
-def _introduce_step(comparison: MutantAnalysis) -> str:
-    if comparison.run is None:
+def _introduce_step(analysis: MutantAnalysis) -> str:
+    if analysis.run is None:
         return "No run violated a proved property, but the proof does not allow this step:"
-    run = comparison.run
+    run = analysis.run
     outcome = shows(run.trace.property, run.kind, run.trace.loop)
     steps = plural(len(run.run), "step")
-    return f"This run {outcome} in {steps}. The proof does not allow step {comparison.step_number}:"
+    return f"This run {outcome} in {steps}. The proof does not allow step {analysis.step_number}:"
 
 
-def _event(comparison: MutantAnalysis, departure: Nonconformance) -> str:
+def _describe_step(analysis: MutantAnalysis, deviation: Nonconformance) -> str:
     """Describe the offending step of the trace or, without a trace, the offending event."""
-    if comparison.run is not None and comparison.step_number is not None:
-        return str(comparison.run.run[comparison.step_number - 1])
-    process, event = departure.reaction.process, departure.reaction.event
+    if analysis.run is not None and analysis.step_number is not None:
+        return str(analysis.run.run[analysis.step_number - 1])
+    process, event = deviation.reaction.process, deviation.reaction.event
     if isinstance(event, Receive):
         return f"{process} receives {event.message.payload} from {event.message.source}"
     return f"{type(event).__name__} at {process}"
 
 
-def analysis_json(comparison: MutantAnalysis) -> Json:
+def analysis_json(analysis: MutantAnalysis) -> Json:
     """Return the comparison of a mutant with a proof as a JSON object."""
-    departure, broken = comparison.deviation, comparison.counterexample
+    deviation, counterexample = analysis.deviation, analysis.counterexample
     return {
-        "mutant": comparison.mutant.name,
-        "outcome": "incomplete" if departure is None else "not proved",
-        "parameters": dict(comparison.parameters),
-        "step": comparison.step_number,
-        "condition": None if departure is None else str(departure),
-        "breaks": None if broken is None else broken.conjunct.name,
-        "state": None if broken is None else list(broken.state_lines),
-        "reactions": comparison.reactions,
-        "stopped_by": comparison.stopped_by,
+        "mutant": analysis.mutant.name,
+        "outcome": "incomplete" if deviation is None else "not proved",
+        "parameters": dict(analysis.parameters),
+        "step": analysis.step_number,
+        "condition": None if deviation is None else str(deviation),
+        "breaks": None if counterexample is None else counterexample.conjunct.name,
+        "state": None if counterexample is None else list(counterexample.state_lines),
+        "reactions": analysis.reactions,
+        "stopped_by": analysis.stopped_by,
     }

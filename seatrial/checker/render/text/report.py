@@ -90,9 +90,8 @@ def _coverage_lines(report: Report) -> Iterator[str]:
     if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
         yield f"most values so far: {varied[0]}, with {varied[1]:,}; a limit on it makes the search smaller"
     if result.verdict is Verdict.VACUOUS:
-        hint = (
-            "" if report.case.mutant else f"{suggest_bounds(report)}; "
-        )  # rule_lines gives this hint for mutants
+        # For a mutant, rule_lines gives this hint.
+        hint = "" if report.case.mutant else f"{suggest_bounds(report)}; "
         yield f"{hint}if it is not meant to occur, pass --never {report.unexercised[0]}"
     if result.taken:
         yield f"actions taken: {', '.join(f'{kind} {count:,}' for kind, count in result.taken.items())}"
@@ -104,17 +103,17 @@ def _rule_coverage(report: Report) -> Iterator[str]:
     missed = report.case.scenario.never_received(report.case.system) if report.trace is None else ()
     if missed:
         yield f"messages never received: {', '.join(missed)}"
-    rules = report.case.coverage
-    if rules is None or not (rules.counts or report.trace is None):
+    coverage = report.case.coverage
+    if coverage is None or not (coverage.counts or report.trace is None):
         return
-    called = [f"{name} {count:,}" for name, count in rules.called().items() if count]
-    if rules.counts:
+    called = [f"{name} {count:,}" for name, count in coverage.called().items() if count]
+    if coverage.counts:
         yield f"rules called (distinct argument sets): {', '.join(called) or 'none'}"
-    never = rules.never_called()
-    names = ", ".join(never)
-    if never and not rules.counts and len(names) > MAX_RULE_LIST_WIDTH:
-        names = f"{len(never)} of {len(rules.called())} (--coverage names them)"
-    if never:
+    uncalled = coverage.never_called()
+    names = ", ".join(uncalled)
+    if uncalled and not coverage.counts and len(names) > MAX_RULE_LIST_WIDTH:
+        names = f"{len(uncalled)} of {len(coverage.called())} (--coverage names them)"
+    if uncalled:
         yield f"rules never called: {names}"
 
 
@@ -251,7 +250,7 @@ def suggest_bounds(report: Report) -> str:
     bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK
     reached = _dashed(report.result.bounds_reached)
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
-    fixed = reached - {parameter.name for parameter in at_limit}
+    without_option = reached - {parameter.name for parameter in at_limit}
     values = report.case.parameters
     at_zero = [
         parameter
@@ -263,10 +262,11 @@ def suggest_bounds(report: Report) -> str:
         for parameter in parameters
         if parameter.name not in bounds | reached and parameter.can_grow(values[parameter.name], values)
     ]
-    options = [[parameter.option for parameter in group] for group in (at_limit, at_zero, sizes)]
-    named = {"reached": [*options[0], *sorted(fixed)], "at 0": options[1], "larger sizes": options[2]}
-    advice = "; ".join(f"{label}: {', '.join(group)}" for label, group in named.items() if group)
-    if at_limit or at_zero or fixed:
+    groups = {"reached": at_limit, "at 0": at_zero, "larger sizes": sizes}
+    options = {label: [parameter.option for parameter in group] for label, group in groups.items()}
+    options["reached"] += sorted(without_option)
+    advice = "; ".join(f"{label}: {', '.join(group)}" for label, group in options.items() if group)
+    if at_limit or at_zero or without_option:
         return f"larger bounds may reach it ({advice})"
     return f"no bound was reached, and none is 0{f'; try {advice}' if advice else ''}"
 

@@ -33,10 +33,8 @@ def trace_lines(
 ) -> Iterator[str]:
     """Yield the lines of `render_trace`. `show_mutant` includes the description of the mutant's bug."""
     prop = next((prop for prop in scenario.all_properties if prop.name == trace.property), None)
-    kind, stale_note = (
-        scenario.kind_of(trace.property),
-        None if narrative is None else phrases.stale_notice(narrative),
-    )
+    kind = scenario.kind_of(trace.property)
+    stale_note = None if narrative is None else phrases.stale_notice(narrative)
     if stale_note is not None:
         trace = evolve(trace, loop=None)  # the cycle no longer reproduces
     heading = phrases.message_label(kind, trace.loop, reproduces=stale_note is None)
@@ -83,14 +81,14 @@ def steps_of(trace: Trace, narrative: Narrative | None = None) -> Iterator[str]:
             yield from paragraph(text, "    ", "      ")
 
 
-def _annotation_lines(annotation: Moment) -> Iterator[str]:
+def _annotation_lines(moment: Moment) -> Iterator[str]:
     """Annotate a step with wrong rule results, broken proof conditions and violated properties."""
     for text in (
-        *map(phrases.describe_deviation, annotation.deviations),
-        *filter(None, [annotation.nonconformance]),
+        *map(phrases.describe_deviation, moment.deviations),
+        *filter(None, [moment.nonconformance]),
     ):
         yield from paragraph(text, "       ", "         ")
-    for status in phrases.new_violations(annotation):
+    for status in phrases.new_violations(moment):
         yield from paragraph(phrases.violated_here(status), "       ", "         ")
 
 
@@ -109,7 +107,7 @@ def _divergence_lines(narrative: Narrative, divergence: Divergence) -> Iterator[
 
 def _step_lines(step: Step) -> Iterator[str]:
     for process, differences in groupby(step.changes, key=lambda change: change.process):
-        text = "; ".join(_difference(change) for change in differences)
+        text = "; ".join(_format_change(change) for change in differences)
         yield from paragraph(f"{process}: {text}", "       ", "         ")
     for message in step.sent:
         yield from paragraph(f"sent: {message}", "       ", "         ")
@@ -117,7 +115,7 @@ def _step_lines(step: Step) -> Iterator[str]:
         yield "       no process changes, and no new message is sent"
 
 
-def _difference(change: FieldChange) -> str:
+def _format_change(change: FieldChange) -> str:
     """Format a changed field as ``name before → after``."""
     owner, name = name_of(change)
     return f"{owner}{name} {change.before} → {change.after}".lstrip()

@@ -39,7 +39,7 @@ def render_zoo(outcomes: Sequence[MutationResult]) -> str:
     """Return all results and the mutation score, as a table or, on a narrow terminal, as a list."""
     width = columns()
     lines = (
-        _items(outcomes)
+        _list_lines(outcomes)
         if width is not None and width < WIDE
         else render_rich(_grid(outcomes), width or WIDE)
     )
@@ -57,26 +57,26 @@ def _grid(outcomes: Sequence[MutationResult]) -> Grid:
         grid.add_column("control")
     for outcome in outcomes:
         mutant, result = outcome.entry.test.mutant, outcome.report.result
-        cells = [mutant.name, outcome.entry.found_as, mutant.rule, _violated(outcome), mutant.cites]
-        cells += [_steps(outcome), f"{result.states:,}", f"{result.seconds:.2f}"]
+        cells = [mutant.name, outcome.entry.found_as, mutant.rule, _format_target(outcome), mutant.cites]
+        cells += [_format_length(outcome), f"{result.states:,}", f"{result.seconds:.2f}"]
         grid.add_row(*cells, *([_control_status(outcome)] if has_controls else []))
     return grid
 
 
-def _items(outcomes: Sequence[MutationResult]) -> Iterator[str]:
+def _list_lines(outcomes: Sequence[MutationResult]) -> Iterator[str]:
     for outcome in outcomes:
         mutant, result = outcome.entry.test.mutant, outcome.report.result
         control = "" if outcome.control is None else f"; control: {_control_status(outcome)}"
         yield f"  {mutant.name}"
         details = (
-            f"the rule {mutant.rule}, in {outcome.entry.found_as}; violates {_violated(outcome)}; "
-            f"{_steps(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; "
+            f"the rule {mutant.rule}, in {outcome.entry.found_as}; violates {_format_target(outcome)}; "
+            f"{_format_length(outcome)} steps, {result.states:,} states, {result.seconds:.2f} s{control}; "
             f"{mutant.cites}"
         )
         yield from paragraph(details, "      ", "      ")
 
 
-def _steps(outcome: MutationResult) -> str:
+def _format_length(outcome: MutationResult) -> str:
     return "-" if outcome.trace is None else f"{len(outcome.trace.actions)}{'' if outcome.shortest else '*'}"
 
 
@@ -86,7 +86,7 @@ def _control_status(outcome: MutationResult) -> str:
     return "not exhausted" if outcome.control.verdict is Verdict.INCOMPLETE else outcome.control.verdict.value
 
 
-def _violated(outcome: MutationResult) -> str:
+def _format_target(outcome: MutationResult) -> str:
     target = outcome.entry.test.killed_by
     return target if outcome.is_killed else f"{outcome.verdict.upper()} ({target})"
 
@@ -165,15 +165,15 @@ def _describe_mutant(entry: ZooEntry) -> Iterator[str]:
 
 def _sources(correct: RuleSource, mutated: RuleSource) -> Iterator[str]:
     """Show the correct and mutated source side by side if they fit, otherwise one after the other."""
-    (first, second) = texts = [
+    (left, right) = listings = [
         (f"{label}, in {source.owner}:", "", *(source.lines or ("(the source is not available)",)))
         for label, source in (("correct", correct), ("mutated", mutated))
     ]
-    together = side_by_side(first, second, (columns() or WIDTH) - 2)
+    together = side_by_side(left, right, (columns() or WIDTH) - 2)
     if together is not None:
         yield from (f"  {line}".rstrip() for line in together)
         return
-    for index, (head, _, *lines) in enumerate(texts):
+    for index, (head, _, *lines) in enumerate(listings):
         yield from ([""] if index else [])
         yield f"  {head}"
         yield from (f"    {line}".rstrip() for line in lines)
