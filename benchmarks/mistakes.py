@@ -342,10 +342,12 @@ def rows(seconds: float, names: Collection[str]) -> Iterator[tuple[str, ...]]:
 
 if __name__ == "__main__":
     check("raft", {"servers": 1})  # load the kernels
-    found = [0, 0, 0]
+    total = by_default = by_deepening = 0
     headings = ("bug", "rule", "by default", "deepened", "property", "wider", "steps", "s", "CPU s")
     print(f"| {' | '.join(headings)} |\n|{'---|' * len(headings)}")
     for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else SECONDS, sys.argv[2:]):
         print(f"| {' | '.join(row)} |", flush=True)
-        found = [found[0] + 1, found[1] + (row[2] == "yes"), found[2] + (row[3] == "yes")]
-    print("\nOf {} bugs, the default parameters find {} and deepening finds {}.".format(*found))
+        total += 1
+        by_default += row[headings.index("by default")] == "yes"
+        by_deepening += row[headings.index("deepened")] == "yes"
+    print(f"\nOf {total} bugs, the default parameters find {by_default} and deepening finds {by_deepening}.")

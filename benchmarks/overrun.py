@@ -15,7 +15,7 @@ from time import monotonic, sleep
 
 import psutil
 
-TIMED = (
+TIME_LIMITED = (
     "check runaway:endless_property",
     "check runaway:endless_property --engine reference",
     "check runaway:endless_goal",
@@ -32,7 +32,7 @@ TIMED = (
     "simulate raft --servers 5 --terms 3 --entries 2 --in-flight none --strategy calm",
 )
 REFUSED = ("check runaway:counters --count 100000", "check raft --requests 100000")
-GROWING = ("check runaway:counters", "check runaway:counters --count 1000", "check runaway:liveness")
+MEMORY_LIMITED = ("check runaway:counters", "check runaway:counters --count 1000", "check runaway:liveness")
 MEMORY_MIB = 1000
 
 
@@ -62,14 +62,14 @@ def main() -> int:
     options = parser.parse_args()
     for command in ("check raft-learner", "check raft --deepen --time-limit 15", "simulate raft --runs 1"):
         measure(command, 300)  # compile the kernels, which time limits exclude
-    cases = [
+    cases = [  # the command, its expected exit codes and the seconds allowed
         *(
             (f"{command} --time-limit {seconds:g}", {0, 20}, seconds + max(1, seconds / 10))
             for seconds in options.seconds
-            for command in TIMED
+            for command in TIME_LIMITED
         ),
         *((command, {2}, 2) for command in REFUSED),
-        *((f"{command} --max-memory {MEMORY_MIB}", {20}, 300) for command in GROWING),
+        *((f"{command} --max-memory {MEMORY_MIB}", {20}, 300) for command in MEMORY_LIMITED),
     ]
     misses = 0
     print("| command | exit code | seconds | peak MiB | target |\n|---|--:|--:|--:|---|")

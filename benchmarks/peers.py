@@ -105,7 +105,7 @@ def run(command: list[str]) -> Run:
             f"{' '.join(command)}\n{output}\nended with code {os.waitstatus_to_exitcode(status)}"
         )
     search = 0.0
-    if match := re.search(r"^(\d+) states generated, (\d+) distinct", output, re.MULTILINE):
+    if match := re.search(r"^(\d+) states generated, (\d+) distinct", output, re.MULTILINE):  # TLC
         counts = int(match[2]), int(match[1]) - 1  # no transition leads to the initial state
     else:
         report = json.loads(output)
@@ -185,15 +185,15 @@ def measure(turns: int, only: str | None, *, needs_all: bool) -> Runs:
     if needs_all and not (jar and has_stateright):
         raise SystemExit("--write needs all tools. Install them, or remove --write to measure the others.")
 
-    version = ["git", "rev-parse", "HEAD"]
-    commit = subprocess.run(version, cwd=ROOT, capture_output=True, text=True, check=False)
+    rev_parse = ["git", "rev-parse", "HEAD"]
+    commit = subprocess.run(rev_parse, cwd=ROOT, capture_output=True, text=True, check=False)
     checkpoint = BUILD / f"runs-{commit.stdout.strip()}-{only or 'all'}.json"
     spaces = [space for space in SPACES if only in {None, space.scenario}]
     runs: Runs = {str(space): {} for space in spaces}
     if checkpoint.exists():
         runs = structure(json.loads(checkpoint.read_text()), Runs)
     for workers in (1, 2):
-        run(seatrial(SPACES[0], workers))  # compiles what is not compiled yet
+        run(seatrial(SPACES[0], workers))  # warm the kernel cache
     for turn in range(turns):
         for space in spaces:
             for tool, command in commands(space, jar, has_stateright=has_stateright).items():
@@ -227,17 +227,15 @@ def table(runs: Runs) -> Iterator[str]:
         title = f"`{space}`: {first.states:,} states, {first.transitions:,} transitions"
         for tool, samples in tools.items():
             seconds = median(sample.seconds for sample in samples)
-            usage = (
-                median(sample.cpu_seconds for sample in samples),
-                median(sample.memory for sample in samples),
-            )
+            cpu_seconds = median(sample.cpu_seconds for sample in samples)
+            memory = median(sample.memory for sample in samples)
             span = (
                 f"{min(sample.seconds for sample in samples):.2f} to "
                 f"{max(sample.seconds for sample in samples):.2f}"
             )
             search = median(sample.search for sample in samples)
             cells = [f"{seconds:.2f}", span, f"{search:.2f}" if search else ""]
-            cells += f"{usage[0]:.2f}", f"{usage[1]:,.0f}", f"{seconds / baseline:.3g}"
+            cells += f"{cpu_seconds:.2f}", f"{memory:,.0f}", f"{seconds / baseline:.3g}"
             yield f"| {title} | {tool} | {' | '.join(cells)} |"
             title = ""
 

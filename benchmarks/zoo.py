@@ -44,7 +44,7 @@ def common_bounds() -> Iterator[tuple[str, ...]]:
 
     Membership-change mutants are skipped, because they would need an additional bound.
     """
-    correct: dict[str, Result] = {}
+    unmutated: dict[str, Result] = {}
     for test in zoo_entries():
         names = {parameter.name for parameter in test.scenario.parameters}
         if test.liveness is not None or not set(COMMON) <= names or "changes" in names:
@@ -53,9 +53,9 @@ def common_bounds() -> Iterator[tuple[str, ...]]:
         report = check(scenario, COMMON, mutant=test.name, property=prop, limits=LIMITS)
         steps = "-" if report.trace is None else str(len(report.trace.actions))
         yield f"`{test.name}`", scenario, prop, _outcome(report.result), steps, *_size(report.result)
-        if scenario not in correct:
-            correct[scenario] = check(scenario, COMMON, limits=LIMITS).result
-    for scenario, result in correct.items():
+        if scenario not in unmutated:
+            unmutated[scenario] = check(scenario, COMMON, limits=LIMITS).result
+    for scenario, result in unmutated.items():
         yield "*correct*", scenario, "all", _outcome(result), "-", *_size(result)
 
 
@@ -103,9 +103,9 @@ def _walk(case: Case, seed: int) -> float:
     return process_time() - start if violation else float("inf")
 
 
-def _macro_step_search(case: Case, late: int) -> str:
+def _macro_step_search(case: Case, delayed: int) -> str:
     start, projection = process_time(), case.scenario.description.projection
-    violation = search_macro_steps(case.system, case.checked, late, LIMITS, look=projection).violation
+    violation = search_macro_steps(case.system, case.checked, delayed, LIMITS, look=projection).violation
     return f"{process_time() - start:.1f}" if violation else "-"
 
 

@@ -39,9 +39,7 @@ PAGES = [
 
 
 def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:
-    """Return the updated text of a page and its plots. `slow` selects the slow parts instead of the fast
-    ones.
-    """
+    """Return the updated text of a page and its plots, regenerating either the slow or the fast parts."""
     tables = SLOW_TABLES if slow else TABLES
 
     def replace(match: re.Match[str]) -> str:

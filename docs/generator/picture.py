@@ -61,14 +61,14 @@ def picture(trace: Path) -> str:
 
 def _motion(narrative: Narrative) -> str:
     """Return the CSS that fades in each step and animates each message."""
-    length = STEP * (len(narrative.moments) - 1) + PAUSE
+    duration = STEP * (len(narrative.moments) - 1) + PAUSE
 
     def keyframes(name: str, style: str, begin: float, end: float) -> str:
-        at, upto = (f"{100 * STEP * steps / length:.1f}%" for steps in (begin, end))
+        start_percent, end_percent = (f"{100 * STEP * steps / duration:.1f}%" for steps in (begin, end))
         before, after = style.split(" to ")
         return (
-            f".{name} {{ animation: {name} {length:g}s infinite }} "
-            f"@keyframes {name} {{ 0%, {at} {{ {before} }} {upto}, 100% {{ {after} }} }}"
+            f".{name} {{ animation: {name} {duration:g}s infinite }} "
+            f"@keyframes {name} {{ 0%, {start_percent} {{ {before} }} {end_percent}, 100% {{ {after} }} }}"
         )
 
     return "\n".join(
@@ -97,7 +97,7 @@ def _motion(narrative: Narrative) -> str:
 def _elements(narrative: Narrative) -> Iterator[str]:
     lanes = [process for process in narrative.processes if not process.background]
     x = {process.id: LEFT + LANE * index for index, process in enumerate(lanes)}
-    text, last = LEFT + LANE * (len(lanes) - 1) + 60, narrative.moments[-1].number
+    caption_x, last = LEFT + LANE * (len(lanes) - 1) + 60, narrative.moments[-1].number
     yield _text(24, 36, f"{narrative.message}.", "title")
     yield f'<rect class="band s{last}" x="1" y="{_y(last) - ROW / 2}" width="{WIDTH - 2}" height="{ROW}"/>'
     for process in lanes:
@@ -108,7 +108,7 @@ def _elements(narrative: Narrative) -> Iterator[str]:
             sent, received = (x[flight.source], flight.sent_after), (x[flight.destination], flight.ended_at)
             yield _arrow(sent, received)
     for before, moment in zip(narrative.moments, narrative.moments[1:], strict=False):
-        y, wrong = _y(moment.number), moment.deviations
+        y, deviations = _y(moment.number), moment.deviations
         yield f'<g class="s{moment.number}">'
         yield _text(24, y + 5, str(moment.number), "quiet", "middle")
         yield from (
@@ -117,16 +117,17 @@ def _elements(narrative: Narrative) -> Iterator[str]:
             if process in x
         )
         yield from (
-            f'<path class="diamond" d="M{x[call.process]} {y - 12}l12 12l-12 12l-12 -12z"/>' for call in wrong
+            f'<path class="diamond" d="M{x[call.process]} {y - 12}l12 12l-12 12l-12 -12z"/>'
+            for call in deviations
         )
         notes = [
             f"mutated rule {call.rule} returned {call.mutated}; the correct rule returns {call.correct}"
-            for call in wrong
+            for call in deviations
         ]
         if moment.number == last:
             notes.append(f"{narrative.property} is violated")
-        yield _text(text, y + (-2 if notes else 5), _caption(narrative, before, moment))
-        yield from (_text(text, y + 15, label, "small bad") for label in notes[:1])
+        yield _text(caption_x, y + (-2 if notes else 5), _caption(narrative, before, moment))
+        yield from (_text(caption_x, y + 15, label, "small bad") for label in notes[:1])
         yield "</g>"
 
 
@@ -135,8 +136,8 @@ def _caption(narrative: Narrative, before: Moment, moment: Moment) -> str:
     flight = next((flight for flight in narrative.flights if flight.id == moment.received), None)
     caption = f"{flight.destination} receives: {flight.label}" if flight else str(moment.description)
     (actor, *_) = moment.actors
-    was, now = (str(snapshot.state(actor).summary).split(",")[0] for snapshot in (before, moment))
-    return caption if was == now else f"{caption} → {now}"
+    old_role, new_role = (str(snapshot.state(actor).summary).split(",")[0] for snapshot in (before, moment))
+    return caption if old_role == new_role else f"{caption} → {new_role}"
 
 
 def _y(number: int) -> float:
@@ -155,6 +156,6 @@ def _arrow(sent: tuple[float, int], received: tuple[float, int]) -> str:
     x2, y2 = x2 - 7 * dx, y2 - 7 * dy
     left, right = ((x2 - 10 * dx + side * dy, y2 - 10 * dy - side * dx) for side in (4.5, -4.5))
     corners = " ".join(f"{x:.1f},{y:.1f}" for x, y in ((x2, y2), left, right))
-    to = f"M{x1} {y1}L{x2 - 6 * dx:.1f} {y2 - 6 * dy:.1f}"
-    line = f'<path class="arrow m{received[1]}" pathLength="1" d="{to}"/>'
+    path = f"M{x1} {y1}L{x2 - 6 * dx:.1f} {y2 - 6 * dy:.1f}"
+    line = f'<path class="arrow m{received[1]}" pathLength="1" d="{path}"/>'
     return f'{line}<polygon class="head s{received[1]}" points="{corners}"/>'

@@ -21,8 +21,8 @@ SITE_ONLY = re.compile(r"<!-- site: (.*?) -->", re.DOTALL)
 LINK = re.compile(r"(?<!!)\[([^\]]+)\]\((?!\w+:|#)([^)#\s]+)(#[^)\s]*)?\)")
 
 
-def page(file: Path, sources: str | None) -> str:
-    """Return a page with its links rewritten. `sources` is the repository URL, if there is one."""
+def page(file: Path, repository_url: str | None) -> str:
+    """Return a page with its links rewritten."""
     directory = DOCS if file == ROOT / "README.md" else file.parent
 
     def rewrite(match: re.Match[str]) -> str:
@@ -34,21 +34,21 @@ def page(file: Path, sources: str | None) -> str:
             target = DOCS / "index.md"
         if target.is_relative_to(DOCS):
             return f"[{text}]({relpath(target, directory)}{section})"
-        return f"[{text}]({sources}/blob/HEAD/{target.relative_to(ROOT)})" if sources else text
+        return f"[{text}]({repository_url}/blob/HEAD/{target.relative_to(ROOT)})" if repository_url else text
 
     # The README moves into docs/, so its image paths lose that prefix.
     text = LINK.sub(rewrite, file.read_text(encoding="utf-8")).replace("](docs/", "](")
     return SITE_ONLY.sub(r"\1", text)
 
 
-def write(sources: str | None) -> None:
+def write(repository_url: str | None) -> None:
     """Write all pages, and the pictures in them."""
     shutil.rmtree(PAGES, ignore_errors=True)
     shutil.copytree(DOCS, PAGES, ignore=shutil.ignore_patterns("*.py", "*.md", "generator", "__pycache__"))
     for file in DOCS.rglob("*.md"):
-        (PAGES / file.relative_to(DOCS)).write_text(page(file, sources), encoding="utf-8")
+        (PAGES / file.relative_to(DOCS)).write_text(page(file, repository_url), encoding="utf-8")
     (PAGES / "README.md").unlink()
-    (PAGES / "index.md").write_text(page(ROOT / "README.md", sources), encoding="utf-8")
+    (PAGES / "index.md").write_text(page(ROOT / "README.md", repository_url), encoding="utf-8")
     shutil.copy(Path(__file__).with_suffix(".yml"), PAGES.parent)
 
 

@@ -21,7 +21,7 @@ ROOT = Path(__file__).parents[2]
 
 SLOW = (
     "seatrial prove raft-single-change",
-    "seatrial check raft --real",  # they need Go, and the library
+    "seatrial check raft --real",  # this and the next need Go and etcd's Raft library
     "seatrial check raft-single-change --real",
     "seatrial check ongaro --cluster",  # it needs Ray
     "seatrial check synced:synced",  # it needs PySyncObj
@@ -107,7 +107,7 @@ def _update_excerpts(command: str, shown: str, output: str) -> str:
     for index, part in enumerate(parts):
         if _normalize(part) in _normalize(output):
             continue
-        first, *_, last = [*part.splitlines()] * 2
+        first, *_, last = [*part.splitlines()] * 2  # doubled, so that a single line is both
         begin = _nearest(command, first, lines, begin)
         end = _nearest(command, last, lines, begin) + 1
         while end < len(lines) and _is_wrapped(lines[end - 1], lines[end]):
@@ -121,10 +121,14 @@ def _normalize(text: str) -> str:
     return " ".join(TIME.sub("… s", " ".join(text.split())).split())
 
 
-def _with_times(before: str, now: str) -> str:
+def _with_times(old_output: str, new_output: str) -> str:
     """Copy the old timings into new output, since they were measured on an idle machine."""
-    times = [match.group() for match in TIME.finditer(before)]
-    return TIME.sub(lambda _: times.pop(0), now) if len(times) == len(TIME.findall(now)) else now
+    times = [match.group() for match in TIME.finditer(old_output)]
+    return (
+        TIME.sub(lambda _: times.pop(0), new_output)
+        if len(times) == len(TIME.findall(new_output))
+        else new_output
+    )
 
 
 def _is_wrapped(line: str, after: str) -> bool:

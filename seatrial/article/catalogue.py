@@ -7,7 +7,7 @@ LEMMAS: tuple[Lemma, ...] = lemmas_in(lemmas)
 
 
 def __getattr__(name: str) -> tuple[object, ...]:
-    """Return `CLAIMS`, or the `SCENARIOS` they search, which are not listed. Both are loaded lazily."""
+    """Return `CLAIMS`, or their `SCENARIOS`, which ``seatrial list`` omits. Both are loaded lazily."""
     if name not in {"CLAIMS", "SCENARIOS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     from seatrial.article.claims import CLAIMS, searched  # noqa: PLC0415

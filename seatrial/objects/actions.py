@@ -104,26 +104,41 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
     cls = type(system.participants[process])
     positions = getattr(action_methods(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
-    calls, units = [], defaultdict[Hashable, list[Do]](list)
+    calls, events_by_unit = [], defaultdict[Hashable, list[Do]](list)
     for choice in choices_of(system, process, method):
         arguments = tuple((argument.name, argument.value) for argument in choice if not argument.implicit)
         suffix = f" ({', '.join(format_value(argument.value) for argument in choice)})" if choice else ""
-        unit = (process, method, *(argument for argument in choice if isinstance(argument.value, Who)))
-        for position, code in positions.items():
+        fairness_unit = (
+            process,
+            method,
+            *(argument for argument in choice if isinstance(argument.value, Who)),
+        )
+        for position, statement in positions.items():
             event = Do(method, arguments, at=position)
             calls.append(
-                (event, unit, f"{process} continues: {code}" if code else f"{process} {phrase}{suffix}")
+                (
+                    event,
+                    fairness_unit,
+                    f"{process} continues: {statement}" if statement else f"{process} {phrase}{suffix}",
+                )
             )
-            units[unit].append(event)
+            events_by_unit[fairness_unit].append(event)
     # With a single choice, having no effect is the same as being disabled.
     stutters = {
-        unit: _stutter(system, reactions, process, events)
-        for unit, events in units.items()
+        fairness_unit: _stutter(system, reactions, process, events)
+        for fairness_unit, events in events_by_unit.items()
         if len(events) > len(positions)
     }
-    for event, unit, description in calls:
+    for event, fairness_unit, description in calls:
         parts = parts_of(system, process, event)
-        yield Action(kind, parts, description=description, unit=unit, fair=fair, stutter=stutters.get(unit))
+        yield Action(
+            kind,
+            parts,
+            description=description,
+            unit=fairness_unit,
+            fair=fair,
+            stutter=stutters.get(fairness_unit),
+        )
 
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
@@ -145,7 +160,8 @@ def _stutter(system: System, reactions: Reactions, process: str, events: Sequenc
 
 def _phrase(cls: type, method: str) -> str:
     """Describe an action by the first line of its docstring, or by its name in the third person."""
-    if docstring := (marks_of(cls, method)[0][1].__doc__ or "").strip():
+    _, marked = marks_of(cls, method)[0]
+    if docstring := (marked.__doc__ or "").strip():
         return docstring.splitlines()[0].rstrip(".")
     verb, _, rest = method.lstrip("_").partition("_")
     if verb.endswith("y") and verb[-2:-1] not in "aeou":

@@ -38,9 +38,11 @@ class Attempt:
     """Whether to record the locations of choice points, which is slow."""
     is_running = False
     is_setup = False
+    """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
     model_error: ModelError | None = None
     swallowed = 0
+    """How many times the model's handlers have caught a ModelError or the watchdog's interruption."""
 
     def __init__(self) -> None:
         self.substitutes: dict[int, tuple[Any, Any]] = {}

@@ -97,9 +97,9 @@ class Binder:
         self.warnings: list[str] = []
         """Parameters whose name and annotation disagree, each with the reading chosen and a remedy."""
 
-    def bindings(self, shared: Binding | None = None) -> list[Binding]:
-        """Return every binding. A trigger takes the arguments of its goal, `shared`, where names match."""
-        ranges = [self._shared(name, shared) or self._range(name) for name in self._parameters]
+    def bindings(self, goal: Binding | None = None) -> list[Binding]:
+        """Return every binding. A trigger takes the arguments of its `goal` where names match."""
+        ranges = [self._from_goal(name, goal) or self._candidates(name) for name in self._parameters]
         found = (
             Binding(dict(zip(self._parameters, choice, strict=True)), self._positional)
             for choice in product(*ranges)
@@ -134,16 +134,16 @@ class Binder:
             raise ModelError(usage)
         arguments: dict[str, Argument] = {}
         for name in names:
-            match [(BEFORE, AFTER)[sides.index(name)]] if name in sides else self._range(name):
+            match [(BEFORE, AFTER)[sides.index(name)]] if name in sides else self._candidates(name):
                 case [argument] if name in sides or isinstance(argument, Fixed):
                     arguments[name] = argument
                 case _:
                     raise ModelError(usage)
         return Binding(arguments, self._positional), set.union(*ranges) if ranges else everyone
 
-    def _shared(self, name: str, shared: Binding | None) -> Sequence[Argument]:
+    def _from_goal(self, name: str, goal: Binding | None) -> Sequence[Argument]:
         """Return the goal's argument of this name, unless the parameter clearly means something else."""
-        argument = None if shared is None else shared.arguments.get(name)
+        argument = None if goal is None else goal.arguments.get(name)
         if argument is None:
             return []
         if isinstance(argument, Fixed) and self._parameters[name].default is not Parameter.empty:
@@ -160,7 +160,7 @@ class Binder:
         processes = (process for name, process in self._system.participants.items() if name in names)
         return {cls for process in processes for cls in type(process).__mro__} - {*Process.__mro__, Shared}
 
-    def _range(self, name: str) -> Sequence[Argument]:
+    def _candidates(self, name: str) -> Sequence[Argument]:
         """Return the values that a parameter takes."""
         parameter, hint = self._parameters[name], self._hints[name]
         if parameter.kind in _VARIADIC:

@@ -33,10 +33,11 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
     if any(
         isinstance(layer, staticmethod | classmethod | property) for _, layer in definitions_of(cls, method)
     ):
-        raise _refusal(
+        raise _action_error(
             cls, method, "is not an instance method; remove @staticmethod, @classmethod or @property"
         )
-    declared = parameters_of(marks_of(cls, method)[0][0], method)
+    marked_class, _ = marks_of(cls, method)[0]
+    declared = parameters_of(marked_class, method)
     ranges = []
     for name, parameter in parameters_of(cls, method).items():
         is_optional = parameter.default is not Parameter.empty and (
@@ -48,7 +49,7 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
             problem = (
                 f"has a parameter {name} whose type cannot be resolved ({error}); define it at module level"
             )
-            raise _refusal(cls, method, problem) from None
+            raise _action_error(cls, method, problem) from None
         if values is None and is_optional:
             continue
         if values is None:
@@ -56,7 +57,7 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
                 f"has a parameter {name} whose values cannot be enumerated; annotate it with bool, "
                 "a Literal, an Enum, a process class or a union of these"
             )
-            raise _refusal(cls, method, problem)
+            raise _action_error(cls, method, problem)
         arguments = (
             Argument(name, Freezer(message=True).freeze(value), is_optional and _is_default(value, parameter))
             for value in values
@@ -110,7 +111,7 @@ def _values(system: System, process: str, annotation: Any, namespace: Mapping[st
     return simple.get(hint)
 
 
-def _refusal(cls: type, method: str, problem: str) -> WrongUsage:
+def _action_error(cls: type, method: str, problem: str) -> WrongUsage:
     definitions = [
         (owner, layer) for owner, layer in definitions_of(cls, method) if isinstance(layer, FunctionType)
     ]

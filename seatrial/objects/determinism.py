@@ -61,6 +61,8 @@ on_finish(_monitor.cache_clear)
 
 
 class _Evaluation(Generic[T]):
+    """The attempts of one call of `evaluate`."""
+
     location = ""
     _unordered: frozenset[Hashable] = frozenset()
     _use_shortcuts = True
@@ -101,7 +103,7 @@ class _Evaluation(Generic[T]):
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
             raise ModelError("it builds a different system each time; use only its parameters and constants")
-        plans, spare = deque(first.alternatives()), MAX_COMBINATIONS
+        plans, budget = deque(first.alternatives()), MAX_COMBINATIONS
         while plans:
             plan = plans.popleft()
             other, other_result = self.run(plan)
@@ -118,7 +120,7 @@ class _Evaluation(Generic[T]):
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
                     f"use sorted(), or make the choice a parameter of an action ({where})"
                 )
-            combinations = list(islice(other.alternatives(), spare))
-            spare -= len(combinations)
+            combinations = list(islice(other.alternatives(), budget))
+            budget -= len(combinations)
             plans += combinations
         return result

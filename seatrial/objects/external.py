@@ -65,14 +65,15 @@ class ExternalState:
         self.objects: dict[int, Any] = {}
         self._names: set[str] = set()
         self._namespaces: dict[int, tuple[Any, str]] = {}
+        # By the namespace's id and the name: the namespace, the name, its saved value and its label.
         self._bindings: dict[tuple[int, str], tuple[Any, str, Any, str]] = {}
-        self._containers: list[tuple[Any, list[Any], str]] = []
+        self._containers: list[tuple[Any, list[Any], str]] = []  # container, saved contents, label
         self._cache_misses: dict[Any, int] = {}
-        self._public: list[tuple[Any, set[str], str]] = []
-        self._owners: dict[int, type] = {}
-        self._probes: list[tuple[Callable[[], Any], Any, str]] = []
+        self._public: list[tuple[Any, set[str], str]] = []  # namespace, initial names, label prefix
+        self._owners: dict[int, type] = {}  # the class of an instance, by the id of its __dict__
+        self._probes: list[tuple[Callable[[], Any], Any, str]] = []  # getter, saved result, label
         self.is_unchanged: Callable[[], bool] = bool
-        """A quick test that runs in C. If it fails, `undo_changes` decides."""
+        """A quick test that runs in C. If it fails, as ``bool()`` always does, `undo_changes` decides."""
 
     def add(self, value: Any, label: str) -> None:
         """Watch everything that can be reached from a value."""
@@ -138,6 +139,7 @@ class ExternalState:
         """Return whether a set was only rearranged, or an instance only gained cached properties."""
         if isinstance(container, set):
             return container == set(saved)
+        # The contents of a dict alternate between keys and values.
         owner, added = self._owners.get(id(container)), contents[len(saved) :: 2]
         if owner is None or not added or not all(map(is_, contents, saved)):
             return False
@@ -267,8 +269,9 @@ class ExternalState:
                 self._follow(_cached_values(wrapper), f"cached result of {wrapper.__name__}")
 
     def refresh_caches(self) -> None:
+        """Watch the results that were cached since the last call."""
         self._watch_cached_results()
-        self.add(None, "")
+        self.add(None, "")  # visits the queued results
 
     def _visit_instance(self, value: Any, label: str) -> None:
         kind = type(value)

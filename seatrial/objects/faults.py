@@ -50,26 +50,26 @@ def faults_of(system: System) -> Iterator[ActionKind]:
     """Yield the kinds of fault that have a budget, and their repairs."""
     processes = [ProcessId(name) for name, value in system.participants.items() if isinstance(value, Process)]
 
-    def lost(message: Message) -> Action:
+    def lose(message: Message) -> Action:
         description = f"{message.payload} from {message.source} to {message.destination} is lost"
         missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
         if system.has_queues:
             missed = ((message.source, Dequeue(message)),)
-        return Action("lose", (*missed, *_cost(system, "losses")), message, description=description)
+        return Action("lose", (*missed, *_spend_budget(system, "losses")), message, description=description)
 
-    def duplicated(message: Message) -> Action:
+    def duplicate(message: Message) -> Action:
         once = arrival(system, message, ReceiveOnce)
-        parts = (*once.parts, *_cost(system, "duplicates"))
+        parts = (*once.parts, *_spend_budget(system, "duplicates"))
         description = f"{once}, and a duplicate stays in flight"
         return evolve(
             once, kind="duplicate", parts=parts, consumes=False, fair=False, description=description
         )
 
-    def failing(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
+    def process_fault(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:
         actions = [
             Action(
                 kind,
-                (*parts_of(system, name, event), *_cost(system, counter)),
+                (*parts_of(system, name, event), *_spend_budget(system, counter)),
                 description=f"{name} {phrase}",
             )
             for name in processes
@@ -77,12 +77,12 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         return ActionKind(kind, f"a process {phrase}", tuple(actions))
 
     kinds: dict[str, Callable[[], list[ActionKind]]] = {
-        "crashes": lambda: [failing("crash", Crash(), "crashes", "crashes and restarts")],
-        "stops": lambda: [failing("stop", Stop(), "stops", "stops permanently")],
-        "losses": lambda: [ActionKind("lose", "a message is lost", for_message=lost)],
+        "crashes": lambda: [process_fault("crash", Crash(), "crashes", "crashes and restarts")],
+        "stops": lambda: [process_fault("stop", Stop(), "stops", "stops permanently")],
+        "losses": lambda: [ActionKind("lose", "a message is lost", for_message=lose)],
         "duplicates": lambda: [
             ActionKind(
-                "duplicate", "a message arrives, and a duplicate stays in flight", for_message=duplicated
+                "duplicate", "a message arrives, and a duplicate stays in flight", for_message=duplicate
             )
         ],
         "cuts": lambda: _cuts(system, processes),
@@ -93,7 +93,7 @@ def faults_of(system: System) -> Iterator[ActionKind]:
             yield from kinds[counter]()
 
 
-def _cost(system: System, counter: str) -> Parts:
+def _spend_budget(system: System, counter: str) -> Parts:
     return ((system.environment, Spend(counter)),)
 
 
@@ -131,7 +131,7 @@ def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKi
             left, right = (first, *joined), [name for name in others if name not in joined]
             links = frozenset(frozenset(pair) for pair in product(left, right))
             description = f"the network separates {', '.join(left)} from {', '.join(right)}"
-            parts = ((system.environment, Partition(links)), *_cost(system, "partitions"))
+            parts = ((system.environment, Partition(links)), *_spend_budget(system, "partitions"))
             actions.append(Action("partition", parts, description=description))
     repair = Action("reunite", ((system.environment, Reunite()),), description="the partition heals")
     return [

@@ -20,20 +20,25 @@ def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kin
     if left is right:
         return True
     cls = type(left)
-    if cls is CopiedToken or type(right) is CopiedToken:
+    if cls is CopiedToken or type(right) is CopiedToken:  # its __eq__ refuses an unreliable comparison
         return bool(left == right if cls is CopiedToken else right == left)
+    # Different types mean different objects, except that a frozenset may have a stand-in.
     if cls is not type(right) and not (isinstance(left, frozenset) and isinstance(right, frozenset)):
         return False
     if isinstance(left, Named):  # a process, a reference to it and a view of it are separate objects
         return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
-    constants, copied = SCOPE.get().constants, SCOPE.get().copied
+    constants, external = SCOPE.get().constants, SCOPE.get().copied
+    # Snapshots preserve the identity of singletons and constants, and a bound method never has a stable one.
     if isinstance(left, bool | Enum | MethodType) or id(left) in constants or id(right) in constants:
         return False
-    if (id(left) in copied) != (id(right) in copied) and Freezer().freeze(left) == Freezer().freeze(right):
+    # One object is outside the state, such as a global, and the other may be the state's copy of it.
+    is_one_external = (id(left) in external) != (id(right) in external)
+    if is_one_external and Freezer().freeze(left) == Freezer().freeze(right):
         raise ModelError(
             f"`is` compares two equal {cls.__name__} objects, of which the state has a copy; use =="
         )
-    if id(left) in copied or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
+    # An object outside the state is never rebuilt, and snapshots record the aliases of mutable objects.
+    if id(left) in external or (cls is not FunctionType and not layout_of(cls).is_hashed_by_value):
         return False
     snapshot = Freezer().freeze(left)
     keeps_identity = cls is not FunctionType and getattr(snapshot, "can_change", False)

@@ -36,7 +36,7 @@ _PRODUCERS = {
     *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
     *("CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET"),
 }
-_BLIND_CONSUMERS = (
+_UNAFFECTED_CONSUMERS = (
     "POP_",
     "STORE_FAST",
     "STORE_ATTR",
@@ -46,6 +46,7 @@ _BLIND_CONSUMERS = (
     "TO_BOOL",
     "UNARY_NOT",
 )
+"""Prefixes of the instructions whose operand needs no adapter."""
 _ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD"}
 _CLOSURE_SETUP = ("LOAD_CLOSURE", "LOAD_FAST", "BUILD_TUPLE", "POP_TOP", "NOT_TAKEN")
 _FUSED = {
@@ -55,6 +56,8 @@ _FUSED = {
 }
 _SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
 _PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
+_LOOKAHEAD = 15
+"""How many of the following instructions `_translate` may inspect."""
 _IS_311 = sys.version_info < (3, 12)
 _NULL_IS_ON_TOP = sys.version_info >= (3, 13)
 
@@ -166,7 +169,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
             if not isinstance(item, Instr):
                 program.append(item)
                 continue
-            replacement = _translate(item, items[index + 1 : index + 16], namespace)
+            replacement = _translate(item, items[index + 1 : index + 1 + _LOOKAHEAD], namespace)
             if len(replacement) == 1 and _may_yield_class(item, code):
                 replacement += _apply(_builtin_class)
             for new in replacement:
@@ -232,7 +235,7 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
         return [*load, *null] if _NULL_IS_ON_TOP else [*null, *load]
     is_method = item.name == "LOAD_ATTR" and isinstance(item.arg, tuple) and item.arg[0]
     is_set = item.name == "LOAD_CONST" and type(item.arg) is frozenset
-    return [item, *_inspect(following)] if is_set or (item.name in _PRODUCERS and not is_method) else [item]
+    return [item, *_adapt_top(following)] if is_set or (item.name in _PRODUCERS and not is_method) else [item]
 
 
 def _load_global(
@@ -242,7 +245,7 @@ def _load_global(
     if is_called and type(namespace.get(name)) is FunctionType:
         return [load]
     if name in namespace or name not in _PURE_BUILTINS:
-        return [load, *_inspect(following)]
+        return [load, *_adapt_top(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
         return [_constant(Mirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load]
     if name == "map" and is_called:
@@ -251,16 +254,16 @@ def _load_global(
     is_inlined = [_opname(item) for item in following[:2]] == ["COPY", "LOAD_COMMON_CONSTANT"]
     if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
         return [load]
-    rest = following[5:] if is_inlined else following
+    rest = following[5:] if is_inlined else following  # skip that test
     first = next((item for item in rest if not _opname(item).startswith(_CLOSURE_SETUP)), None)
     wrap = for_generators if is_simple_generator(getattr(first, "arg", None)) else for_sets
     return [_constant(wrap(REDUCERS[name]))]
 
 
-def _inspect(following: list[Any]) -> list[Any]:
+def _adapt_top(following: list[Any]) -> list[Any]:
     """Return instructions that adapt the top of the stack, if the next instruction needs that."""
     consumer = _opname(following[0])
-    if consumer.startswith(_BLIND_CONSUMERS):
+    if consumer.startswith(_UNAFFECTED_CONSUMERS):
         return []
     if consumer in _ATTRIBUTE_LOADS and _operand(following[0]) not in _SET_ATTRIBUTES:
         return []

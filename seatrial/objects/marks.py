@@ -101,7 +101,7 @@ def _marked(method: Any, mode: str) -> Any:
         if isinstance(method, partialmethod):
             call.__doc__ = method.func.__doc__
         marked = call
-    marked.does = mode
+    marked.does = mode  # read by `_mark_of`
     _LOCAL_TYPES[marked] = _enclosing_types(marked.__qualname__)
     return marked
 

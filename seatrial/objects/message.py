@@ -114,9 +114,11 @@ def _remote_only_handlers(cls: type) -> Mapping[str, str]:
         method = unwrap(class_attribute(cls, name))
         if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
             continue
-        body = instructions_of(method.__code__)
-        results = {item.argval for item, following in pairwise(body) if following.opname == "RETURN_VALUE"}
-        results |= {item.argval for item in body if item.opname == "RETURN_CONST"}
+        instructions = instructions_of(method.__code__)
+        results = {
+            op.argval for op, following in pairwise(instructions) if following.opname == "RETURN_VALUE"
+        }
+        results |= {op.argval for op in instructions if op.opname == "RETURN_CONST"}
         if results <= {None}:
             owner = next(base for base in reversed(cls.__mro__) if name in vars(base))
             found[name] = f"{owner.__name__}.{name}"
@@ -147,7 +149,8 @@ COMPARISONS = frozenset({"__eq__", "__ne__", "__hash__", "__lt__", "__le__", "__
 
 def _is_comparing() -> bool:
     """Return whether an attribute is read for a user's comparison, hash or formatting method."""
-    callers = islice(walk_stack(sys._getframe(2)), 6)  # noqa: SLF001  # documented
+    # Skip this function and its caller. The method may be a few calls further up, so try six frames.
+    callers = islice(walk_stack(sys._getframe(2)), 6)  # noqa: SLF001  # a documented API
     return STEP.is_formatting or any(frame.f_code.co_name in COMPARISONS for frame, _ in callers)
 
 

@@ -77,7 +77,7 @@ class Monitor:
         if attempt.is_setup:
             _cached_results.clear()
         self._attempt, attempt.outside = attempt, self._external.objects
-        profiler, collects, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
+        profiler, was_gc_enabled, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
         try:
             gc.disable()  # unrelated finalizers must not be attributed to the model
             attempt.is_running = True
@@ -86,10 +86,10 @@ class Monitor:
         finally:
             sys.setprofile(None)
             attempt.is_running = was_running
-            if collects:
+            if was_gc_enabled:
                 gc.enable()
             if profiler is not None:
-                _resume(profiler)
+                _restore_profiler(profiler)
             self._finish(attempt)
 
     def _add_classes(self, values: Any) -> None:
@@ -160,7 +160,7 @@ class Monitor:
     def _on_new_code(self, frame: FrameType) -> None:
         code, external = frame.f_code, self._external
         if code is _SEED:
-            self._is_seeded[frame.f_locals["self"]] = frame.f_locals["a"] is not None
+            self._is_seeded[frame.f_locals["self"]] = frame.f_locals["a"] is not None  # `a` is the seed
         elif (
             self._attempt.is_setup
             and code.co_qualname == "System.__init__"
@@ -169,15 +169,13 @@ class Monitor:
             sys.setprofile(None)  # the initial state is complete, and validating it under the hook is slow
         elif code.co_name == "<module>":
             if frame.f_globals.get("__file__") == code.co_filename:
-                external.codes[id(code)], external.caches[id(code)] = (
-                    code,
-                    None,
-                )  # watch it once it is imported
+                external.codes[id(code)] = code
+                external.caches[id(code)] = None  # makes `_on_result` watch the module once it is imported
         elif not is_user_code(code, frame.f_globals) or (self._attempt.is_setup and is_generated(code)):
             external.codes[id(code)] = code
         elif id(code) in REBUILT:
             external.add_code(code, frame.f_globals)
-            external.add(None, "")
+            external.add(None, "")  # visits what `add_code` queued
         elif not is_exempt(frame):
             identity = code, code.co_filename, code.co_qualname
             if identity in self._discovered and not external.find_functions(code):
@@ -257,7 +255,7 @@ class Monitor:
             )
 
 
-def _resume(profiler: Any) -> None:
+def _restore_profiler(profiler: Any) -> None:
     if callable(profiler):
         sys.setprofile(profiler)
     elif hasattr(profiler, "enable"):  # cProfile on Python 3.11

@@ -104,7 +104,7 @@ class Predicate:
                 original = Freezer().freeze(view.arguments)
                 result = self._call(call, binding, {MESSAGE: view})
                 if Freezer().freeze(view.arguments) != original:
-                    raise _mutation("the message")
+                    raise _read_only_error("the message")
                 return result
 
             subject = f"{message.payload} from {message.source} to {message.destination}"
@@ -127,7 +127,7 @@ class Predicate:
                 if state.system_.freeze(objects[key], state) != state and _without_reads(
                     objects[key], state
                 ) != _without_reads(thaw([])[key], state):
-                    raise _mutation(state.place_)
+                    raise _read_only_error(state.place_)
             return result
 
         return self._guarded(attempt, [*binding.singles, *states.values()]), all_reads
@@ -173,7 +173,7 @@ class Predicate:
         return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"
 
 
-def _mutation(subject: str) -> ModelError:
+def _read_only_error(subject: str) -> ModelError:
     return ModelError(f"it changes {subject}; a property may only read, so work on a copy")
 
 

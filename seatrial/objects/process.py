@@ -96,7 +96,7 @@ def remote(process: T) -> T:
     """
     if STEP.outbox is None:
         raise ModelError("only an action or a handler can send a message; send it from a @will action")
-    name = _sort_key(process)
+    name = _process_name(process)
     if name not in STEP.references:
         raise ModelError(f"it sends to {process!r}, an unknown process ({expected(name, STEP.references)})")
     return STEP.references[name]  # type: ignore[no-any-return]
@@ -140,7 +140,7 @@ class Participant(Named):
         if cls.__module__ != __name__:
             cls.__annotations__ = class_annotations(cls)  # a plain dict, to which a thread adds its fields
             make_thread(cls)
-        declare(cls, sys._getframe(1))  # noqa: SLF001  # documented
+        declare(cls, sys._getframe(1))  # noqa: SLF001  # a documented API
 
     def __new__(cls: Any, /, *_: Any, **__: Any) -> Any:
         actual = _with_mutant(cls, MUTANT.get())
@@ -212,7 +212,7 @@ def set_role(
     _writer.__set__(process, writer)
 
 
-def _sort_key(value: object) -> str:
+def _process_name(value: object) -> str:
     return Participant.__repr__(value) if isinstance(value, Participant) else str(value)
 
 
@@ -231,7 +231,8 @@ def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[in
 
 def _is_copied_for_its_fields(process: Participant) -> bool:
     """Return whether the caller of `copy` wants a snapshot: it passes ``self`` or a shared object."""
-    caller = sys._getframe(4)  # noqa: SLF001  # documented
+    # Skip this function, `_copy`, ``__copy__`` or ``__deepcopy__``, and the function of the `copy` module.
+    caller = sys._getframe(4)  # noqa: SLF001  # a documented API
     if caller.f_globals.get("__name__") in {"copy", "dataclasses"}:  # the process is inside a container
         return False
     return isinstance(process, Shared) or is_passing_self(caller)
@@ -296,14 +297,14 @@ def _inject(cls: type, name: str, value: object) -> None:
         setattr(cls, name, value)
 
 
-def _written(cls: type) -> dict[str, Any]:
+def _user_namespace(cls: type) -> dict[str, Any]:
     """Return the namespace of a class without injected methods, which must not hide those of a mutant."""
     namespace = vars(cls) | _replaced.get(cls, {})
     return {name: value for name, value in namespace.items() if value is not MISSING}
 
 
 def _constructor_provider(bases: tuple[type, ...]) -> Any:
-    return next(base for base in bases if "__init__" in _written(base))
+    return next(base for base in bases if "__init__" in _user_namespace(base))
 
 
 def _inherited_constructor(cls: type) -> Callable[..., None]:
@@ -321,7 +322,7 @@ def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Participant, obj
     def by_name(process: Participant, other: object) -> Any:
         if _has_own_order(type(process)):
             return NotImplemented
-        return compare(_sort_key(process), _sort_key(other))
+        return compare(_process_name(process), _process_name(other))
 
     return by_name
 
@@ -336,7 +337,7 @@ def _has_own_order(cls: type) -> bool:
 
 def _adapt_special_methods(cls: type) -> None:
     """Let the user's special methods take precedence over those of `Participant`, but respect roles."""
-    written = {name: value for base in user_bases(cls) for name, value in _written(base).items()}
+    written = {name: value for base in user_bases(cls) for name, value in _user_namespace(base).items()}
     for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__", *ORDERINGS}:
         _inject(cls, name, written[name])  # it may be in a mixin that follows Process
     if not _has_own_order(cls):
@@ -399,6 +400,7 @@ def fill_default(process: Participant, name: str) -> None:
 
 
 def _read_new(process: Participant, name: str) -> Any:
+    """Read an attribute of a process under construction, filling in its default on first use."""
     cls, values = type(process), object.__getattribute__(process, "__dict__")
     if name in fields_of(cls) and values.get(name, UNKNOWN) is UNKNOWN:
         fill_default(process, name)
@@ -427,7 +429,7 @@ def missing_attribute(error: BaseException) -> str | None:
     if not isinstance(error, AttributeError) or not isinstance(error.obj, Participant):
         return None
     names = [*object.__getattribute__(error.obj, "__dict__"), *messages_of(type(error.obj))]
-    return f"{_sort_key(error.obj)} has no {error.name} ({expected(str(error.name), names)})"
+    return f"{_process_name(error.obj)} has no {error.name} ({expected(str(error.name), names)})"
 
 
 def no_field(error: BaseException) -> BaseException:

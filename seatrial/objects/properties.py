@@ -74,9 +74,11 @@ class PropertyDefinition:
             return self._liveness(system, parameters, predicate, bindings)
         return [self._state_property(predicate, bindings)]
 
-    def _bindings(self, binder: Binder, predicate: Predicate, shared: Binding | None = None) -> list[Binding]:
+    def _bindings(
+        self, binder: Binder, predicate: Predicate, goal_binding: Binding | None = None
+    ) -> list[Binding]:
         """Return the validated bindings of the property or its trigger."""
-        bindings = binder.bindings(shared)
+        bindings = binder.bindings(goal_binding)
         if not bindings:
             raise ModelError(
                 "it needs more distinct processes than the System has; remove a parameter or add a process"
@@ -111,12 +113,12 @@ class PropertyDefinition:
 
         def check_some(*local_states: State) -> PropertyResult:
             states = _by_name(local_states)
-            return _first(check(states) for check in checks.get(tuple(states), ()))
+            return _first_message(check(states) for check in checks.get(tuple(states), ()))
 
         def check_all(local_states: tuple[State | None, ...]) -> PropertyResult:
             states = _by_name(local_states)  # without failed processes, which no-failure reports
             complete = (scope for scope in checks if all(map(states.__contains__, scope)))
-            return _first(check(states) for scope in complete for check in checks[scope])
+            return _first_message(check(states) for scope in complete for check in checks[scope])
 
         size = len(bindings[0].singles)
         if size <= 2 and all(len(scope) == size for scope in checks):
@@ -133,8 +135,10 @@ class PropertyDefinition:
             trigger = None
             if self.after is not None:
                 condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
-                causes = self._bindings(Binder(self.after, system, parameters), condition, binding)
-                trigger = _goal(condition, causes, f"{goal.title(', '.join(binding.names))} is called for")
+                trigger_bindings = self._bindings(Binder(self.after, system, parameters), condition, binding)
+                trigger = _goal(
+                    condition, trigger_bindings, f"{goal.title(', '.join(binding.names))} is called for"
+                )
             yield LivenessProperty(
                 name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.names]),
                 description=self.description,
@@ -162,7 +166,7 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
     return goal
 
 
-def _first(messages: Iterable[PropertyResult]) -> PropertyResult:
+def _first_message(messages: Iterable[PropertyResult]) -> PropertyResult:
     return next(filter(None, messages), None)
 
 

@@ -1,4 +1,4 @@
-"""Recognize calls whose result does not depend on their arguments alone."""
+"""Detect and refuse impure calls: clocks, randomness, I/O and object addresses."""
 
 import io
 import random
@@ -84,6 +84,7 @@ def impure_name(function: Any) -> str | None:
 
 
 def _callers(frame: FrameType | None) -> Iterator[FrameType]:
+    """Yield a frame and its callers, up to the monitor that called the model."""
     while frame is not None and frame.f_globals.get("__name__") != "seatrial.objects.monitor":
         yield frame
         frame = frame.f_back
@@ -139,10 +140,12 @@ def checked(function: Any) -> Any:
 
 
 def _identity_check(function: Callable[[Any], int], remedy: str) -> Callable[[Any], int]:
+    """Wrap `hash` or `id`, so that a result that varies between runs is refused."""
+
     def call(value: Any, /) -> int:
         frame = sys._getframe(1)
-        is_private = any(caller.f_code.co_name in _IDENTITY_METHODS for caller in _callers(frame))
-        if not is_private and not (function is hash and has_stable_hash(value)):
+        is_in_identity_method = any(caller.f_code.co_name in _IDENTITY_METHODS for caller in _callers(frame))
+        if not is_in_identity_method and not (function is hash and has_stable_hash(value)):
             refuse_call(f"builtins.{function.__name__}", frame, remedy)
         return function(value)
 

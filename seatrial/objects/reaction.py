@@ -66,7 +66,7 @@ class Miss:
 
 @frozen(cache_hash=True)
 class With:
-    """An event on its way to a process. Each shared object that it passes adds its state to `seen`."""
+    """An event with the states of a process's shared objects. Each appends its own to `seen` in turn."""
 
     event: Event
     seen: tuple[State, ...] = ()
@@ -74,7 +74,7 @@ class With:
 
 @frozen(cache_hash=True)
 class Become:
-    """The new states of shared objects. Each takes the first and passes on the rest."""
+    """The event that writes back shared objects. Each takes the first state and passes on the rest."""
 
     states: tuple[State, ...]
 

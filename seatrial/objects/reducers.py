@@ -82,7 +82,7 @@ def _reduce_dict_iterator(iterator: Any) -> Recipe:
     if mapping is None:
         return iter, ((),)
     try:
-        remaining = len(iterator.__reduce__()[1][0])
+        remaining = len(iterator.__reduce__()[1][0])  # the recipe is (iter, (remaining items,))
     except RuntimeError:
         remaining = -1
     if remaining != length_hint(iterator):

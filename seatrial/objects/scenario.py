@@ -245,6 +245,7 @@ def _is_written_by_user(method: Any) -> bool:
 
 
 def _objects_of(system: core.System) -> System:
+    """Return the system of objects that a core system was compiled from."""
     return next(state.system_ for state in system.initial_locals if isinstance(state, State))
 
 

@@ -155,6 +155,7 @@ def original(value: Any) -> Any:
 
 
 def _has_native_order(value: Any) -> bool:
+    """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
     if not isinstance(value, Mirror | FrozenMirror):
         return False
     return cannot_collide(value.source) if value.is_from_state else all(map(has_stable_hash, value.source))
@@ -162,7 +163,7 @@ def _has_native_order(value: Any) -> bool:
 
 def cannot_collide(items: Iterable[Any]) -> bool:
     """Return whether a set of these items has the same order however it is filled."""
-    return all(item in range(8) for item in items)
+    return all(item in range(8) for item in items)  # CPython's smallest hash table has eight slots
 
 
 def is_from_state(value: Any) -> bool:
@@ -176,7 +177,7 @@ def mirror(value: Any, *, refresh: bool = True) -> Any:
     if attempt is None or not attempt.is_running:
         return source
     if known := attempt.substitutes.get(id(source)):
-        result = known[1]
+        _, result = known
         if refresh and result != source:  # library code has changed the source
             set.__init__(result, source)
         return result

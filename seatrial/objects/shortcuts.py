@@ -47,7 +47,7 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
 
 
 def for_sets(function: Any) -> Callable[..., Any]:
-    """Return a version of a reducer for any argument."""
+    """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
         if len(args) == 1 and isinstance(args[0], InOrder | FrozenInOrder) and "key" not in kwargs:
@@ -64,7 +64,7 @@ def for_sets(function: Any) -> Callable[..., Any]:
 
 
 def for_generators(function: Any) -> Callable[..., Any]:
-    """Return a version of a reducer for a simple generator expression."""
+    """Wrap one of `REDUCERS` likewise for a generator expression that passes `is_simple_generator`."""
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running()

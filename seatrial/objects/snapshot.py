@@ -64,7 +64,7 @@ class Freezer:
         self._constants = SCOPE.get().constants
         self._where = "it"
         self._owners: dict[int, object] = {}  # numbered instances, by the id of their __dict__
-        self._earlier: list[Any] = []
+        self._earlier: list[Any] = []  # the objects from before `restart_numbering`
         self._numbers: dict[int, int] = {}
         self._objects: list[Any] = []  # keeps them alive, so that ids stay unique
         self._shareable: set[int] = set()  # numbered, but never modified
@@ -141,6 +141,7 @@ class Freezer:
         return self._sentinel(value) if key in self._constants else None
 
     def _sentinel(self, value: Any) -> Constant:
+        """Return the constant for a sentinel. Raises ModelError if its contents have changed."""
         constant, cls = self._constants[id(value)], type(value)
         if cls is object or not self._checks_constants:
             return constant
@@ -230,7 +231,7 @@ class Freezer:
                 f"{self._where} is a {type(value).__name__} that is not in the System; pass it to System too"
             ) from None
         self._processes[name] = value
-        return _who(name)
+        return _process_reference(name)
 
     def _member(self, value: Any) -> Any:
         cls: Any = type(value)
@@ -289,11 +290,11 @@ class Freezer:
             return self._by_protocol(value, layout)  # the form that trace ids are computed from
         count, before = len(self._objects), (self.has_aliases, self._where, self._unbuilt)
         try:
-            return self._directly(value, layout)
+            return self._by_layout(value, layout)
         except ModelError:
             if layout.hooks <= {"__new__"}:
                 raise
-        # It holds something like a file or a socket, and its class says how to do without.
+        # It holds something like a file or a socket, which the class's own copy hooks may leave out.
         while len(self._objects) > count:
             del self._numbers[id(self._objects.pop())]
         self._owners = {key: owner for key, owner in self._owners.items() if id(owner) in self._numbers}
@@ -301,6 +302,7 @@ class Freezer:
         return self._by_protocol(value, layout)
 
     def _copies_exactly(self, value: object) -> bool:
+        """Return whether a round trip through the copy protocol preserves the whole object."""
         try:
             snapshot = self._fork()._by_protocol(value, layout_of(type(value)))
             copy = Thawer(self._processes.__getitem__).thaw(snapshot)
@@ -308,7 +310,7 @@ class Freezer:
         except (Exception, ModelError):  # noqa: BLE001  # the class's own hooks may raise anything
             return False
 
-    def _directly(self, value: Any, layout: Layout) -> Object:
+    def _by_layout(self, value: Any, layout: Layout) -> Object:
         native, attributes = layout.native, layout.attributes(value)
         if layout.is_frozen and _FIELDS_SET in attributes:
             attributes[_FIELDS_SET] = frozenset(set.__iter__(attributes[_FIELDS_SET]))
@@ -373,9 +375,10 @@ class Freezer:
         if can_change:
             self._number(value)
             self._unbuilt = (*unbuilt, id(value))
+        state, items, pairs = contents
         call = self._each((make, *arguments))
         self._unbuilt = unbuilt
-        if can_change and contents[0] is None and type(value).__dictoffset__:
+        if can_change and state is None and type(value).__dictoffset__:
             attributes = self._with_namespace(value, attributes)
         if self._keeps_causes and isinstance(value, BaseException):
             attributes |= _causes(value)
@@ -387,7 +390,6 @@ class Freezer:
                 part = _FREEZERS[type(part)](self, part)
             frozen.append((name, part))
         self._where = where
-        state, items, pairs = contents
         return Object(
             call[0],
             call[1:],
@@ -449,7 +451,7 @@ def _native_arguments(value: Any, native: Any) -> Iterable[Any]:
 
 
 @cache
-def _who(name: str) -> Who:
+def _process_reference(name: str) -> Who:
     return Who(ProcessId(name))
 
 

@@ -40,7 +40,9 @@ class _Names:
         self.loaded: set[str] = set()
         self.stored: set[str] = set()
         self.compared: set[str] = set()
-        self.of_class: set[str] = set()
+        """The names in the operands of ``is``."""
+        self.qualified_reads: set[str] = set()
+        """Attributes read from a global or enclosing variable, such as ``Server.LIMIT``."""
         self.attributes: set[str] = set()
         self.generators: list[CodeType] = []
         self._read(code)
@@ -49,19 +51,19 @@ class _Names:
         if code.co_flags & CO_GENERATOR and code.co_name != "<genexpr>":
             self.generators.append(code)
         self.attributes.update(code.co_names)
-        steps = instructions_of(code)
-        for index, step in enumerate(steps):
-            previous = steps[index - 1]
-            if step.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
-                self.loaded.add(step.argval)
-            elif step.opname in {"STORE_ATTR", "DELETE_ATTR"}:
+        ops = instructions_of(code)
+        for index, op in enumerate(ops):
+            previous = ops[index - 1]
+            if op.opname in {"LOAD_GLOBAL", "LOAD_NAME"}:
+                self.loaded.add(op.argval)
+            elif op.opname in {"STORE_ATTR", "DELETE_ATTR"}:
                 is_own = {"self", *code.co_varnames[:1]}.intersection(previous.argrepr.split()[-1:])
                 if code.co_name not in _CONSTRUCTORS or not is_own:
-                    self.stored.add(step.argval)
-            elif step.opname == "IS_OP" and previous.opname != "LOAD_CONST":
-                self.compared.update(str(operand.argval) for operand in steps[max(index - 3, 0) : index])
-            elif step.opname == "LOAD_ATTR" and previous.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
-                self.of_class.add(f"{previous.argval}.{step.argval}")
+                    self.stored.add(op.argval)
+            elif op.opname == "IS_OP" and previous.opname != "LOAD_CONST":
+                self.compared.update(str(operand.argval) for operand in ops[max(index - 3, 0) : index])
+            elif op.opname == "LOAD_ATTR" and previous.opname in {"LOAD_GLOBAL", "LOAD_DEREF"}:
+                self.qualified_reads.add(f"{previous.argval}.{op.argval}")
         for nested in code.co_consts:
             if isinstance(nested, CodeType):
                 self._read(nested)
@@ -91,16 +93,16 @@ class ModelSurvey:
         """The code of each generator function, with its globals."""
         self._stored: set[str] = set()
         self._compared: set[str] = set()
-        self._of_class: set[str] = set()
+        self._qualified_reads: set[str] = set()
         self._namespaces: dict[int, dict[str, Any]] = {}
-        self._found: dict[int, tuple[Any, Reach, str]] = {}
+        self._found: dict[int, tuple[Any, Reach, str]] = {}  # by id: the object, its reach and its name
         self._variables: dict[int, list[str]] = {}
         self._defaults: list[tuple[type, str, Any]] = []
         self._process_bases: set[type] = set()
         self._queue: deque[tuple[Any, Reach, str]] = deque((root, reach, "object") for root in roots)
         self._walk()
         for cls, name, value in self._defaults:
-            if f"{cls.__name__}.{name}" in self._of_class:
+            if f"{cls.__name__}.{name}" in self._qualified_reads:
                 self._add_variable(value, Reach.MENTIONED, name)
             elif name.isupper():
                 self._add_variable(value, Reach.DECLARED, name)
@@ -202,13 +204,13 @@ class ModelSurvey:
             "vars",
             "__dict__",
         }:
-            self._stored.add("*")
+            self._stored.add("*")  # any attribute
         self._compared |= names.compared
-        self._of_class |= names.of_class
+        self._qualified_reads |= names.qualified_reads
         self.generators.extend((generator, namespace) for generator in names.generators)
         is_setup = reach is Reach.FIELD and code.co_name in _CONSTRUCTORS
-        of_globals = Reach.DECLARED if is_setup else Reach.MENTIONED
-        variables = [(name, namespace.get(name), of_globals) for name in sorted(names.loaded)]
+        global_reach = Reach.DECLARED if is_setup else Reach.MENTIONED
+        variables = [(name, namespace.get(name), global_reach) for name in sorted(names.loaded)]
         for name, cell in zip(code.co_freevars, function.__closure__ or (), strict=True):
             with suppress(ValueError):  # an empty cell
                 variables.append((name, cell.cell_contents, reach))

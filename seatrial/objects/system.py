@@ -156,7 +156,8 @@ class System:
         self._wired = {name: self._fill_fields(name) for name in self.participants}
         """Snapshots of the fields that were filled in and never change. States leave them out."""
         self.shares = {name: self._shared_by(name) for name in self.participants}
-        self._common = self._common_objects()
+        """The shared objects that each process can reach."""
+        self._aliased_fields = self._find_aliased_fields()
         if crashes:
             check_durable_syntax(list(dict.fromkeys(map(type, self.participants.values()))))
         self.resets: dict[str, Reset] = {}
@@ -244,7 +245,7 @@ class System:
             found |= reached
         return tuple(other for other in self.participants if other in found and other != name)
 
-    def _common_objects(self) -> dict[str, dict[str, str]]:
+    def _find_aliased_fields(self) -> dict[str, dict[str, str]]:
         """Return, by process and field, another process that starts with the same mutable object."""
         holders: dict[int, list[tuple[str, str]]] = {}
         freezers = []  # they keep temporary objects alive, and so their ids distinct
@@ -256,7 +257,7 @@ class System:
                     holders.setdefault(identity, []).append((name, field))
         common: dict[str, dict[str, str]] = {name: {} for name in self.participants}
         for fields in holders.values():
-            first, last = fields[0][0], fields[-1][0]
+            (first, _), (last, _) = fields[0], fields[-1]
             for name, field in fields if first != last else ():
                 common[name][field] = last if name == first else first
         return common
@@ -283,6 +284,7 @@ class System:
         is_sent = any(
             "restart" in usage_of(type(process)).read_from_others for process in self.participants.values()
         )
+        # Unless a process sends it, ``restart`` is only the hook that runs after a crash.
         hooks = set() if is_sent else {"restart"}
         return {
             name: set() if isinstance(process, Shared) else {*messages_of(type(process))} - hooks
@@ -396,7 +398,7 @@ class System:
     def check_private(self, before: State, after: State) -> None:
         """Raise ModelError if a step changed something that another process can see."""
         name = before.place_
-        for field, other in self._common[name].items():
+        for field, other in self._aliased_fields[name].items():
             if value_of(before, field) != value_of(after, field):
                 raise ModelError(
                     f"{name}.{field} changes, and {other} has the same object; give each its own copy, or "
@@ -440,7 +442,7 @@ def _make_acting(process: Participant) -> None:
 
 
 def _thread_labels(cls: type) -> frozenset[str]:
-    """Return the positions of the thread of a class and of its bases."""
+    """Return the ``yield`` labels of the thread of a class and of its bases."""
     threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 

@@ -66,7 +66,7 @@ def make_thread(cls: type) -> None:
         if taken.isdisjoint(method.fields):
             return
         method = method.__wrapped__
-    step = _thread(method, threads[name], taken)
+    step = _make_step(method, threads[name], taken)
     for field_name, value in step.fields.items():
         cls.__annotations__[field_name] = "object"
         setattr(cls, field_name, field(default=value, init=False))
@@ -85,6 +85,7 @@ def link_threads(processes: Collection[object], shared: type, survey: ModelSurve
 
 
 def _is_step(method: object) -> bool:
+    """Return whether `_make_step` generated a method."""
     return isinstance(method, FunctionType) and method.__globals__ is globals()
 
 
@@ -105,15 +106,15 @@ def _attribute_names(cls: type) -> Iterator[str]:
                         yield store.argval
 
 
-def _thread(method: Any, generator: FunctionType, taken: set[str]) -> Any:
+def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
     """Return the method that takes one step of a thread."""
     is_wrapped = _is_wrapper(method)
     if is_wrapped:
         inner = getattr(compile_helper(original_code(generator.__code__), generator.__globals__), "stops", ())
         stops = {START: f"{generator.__name__}()", **{stop.label: stop.text for stop in inner}}
-        advance, variables = _through_wrapper(method), [CALL]
+        advance, variables = _advance_through_wrapper(method), [CALL]
     else:
-        advance, stops, variables = _directly(method)
+        advance, stops, variables = _advance_directly(method)
     fields = {name: hidden(f"local_{name}") if name in taken or name == "at" else name for name in variables}
 
     @wraps(method)
@@ -154,7 +155,8 @@ def _is_wrapper(method: Any) -> bool:
     )
 
 
-def _directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
+def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
+    """Compile a generator method. Also return the next statement by label, and the variables to save."""
     code = original_code(method.__code__)
     resumable = Resumable(code, method.__globals__, is_thread=True)
     closure = dict(zip(code.co_freevars, method.__closure__ or (), strict=True))
@@ -176,7 +178,7 @@ def _directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]
     return advance, {stop.label: stop.text for stop in resumable.stops}, variables
 
 
-def _through_wrapper(method: Any) -> Advance:
+def _advance_through_wrapper(method: Any) -> Advance:
     def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
         frame = saved.get(CALL)
         if frame is None:

@@ -52,17 +52,17 @@ def _usage_of(cls: type) -> Usage:
         if function.__name__ in {"__init__", "__post_init__"}:
             continue
         receiver = list(function.__code__.co_varnames[:1])
-        body = [item for code in _nested(function.__code__) for item in instructions_of(code)]
-        for index, item in enumerate(body):
-            if item.opname == "STORE_ATTR":
-                usage.assigned.add(item.argval)
-            elif item.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
-                if body[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
-                    usage.read_from_self.add(item.argval)
-                elif all(earlier.argval != "super" for earlier in body[max(index - 3, 0) : index]):
-                    usage.read_from_others.add(item.argval)
-                if _mutates(body[index + 1 : index + 3]):
-                    usage.mutated.add(item.argval)
+        instructions = [op for code in _nested(function.__code__) for op in instructions_of(code)]
+        for index, op in enumerate(instructions):
+            if op.opname == "STORE_ATTR":
+                usage.assigned.add(op.argval)
+            elif op.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
+                if instructions[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
+                    usage.read_from_self.add(op.argval)
+                elif all(earlier.argval != "super" for earlier in instructions[max(index - 3, 0) : index]):
+                    usage.read_from_others.add(op.argval)
+                if _mutates(instructions[index + 1 : index + 3]):
+                    usage.mutated.add(op.argval)
     return usage
 
 

@@ -25,7 +25,7 @@ class Named:
 
 @frozen(cache_hash=True)
 class Who(Opaque):
-    """A reference to a process, distinct from the string with its name."""
+    """A process reference, distinct from the string with its name."""
 
     name: ProcessId
 
@@ -94,7 +94,7 @@ class Member(Opaque):
 
 @frozen(cache_hash=True)
 class Octets(Opaque):
-    """Bytes, as text with a character for each."""
+    """Bytes, decoded as Latin-1."""
 
     text: str
 
@@ -172,7 +172,7 @@ class Constant(Opaque):
 
 @frozen(cache_hash=True)
 class Again(Opaque):
-    """An alias: the mutable object of this number, in the order in which they are reached.
+    """A back-reference to a mutable object. Objects are numbered in the order in which they are frozen.
 
     Negative numbers refer to the fields that `System` filled in.
     """
@@ -201,6 +201,7 @@ class Object(Opaque):
     order: tuple[str, ...] = field(default=(), eq=False, repr=False)
 
     def named(self) -> Mapping[str, Any]:
+        """Return the attributes by name, without `BUILT_IN_ATTRIBUTES`."""
         return {name: value for name, value in self.attributes if name not in BUILT_IN_ATTRIBUTES}
 
     def __str__(self) -> str:

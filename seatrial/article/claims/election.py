@@ -11,6 +11,7 @@ from seatrial.properties.raft import liveness, reachability, safety, steps
 from seatrial.properties.raft.liveness_scenarios import FOLLOWERS, PARTIAL, PARTIAL_PREVOTE, PROGRESS, SPLIT_VOTES
 from seatrial.properties.raft.pre_vote import leader_unseated
 
+# Search bounds: elections only, the same with more messages in flight, and elections with one log entry.
 VOTES = {"terms": 2, "entries": 0, "requests": 0}
 ALL_VOTES = {**VOTES, "in_flight": 4}
 ONE_ENTRY = {"terms": 2, "entries": 1, "requests": 1}

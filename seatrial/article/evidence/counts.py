@@ -80,7 +80,7 @@ BEST_BETWEEN_PRICES = Count(
 
 def _hours_without_quorum(_: type | None) -> str | None:
     """Check that the claim's rounded downtimes are within 5% of the exact values."""
-    hours = [downtime(stacked(masters), UP) for masters in (1, 3, 5)]
+    hours = [downtime(stacked(hosts), UP) for hosts in (1, 3, 5)]
     claimed = [Fraction(88), Fraction("2.6"), Fraction(5, 60)]
     matches = all(abs(exact - rounded) < rounded / 20 for exact, rounded in zip(hours, claimed, strict=True))
     actual = ", ".join(f"{float(exact):.3g}" for exact in hours)

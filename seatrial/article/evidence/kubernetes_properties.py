@@ -61,8 +61,8 @@ def address_reused(kubelet: Kubelet) -> PropertyResult:
 def bound_without_address(parts: Parts) -> PropertyResult:
     """A pod is bound to a node but has no address yet."""
     started = {sandbox.pod for part in parts if isinstance(part, Kubelet) for sandbox in part.sandboxes}
-    for group in (part for part in parts if isinstance(part, Store)):
-        for pod in group.members[0].data.values(Pod):
+    for store in (part for part in parts if isinstance(part, Store)):
+        for pod in store.members[0].data.values(Pod):
             if pod.node is not None and pod.name not in started and pod.address is None:
                 return say(
                     "{} is bound to {}, is not started there yet, and has no address", pod.name, pod.node
@@ -153,7 +153,8 @@ def runs_again(parts: Parts) -> PropertyResult:
     restarted, running = all_but_etcd_restarted(parts), _running_stored_pod(parts)
     if restarted is None or running is None:
         return None
-    return say("{}, and {} runs on {}", restarted, running[1].pod, running[0].node)
+    kubelet, sandbox = running
+    return say("{}, and {} runs on {}", restarted, sandbox.pod, kubelet.node)
 
 
 @leads_to(Part, all_but_etcd_restarted, fairness=BUSY, cites="the article, etcd")
@@ -243,16 +244,16 @@ def a_dead_host_takes_one(parts: tuple[Any, ...]) -> PropertyResult:
 @always(Shape.ALL, Part, cites="the article, replication 4")
 def what_a_dead_leader_left_is_void(parts: Parts) -> PropertyResult:
     """A write left uncommitted by a crashed leader and abandoned by its client is never committed."""
-    for group, user in stores_and_users(parts):
-        leader = group.leading
-        if leader is None or group.term == 0:
+    for store, user in stores_and_users(parts):
+        leader = store.leading
+        if leader is None or store.term == 0:
             continue
         for request, result in user.outcomes:
             value = getattr(request, "value", None)
             was_uncommitted = any(
-                not member.is_up and value not in member.data.values(Thing) for member in group.members
+                not member.is_up and value not in member.data.values(Thing) for member in store.members
             )
             if result is Result.UNKNOWN and was_uncommitted and value in leader.data.values(Thing):
                 template = "the user gave up on {}, and the leader of term {} has committed it"
-                return say(template, value, group.term)
+                return say(template, value, store.term)
     return None

@@ -120,7 +120,7 @@ def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> Sys
     This models a leader that counts its own copy, or a follower that acknowledges an entry, before fsync.
     """
     values = dict(parameters)
-    loses = {True: values.pop("leader-loses"), False: values.pop("follower-loses")}
+    loses = {True: values.pop("leader-loses"), False: values.pop("follower-loses")}  # by whether it leads
     bounds = make_bounds(values)
     system, without_fsync = raft_group(bounds, protocol or Raft), raft_group(bounds, AckBeforeFsync)
 

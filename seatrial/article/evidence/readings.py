@@ -24,21 +24,19 @@ class MajorityOfFollowers(Raft):
 class HostNetwork:
     """Every pod uses hostNetwork and shares its node's address."""
 
-    def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:  # none is taken
+    def free_addresses(self, node: NodeName, sandboxes: Sandboxes) -> tuple[Address, ...]:
         return (Address(node),)
 
 
 class WipedDisk(Raft):
     """A member restarts under its old name with an empty disk."""
 
-    def survives_crash(self, durable: Durable) -> Durable:  # nothing does
+    def survives_crash(self, durable: Durable) -> Durable:
         return Durable()
 
 
 class NewClusterOfOne(Kubernetes):
     """A surviving member becomes leader on its own, with only its local data."""
 
-    def may_lead(
-        self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int
-    ) -> bool:  # nothing is compared
+    def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
         return True

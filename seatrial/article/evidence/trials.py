@@ -30,11 +30,13 @@ def nobody_leads(rows: Rows) -> bool:
 
 
 def randomness_decides(rows: Rows) -> bool:
+    """Return whether the first row, with fixed timeouts, never elects a leader and the others always do."""
     fixed, *randomized = rows
     return nobody_leads([fixed]) and not any(row["without_leader"] for row in randomized)
 
 
 def with_leader(rows: Rows) -> str:
+    """Describe how many trials of each row elected a leader."""
     counts = [(row["trials"] - row["without_leader"], row["trials"], row["timeouts"]) for row in rows]
     return say(
         "a leader within 10 s in {}",
@@ -76,4 +78,5 @@ def wins(rows: Rows) -> str:
 
 
 def wins_of(condition: str) -> Callable[[Rows], str]:
+    """Return a formatter for the first server's wins in the trials that the column `condition` counts."""
     return lambda rows: _format_share(rows[0][f"{condition}_and_wins"], rows[0][condition])

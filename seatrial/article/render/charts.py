@@ -46,17 +46,17 @@ def _distribution(row: Measured) -> Curve:
 def practice_chart(up: Fraction) -> Chart:
     """Return downtime and write latency by the number of hosts, each up with this probability."""
     downtimes = [
-        _columns("stacked", practice.groups(up), "masters", "downtime_hours"),
-        _columns("external", _smallest_placements(up), "external_hosts", "external_downtime_hours"),
+        _curve_from_rows("stacked", practice.groups(up), "masters", "downtime_hours"),
+        _curve_from_rows("external", _smallest_placements(up), "external_hosts", "external_downtime_hours"),
     ]
     waits = [
-        _columns(f"if {distribution}", practice.waits(up), "masters", distribution)
+        _curve_from_rows(f"if {distribution}", practice.waits(up), "masters", distribution)
         for distribution in ("exponential", "uniform")
     ]
     return Chart(
         "Availability and write latency by cluster size",
         [
-            fitted_panel(_assumption(up), "hosts", "hours of downtime a year", downtimes, log_y=True),
+            fitted_panel(_availability_title(up), "hosts", "hours of downtime a year", downtimes, log_y=True),
             fitted_panel("Write latency", "control-plane nodes", "mean response times of a follower", waits),
         ],
     )
@@ -72,13 +72,13 @@ def _cost_chart(up: Fraction) -> Chart:
         for size in (1, 3, 5, 7)
     ]
     axes = "price of an hour without a quorum, in host-days", "total cost, in hosts"
-    panel = fitted_panel(_assumption(up), *axes, curves, log_x=True, log_y=True)
+    panel = fitted_panel(_availability_title(up), *axes, curves, log_x=True, log_y=True)
     return Chart("Total cost by the price of an outage", [panel])
 
 
 def _hosts_chart(up: Fraction) -> Chart:
     rows = [row for row in _smallest_placements(up) if row["tolerated"]]
-    curves = [_columns(kind, rows, "tolerated", f"{kind}_hosts") for kind in ("stacked", "external")]
+    curves = [_curve_from_rows(kind, rows, "tolerated", f"{kind}_hosts") for kind in ("stacked", "external")]
     curves.append(_curve("twice stacked", ((x, 2 * y) for x, y in curves[0].points)))
     return Chart(
         "Hosts needed to tolerate a number of failures", [fitted_panel("", "tolerated", "hosts", curves)]
@@ -92,7 +92,7 @@ CLAIM_CHARTS: dict[str, Callable[[Fraction], Chart]] = {
 """The claims that have a chart, as a function of the probability that a host is up."""
 
 
-def _assumption(up: Fraction) -> str:
+def _availability_title(up: Fraction) -> str:
     return say("Each host is up with probability {}.", up)
 
 
@@ -100,7 +100,7 @@ def _smallest_placements(up: Fraction) -> list[Row]:
     return [row for row in practice.placements(up) if row["external_control_planes"] == row["tolerated"] + 1]
 
 
-def _columns(label: str, rows: Iterable[Row], x: str, y: str) -> Curve:
+def _curve_from_rows(label: str, rows: Iterable[Row], x: str, y: str) -> Curve:
     return _curve(label, ((row[x], row[y]) for row in rows))
 
 

@@ -64,12 +64,12 @@ class Formatter:
         The claim's own reason describes the correct protocol, so a mutated or unsettled claim gets a generic
         reason and the message of the decisive evidence.
         """
-        status, message = result.verdict, result.message
-        if result.claim.reason and result.mutant is None and status is not ClaimVerdict.UNSETTLED:
+        verdict, message = result.verdict, result.message
+        if result.claim.reason and result.mutant is None and verdict is not ClaimVerdict.UNSETTLED:
             return self(result.claim.reason)
-        if message is None or status is ClaimVerdict.TRUE:
-            return self("{}.", GENERIC_REASONS[status])
-        return self("{}: {}.", GENERIC_REASONS[status], message)
+        if message is None or verdict is ClaimVerdict.TRUE:
+            return self("{}.", GENERIC_REASONS[verdict])
+        return self("{}: {}.", GENERIC_REASONS[verdict], message)
 
     def correct(self, result: ClaimResult) -> str | None:
         """Return the claim's correction, if any. With a mutant, describe the unmutated protocol."""
@@ -82,9 +82,10 @@ class Formatter:
 
     def counts(self, results: Sequence[ClaimResult]) -> str:
         """Summarize the number of claims with each verdict."""
-        statuses = [result.verdict for result in results]
+        verdicts = [result.verdict for result in results]
         numbers = (
-            statuses.count(status) for status in (ClaimVerdict.TRUE, ClaimVerdict.ONLY_IF, ClaimVerdict.FALSE)
+            verdicts.count(verdict)
+            for verdict in (ClaimVerdict.TRUE, ClaimVerdict.ONLY_IF, ClaimVerdict.FALSE)
         )
         text = self(
             "{} statements: {} true, {} true only under a condition, {} false", len(results), *numbers
@@ -101,10 +102,9 @@ class Formatter:
             if item.trace is not None:
                 return self("Possible: {}", message)
             template = "Never: {}" if evidence.prop.is_witness else "Always: {}"
-            template, text = (
-                template if item.supports_claim is not None else "Undecided: {}",
-                evidence.prop.description,
-            )
+            if item.supports_claim is None:
+                template = "Undecided: {}"
+            text = evidence.prop.description
         else:
             template, text = "{}", evidence.description if item.supports_claim else message
         return self(template, self(text).rstrip(".。"))

@@ -64,6 +64,7 @@ def correction_json(result: ClaimResult) -> Json:
 
 
 def answer_json(item: EvidenceResult, formatter: Formatter) -> Json:
+    """Return the result of one piece of evidence as a JSON object."""
     subject = item.evidence.prop if isinstance(item.evidence, Search) else item.evidence
     common: dict[str, Json] = {
         "asked": formatter(subject.description),

@@ -30,9 +30,9 @@ Span: TypeAlias = tuple[int, int]
 
 @frozen
 class Due:
-    """An action to run after a random delay, counted from the step that scheduled it.
+    """An action to run after the random delay `wait`, counted from the step that scheduled it.
 
-    An action with a `name` replaces the pending action of that name, like resetting a timer; with no `delay`
+    An action with a `name` replaces the pending action of that name, like resetting a timer; with no `wait`
     it only cancels it. If the action is disabled when due, or fails with probability `failure_rate`, then
     `fallback` runs instead, provided that it is enabled.
     """
@@ -81,7 +81,7 @@ class Scheduler:
 
     def run(self, rng: Random) -> Moments:
         """Run one trial, drawing delays and failures from `rng`."""
-        queue: list[tuple[int, int, Due]] = []
+        queue: list[tuple[int, int, Due]] = []  # due time, sequence number, entry
         timers: dict[Hashable, int] = {}
         numbers = count()
         trace: list[tuple[int, Action, GlobalState]] = []

@@ -145,11 +145,13 @@ class FaultExperiments:
 
 
 def _timed_out(trace: Moments) -> bool:
+    """Return whether an election timer expired. The last part of an action is the server's event."""
     return any(isinstance(action.parts[-1][1], ElectionTimeout) for _, action, _ in trace)
 
 
 def _has_candidate(state: GlobalState) -> bool:
-    return any(server.volatile.role is Role.CANDIDATE for server in state.locals[:-1])
+    servers = state.locals[:-1]  # the last process is not a server
+    return any(server.volatile.role is Role.CANDIDATE for server in servers)
 
 
 def summary(experiment: Experiment, trials: Sequence[bool]) -> Row:

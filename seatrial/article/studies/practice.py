@@ -25,10 +25,10 @@ DAYS, YEAR = 365, 365 * 24
 
 def availability(topology: Topology, up: Fraction) -> Fraction:
     """Return the probability that an etcd quorum and at least one apiserver are up."""
-    store: Fraction = available(topology.members, up)
+    quorum_is_up: Fraction = available(topology.members, up)
     if topology.control_hosts == topology.member_hosts:
-        return store
-    return store * (1 - (1 - up) ** topology.control_planes)
+        return quorum_is_up
+    return quorum_is_up * (1 - (1 - up) ** topology.control_planes)
 
 
 def downtime(topology: Topology, up: Fraction) -> Fraction:
@@ -108,7 +108,7 @@ def prices(up: Fraction) -> tuple[Row, ...]:
         size, price = max(larger for larger, crossover in crossovers.items() if crossover == upper), upper
 
 
-def waits(up: Fraction) -> tuple[Row, ...]:  # no host is down here
+def waits(up: Fraction) -> tuple[Row, ...]:  # `up` is unused: every table takes it
     """Return each size's mean wait for a quorum, in units of a follower's mean response time."""
     return tuple(
         {
@@ -127,8 +127,8 @@ def waits(up: Fraction) -> tuple[Row, ...]:  # no host is down here
 def exponential_wait(members: int) -> Fraction:
     """Return the mean wait for a quorum if response times are exponential with mean 1.
 
-    The first of n responses takes 1/n on average. The distribution is memoryless, so the next takes 1/(n -
-    1), and so on.
+    The first of n responses takes 1/n on average. The distribution is memoryless, so the next takes
+    1/(n - 1), and so on.
     """
     followers = members - 1
     responses = range(majority(members) - 1)

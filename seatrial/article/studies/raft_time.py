@@ -49,9 +49,7 @@ class RaftClock:
         """Index the non-message actions by their last event, which is the server's."""
         return {action.parts[-1]: action for kind in self.system.kinds for action in kind.static}
 
-    def __call__(
-        self, process: ProcessId, before: object, event: Event, outcome: Outcome
-    ) -> Iterator[Due]:  # a clock's signature
+    def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:
         """Yield the actions to schedule after a server handles an event."""
         if not isinstance(before, Server):
             return
@@ -152,7 +150,7 @@ def slowest(first: Span, second: Span, n: int) -> Fraction:
     if wide == 0:
         return Fraction(begin)
     share = Fraction(narrow, 2 * wide)  # probability mass of each quadratic part
-    below = narrow * share**n / (2 * n + 1)
-    within = Fraction(wide, n + 1) * ((1 - share) ** (n + 1) - share ** (n + 1))
-    above = sum(comb(n, k) * (-share) ** k * Fraction(narrow, 2 * k + 1) for k in range(n + 1))
-    return end - (below + within + above)
+    lower_part = narrow * share**n / (2 * n + 1)
+    linear_part = Fraction(wide, n + 1) * ((1 - share) ** (n + 1) - share ** (n + 1))
+    upper_part = sum(comb(n, k) * (-share) ** k * Fraction(narrow, 2 * k + 1) for k in range(n + 1))
+    return end - (lower_part + linear_part + upper_part)

@@ -32,7 +32,7 @@ def _experiment(servers: int, round_trip: Span, protocol: type) -> Experiment:
         opening=tuple(Due(clock.action(group.leader, event), (0, 0)) for event in events),
         is_over=lambda state: bool(state.locals[0].volatile.commit_index),
         until=round_trip[1],
-        observe=lambda trace: trace[-1][0],
+        observe=lambda trace: trace[-1][0],  # the time of the last step
         metadata={"masters": servers, "expected_ms": float(expected / MS)},
     )
 

@@ -1,6 +1,6 @@
 """Variables of a thread that refer to a field of a shared object, directly or through an iterator.
 
-Each process has its own snapshot, so such a variable is stored as a recipe that looks the field up again.
+Each process has its own snapshot, so such a variable is stored as a *loan*: a recipe that looks the field up.
 That is exact if the field is never reassigned. Any other reference into a shared object is refused.
 """
 

@@ -55,7 +55,7 @@ class YieldPoint(NamedTuple):
 
 
 class Resumable:
-    """A generator function that can start at any of its `stops`, counted from 1, or at 0, its beginning."""
+    """A generator function that can resume at any yield point in `stops`, counted from 1; 0 is its start."""
 
     def __init__(self, code: CodeType, namespace: dict[str, Any], *, is_thread: bool = False) -> None:
         tree = parse(code, namespace)
@@ -65,6 +65,7 @@ class Resumable:
             add_model_package(str(namespace.get("__name__")))
         self._namespace = namespace
         self._owner = [*code.co_qualname.replace(".<locals>", "").split(".")[-2:-1], "_"][0]
+        """The name of the enclosing class, for mangling private names; "_" if there is none."""
         self.receiver = code.co_varnames[0] if code.co_argcount else hidden("receiver")
         nested = [part for node in walk(tree.body) if isinstance(node, SCOPES) for part in ast.walk(node)]
         captured = {node.id for node in nested if isinstance(node, ast.Name)} & {*code.co_cellvars}
@@ -119,7 +120,7 @@ class Resumable:
         module = ast.Module(template("\n".join(lines), tree, BODY=tree.body), [])
         flags = code.co_flags & __future__.annotations.compiler_flag
         compiled: CodeType = compile(module, code.co_filename, "exec", flags, dont_inherit=True)
-        for _ in range(3):
+        for _ in range(3):  # descend into `outer`, the class and the function
             compiled = next(part for part in compiled.co_consts if isinstance(part, CodeType))
         return compiled
 
@@ -140,7 +141,7 @@ class Resumable:
         if cells:  # keep the cells that a surviving closure shares with this function
             variables.clear()
             saved.clear()
-            cells[""] = CellType()
+            cells[""] = CellType()  # an unshared cell, as the baseline for reference counts
             for name, key in self._captured.items():
                 if sys.getrefcount(cells[name]) > sys.getrefcount(cells[""]):
                     kept[key] = cells[name]
