@@ -61,6 +61,7 @@ class _FieldTyping(AttributeTemplate):
 def _field(context: Any, builder: Any, fields: TupleReference, words: Any, name: str) -> Any:
     offset = sum(_size(kind) for kind in [*fields.kinds.values()][: [*fields.kinds].index(name)])
     value = _read(context, builder, words, offset, fields.kinds[name])
+    # A declared width replaces the row length, field 2 of `RAW_ARRAY`, with a constant.
     return builder.insert_value(value, WORD(fields.widths[name]), 2) if name in fields.widths else value
 
 

@@ -165,5 +165,7 @@ def _object_code(library: Any, function: str, name: str, argument_types: list[An
         for symbol in module.functions
         if symbol.is_declaration and not symbol.name.startswith("llvm.")
     ]
-    assert not external, f"{name}: a kernel may call nothing outside, and this calls {', '.join(external)}"
+    assert not external, (
+        f"{name} calls {', '.join(external)}, but a kernel may call nothing outside its own code"
+    )
     return bytes(target.emit_object(module))

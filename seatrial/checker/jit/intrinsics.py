@@ -137,7 +137,7 @@ def prefetch(typing: Any, array: Any, index: Any) -> Any:
         pointer = builder.bitcast(_address(context, builder, signature, values), ADDRESS)
         kind = ir.FunctionType(ir.VoidType(), [ADDRESS, INT, INT, INT])
         function = cgutils.get_or_insert_function(builder.module, kind, "llvm.prefetch.p0")
-        builder.call(function, [pointer, INT(0), INT(3), INT(1)])
+        builder.call(function, [pointer, INT(0), INT(3), INT(1)])  # read, all cache levels, data cache
 
     return types.void(array, types.int64), generate
 

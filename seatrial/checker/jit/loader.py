@@ -21,7 +21,7 @@ import numpy as np
 
 from seatrial import checker
 from seatrial.core.atomic import write_atomically
-from seatrial.core.cache import cache as users_cache
+from seatrial.core.cache import cache as user_cache_directory
 from seatrial.core.cache import note_use
 
 LOG = getLogger("seatrial")
@@ -63,6 +63,7 @@ def load(function: Callable[..., Any], kinds: tuple[str, ...], arguments: tuple[
     if not address:
         raise LookupError(f"LLVM did not find {name} in its object file")
     _ENGINES.append(engine)
+    # A kind starts with its `struct` format character, or with "(" for a tuple, which takes no word itself.
     code, packing = FUNCTION(address), struct.Struct("".join(kind[0] for kind in kinds if kind[0] != "("))
     return lambda _, words: code(packing.pack(*words))
 
@@ -122,7 +123,9 @@ def _cache_directories() -> tuple[Path, ...]:
     except Exception:  # noqa: BLE001  # `load` meets the same error, and it is reported there
         return ()
     key = sha256(repr((source_digest(), sys.version, np.__version__, target)).encode()).hexdigest()[:16]
-    directories = tuple(parent / f"kernels-{key}" for parent in (users_cache(), HERE / "__pycache__"))
+    directories = tuple(
+        parent / f"kernels-{key}" for parent in (user_cache_directory(), HERE / "__pycache__")
+    )
     note_use(directories[0])
     return directories
 

@@ -12,7 +12,7 @@ LINE = 8
 
 
 def equal_in_line(array, index, key) -> Any:
-    """Return a mask in which bit ``i`` is set if ``array[index + i] == key``, for ``i < LINE``."""
+    """Return a mask in which bit ``i`` is set if ``array[index + i] == key``, within one cache line."""
     bits = 0
     for offset in range(LINE):
         if array[index + offset] == key:

@@ -13,9 +13,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import load_hints, symbolic_transition
-from seatrial.checker.search.budget import (
-    LimitReached,
-)
+from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
 from seatrial.core.guard import Failure
@@ -133,6 +131,7 @@ class Conformance:
             self._solver.add(*self._abstraction.constraints(state, event.message).values())
         for number, (name, arguments) in enumerate(self._abstraction.steps(before, event, outcome)):
             step = self._steps[name]
+            # The first letter of a parameter's name indicates its sort.
             bound = {key: state.of(key[0], value) for key, value in arguments.items()}
             # Unspecified arguments are existential: prove that values exist, then Skolemize them.
             free = {

@@ -10,7 +10,7 @@ from typing import Any
 import z3
 from attrs import evolve, frozen
 
-from seatrial.checker.proof.finite_model import TRUE, FiniteState, FiniteTerm, Proposition
+from seatrial.checker.proof.finite_model import TRUE, Atom, FiniteState, FiniteTerm, Proposition
 from seatrial.checker.proof.induction import symbolic_transition
 from seatrial.core.lemma import AbstractStep, Conjunct, Facts, Induction, Transition
 
@@ -97,9 +97,9 @@ class SmallStates:
         for choices in self._preferences(arguments, condition):
             self._add(next(filter(self._is_consistent, choices), TRUE))
         facts: dict[str, set[tuple[Any, ...]]] = {name: set() for name in self.state.signatures}
-        for name, numbers in self._minimal_atoms():
+        for name, indices, _ in self._minimal_atoms():
             signature = self.state.signatures[name]
-            facts[name].add(tuple(map(self._label, signature, numbers)))
+            facts[name].add(tuple(map(self._label, signature, indices)))
         model = self._solver.model()
         values = {
             name: self._label(
@@ -116,33 +116,37 @@ class SmallStates:
 
         They prefer distinct arguments, then nonzero values for those in `condition`, then small values.
         """
-        sorts, ordered = self._induction.sorts, self._induction.ordered
+        ordered = self._induction.ordered
         for first, second in combinations(arguments, 2):
-            if sorts[first[0]] == sorts[second[0]] and sorts[first[0]] not in ordered:
+            if self._sort(first) == self._sort(second) and self._sort(first) not in ordered:
                 yield [arguments[first] != arguments[second]]
-        numbers = {name: term for name, term in arguments.items() if sorts[name[0]] in ordered}
+        numbers = {name: term for name, term in arguments.items() if self._sort(name) in ordered}
         yield from ([~term.cases[0]] for name, term in numbers.items() if f"{{{name}}}" in condition)
         yield from (list(term.cases.values()) for term in numbers.values())
 
+    def _sort(self, name: str) -> str:
+        """Return the sort of a variable, which the first letter of its name indicates."""
+        return self._induction.sorts[name[0]]
+
     def _label(self, name: str, number: int) -> object:
         """Return an element's display name, which is its number in an ordered sort."""
-        sort = self._induction.sorts[name[0]]
+        sort = self._sort(name)
         return number if sort in self._induction.ordered else f"{self._letters[sort]}{number + 1}"
 
     def _is_true(self, model: Any, formula: Proposition) -> bool:
         return bool(z3.is_true(model.eval(formula.to_z3(self._context))))
 
-    def _minimal_atoms(self) -> Iterator[tuple[str, tuple[int, ...]]]:
+    def _minimal_atoms(self) -> Iterator[Atom]:
         """Yield a minimal set of true atoms, trying to falsify the last relations first."""
         undecided = list(self.state.facts())[::-1]
         self._solver.check()
         while undecided:
             model = self._solver.model()
-            true = [atom for atom in undecided if self._is_true(model, atom[2])]
-            self._add(*(~atom[2] for atom in undecided if atom not in true))
-            while true and not self._is_consistent(~true[0][2]):
-                yield true.pop(0)[:2]
+            true = [atom for atom in undecided if self._is_true(model, atom.proposition)]
+            self._add(*(~atom.proposition for atom in undecided if atom not in true))
+            while true and not self._is_consistent(~true[0].proposition):
+                yield true.pop(0)
             if true:
-                self._add(~true.pop(0)[2])
+                self._add(~true.pop(0).proposition)
             self._solver.check()
             undecided = true

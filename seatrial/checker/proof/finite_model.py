@@ -6,7 +6,7 @@ as 1 <= 2, are folded away.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import product
-from typing import Any
+from typing import Any, NamedTuple
 
 import z3
 
@@ -116,6 +116,14 @@ class FiniteTerm:
     __hash__ = object.__hash__
 
 
+class Atom(NamedTuple):
+    """A relation applied to domain elements, which are given by index."""
+
+    relation: str
+    arguments: tuple[int, ...]
+    proposition: Proposition
+
+
 class FiniteState(SymbolicState):
     """A symbolic state over finite domains. Each declared constant is the first element of its sort."""
 
@@ -142,9 +150,9 @@ class FiniteState(SymbolicState):
 
     def constant(self, letter: str, name: str) -> Any:
         """Return an uninterpreted constant, encoded with one Boolean per possible value."""
-        numbers = range(len(self.domain(letter)))
+        indices = range(len(self.domain(letter)))
         return self.constants.setdefault(
-            name, FiniteTerm({index: Proposition("fact", f"{name} is {index}") for index in numbers})
+            name, FiniteTerm({index: Proposition("fact", f"{name} is {index}") for index in indices})
         )
 
     def unique_values(self) -> Iterator[Proposition]:
@@ -154,14 +162,14 @@ class FiniteState(SymbolicState):
             yield some(guards)
             yield from (~(a & b) for index, a in enumerate(guards) for b in guards[:index])
 
-    def facts(self) -> Iterator[tuple[str, tuple[int, ...], Proposition]]:
-        """Yield the relation name, arguments and proposition of every ground atom."""
+    def facts(self) -> Iterator[Atom]:
+        """Yield every ground atom."""
         for name, signature in self.signatures.items():
-            for numbers in product(*(range(len(self.domain(letter))) for letter in signature)):
-                yield name, numbers, self._fact(name, numbers)
+            for indices in product(*(range(len(self.domain(letter))) for letter in signature)):
+                yield Atom(name, indices, self._fact(name, indices))
 
-    def _fact(self, name: str, numbers: Iterable[int]) -> Proposition:
-        return Proposition("fact", f"{name} {' '.join(map(str, numbers))}")
+    def _fact(self, name: str, indices: Iterable[int]) -> Proposition:
+        return Proposition("fact", f"{name} {' '.join(map(str, indices))}")
 
     def _relation(self, name: str) -> Callable[..., Proposition]:
         def holds(*terms: FiniteTerm) -> Proposition:

@@ -60,7 +60,7 @@ class InductionResult:
     @property
     def left(self) -> frozenset[ObligationResult]:
         """The distinct results of the unproved obligations. Empty if the proof succeeded."""
-        return frozenset(answer for _, answer in self.open)
+        return frozenset(result for _, result in self.open)
 
 
 def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> InductionResult:

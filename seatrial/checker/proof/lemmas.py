@@ -87,9 +87,9 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     if result == z3.unknown:
         return finish(ProofOutcome.UNKNOWN, f"Z3 gave up: {details}")
     if result == z3.sat:
-        smallest, model = solve(_minimizer(negation), negation)
-        model = model if smallest == z3.sat else details
-        counterexample = {str(name): _value(model, name) for name in _variables(claim)}
+        minimized, model = solve(_minimizer(negation), negation)
+        model = model if minimized == z3.sat else details
+        counterexample = {str(variable): _value(model, variable) for variable in _variables(claim)}
         return finish(
             ProofOutcome.REFUTED,
             counterexample=counterexample,
@@ -133,7 +133,7 @@ def _premises(claim: Any, *enclosing: Any) -> Iterator[Any]:
 def _minimizer(negation: Any) -> Any:
     """Return a solver that finds the smallest counterexample."""
     optimizer = z3.Optimize(ctx=negation.ctx)
-    sizes = [z3.If(name < 0, -name, name) for name in _variables(negation) if z3.is_int(name)]
+    sizes = [z3.If(term < 0, -term, term) for term in _variables(negation) if z3.is_int(term)]
     for size in [z3.Sum(sizes), *sizes] if len(sizes) > 1 else sizes:
         optimizer.minimize(size)
     return optimizer
@@ -166,8 +166,8 @@ def _variables(formula: Any) -> list[Any]:
     return [variables[name] for name in sorted(variables)]
 
 
-def _value(model: Any, name: Any) -> Value:
-    value = model.eval(name, model_completion=True)
+def _value(model: Any, variable: Any) -> Value:
+    value = model.eval(variable, model_completion=True)
     if z3.is_int_value(value):
         return int(value.as_long())
     if z3.is_algebraic_value(value):
@@ -176,4 +176,4 @@ def _value(model: Any, name: Any) -> Value:
         return Fraction(value.numerator_as_long(), value.denominator_as_long())
     if z3.is_true(value) or z3.is_false(value):
         return bool(z3.is_true(value))
-    raise TypeError(f"{name} is {value}; use only integer, real and Boolean variables in a lemma")
+    raise TypeError(f"{variable} is {value}; use only integer, real and Boolean variables in a lemma")

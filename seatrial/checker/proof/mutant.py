@@ -24,9 +24,7 @@ from seatrial.checker.proof.conformance import (
 )
 from seatrial.checker.proof.counterexample import InductionCounterexample, counterexample_without
 from seatrial.checker.report import Report
-from seatrial.checker.search.budget import (
-    LimitReached,
-)
+from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.checker.trace.narrative import Narrative

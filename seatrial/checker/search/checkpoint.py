@@ -40,6 +40,7 @@ SOFT_LOCK = "lock.soft"
 """The fallback without OS locks, held while it exists. `LOCK` cannot serve, since it is never deleted."""
 
 VERSION = "version of seatrial"
+"""The key under which the version is stored among the options."""
 
 DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|numbers|(rows|node|data)-[0-9]+")
 """The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
@@ -83,8 +84,8 @@ class CheckpointPart:
     resume point to disk: the coordinator stores those of all nodes.
     """
 
-    def __init__(self, path: Path, mark: Any = None) -> None:
-        self.path, self.mark, self._exit_stack = path, mark, ExitStack()
+    def __init__(self, path: Path, resume_point: Any = None) -> None:
+        self.path, self.mark, self._exit_stack = path, resume_point, ExitStack()
         with self.writing():
             path.mkdir(exist_ok=True)
 
@@ -135,7 +136,7 @@ class Checkpoint(CheckpointPart):
     """
 
     def __init__(
-        self, path: Path, of: Mapping[str, Json], *, resumes: bool, often: float = MIN_INTERVAL
+        self, path: Path, options: Mapping[str, Json], *, resumes: bool, often: float = MIN_INTERVAL
     ) -> None:
         if resumes and not any(os.path.lexists(path / name) for name in (HEADER_FILE, LOCK)):
             raise WrongUsage(f"invalid --resume: {path} has no checkpoint. Start one with --checkpoint.")
@@ -143,7 +144,7 @@ class Checkpoint(CheckpointPart):
         self.root, self.format = path, FORMAT
         self.progress: Mapping[str, Json] = {}
         """The stored progress at the time the directory was opened."""
-        self.options = dict(of)
+        self.options = dict(options)
         self._version = self._written_by = version()
         self._min_interval, self._due = often, monotonic() + often
         self._generation, self._is_rebuilding, self._is_cleaned_up = 0, False, False

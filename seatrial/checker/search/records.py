@@ -19,7 +19,7 @@ class Status(TypedDict, total=False):
     verdict: str
     seconds: float
     transitions: Count
-    left: Count
+    left: Count  # unexpanded states in the current level
     levels: list[Count]
     runs: Count
     steps: Count
@@ -28,9 +28,7 @@ class Status(TypedDict, total=False):
 
 
 class Header(TypedDict):
-    """The whole file, without its checksum: options (``of``), progress (``told``), resume point
-    (``mark``).
-    """
+    """The file without its checksum: options (``of``), progress (``told``) and resume point (``mark``)."""
 
     format: NotRequired[Count]
     generation: NotRequired[Count]
@@ -61,7 +59,9 @@ class SearchMark(TypedDict):
     """The counters of a search.
 
     ``counts`` holds transitions, depth, bounds, orbits and the first deadlocked row. ``taken`` counts
-    transitions by action kind, and ``asked`` lists the properties that were evaluated.
+    transitions by action id, and ``asked`` lists the properties that were evaluated. ``vocabulary`` has
+    hashes of the model's names, to detect renaming. ``done`` is the number of expanded rows in the current
+    level. ``shared`` is the state of a distributed search; see `Coordinator._snapshot`.
     """
 
     digest: str

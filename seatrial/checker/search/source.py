@@ -25,8 +25,8 @@ def source_digest(names: Iterable[object]) -> str:
     named = {re.split("[.:]", name)[0] for name in names if isinstance(name, str) and ":" in name}
     for name, module in sorted(sys.modules.items()):
         path = getattr(module, "__dict__", {}).get("__file__") or ""
-        is_users = not path.startswith(libraries) or name.partition(".")[0] in named
-        if is_users and path.endswith(".py") and not Path(path).is_relative_to(package):
+        is_user_module = not path.startswith(libraries) or name.partition(".")[0] in named
+        if is_user_module and path.endswith(".py") and not Path(path).is_relative_to(package):
             with suppress(OSError):
                 digest.update(Path(path).read_bytes())
     return digest.hexdigest()

@@ -26,7 +26,7 @@ class Verdict(Enum):
     VIOLATED = "violated"
     DEADLOCK = "deadlock"
     UNDETERMINED = "undetermined"
-    """A liveness property depends on steps pruned by a bound; see `liveness.check`."""
+    """A liveness property depends on steps pruned by a bound; see `liveness.decision`."""
     INCOMPLETE = "incomplete"
 
     @property
@@ -118,11 +118,11 @@ class Result:
         violated: All properties violated at the depth of `violation`, where the search stops.
         witnesses: The message of each witness reached.
         stopped_by: Why the search ended early, if it did.
-        stands_for: After a complete search with symmetry reduction, the unreduced number of states.
+        unreduced_states: After a complete search with symmetry reduction, the unreduced number of states.
         liveness: The status of each liveness property.
-        uncalled: The leads-to properties that hold vacuously, because they were never triggered.
+        untriggered: The leads-to properties that hold vacuously, because they were never triggered.
         taken: The number of transitions, by action kind.
-        asked: The names of the properties that were evaluated.
+        evaluated: The names of the properties that were evaluated.
     """
 
     verdict: Verdict

@@ -8,7 +8,7 @@ import numpy.typing as npt
 
 from seatrial.checker.jit.primitives import LINE
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.kernels.hashing import KeySetArrays
+from seatrial.checker.search.compiled.kernels.hashing import QUEUED, KeySetArrays
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
 Array = npt.NDArray[Any]
@@ -118,7 +118,7 @@ class KeySet:
         self.table: Array = np.zeros(INITIAL_KEYS, np.uint64)
         self.pending: Array = np.zeros(1, np.uint64)
         self.rows: Array = np.zeros((1, columns), np.int32)
-        self.sizes: Array = np.zeros(2, np.int64)  # keys, pending
+        self.sizes: Array = np.zeros(2, np.int64)  # indexed by TOTAL and QUEUED
 
     def reserve(self, more: int) -> None:
         """Ensure capacity for `more` additional keys, in both the set and the queue."""
@@ -143,8 +143,8 @@ class KeySet:
 
     def drain(self) -> tuple[Array, Array]:
         """Empty the queue, and return its keys and their payloads."""
-        count = int(self.sizes[1])
-        self.sizes[1] = 0
+        count = int(self.sizes[QUEUED])
+        self.sizes[QUEUED] = 0
         return self.pending[:count].copy(), self.rows[:count].copy()
 
 

@@ -15,6 +15,7 @@ from seatrial.checker.search.compiled.kernels.expand import (
     STUCK,
     TOO_WIDE,
 )
+from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.limits import check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
@@ -49,11 +50,14 @@ class Expansion:
         self.reset()
         self.pool = WorkerPool(workers, len(system.processes), len(self.tables.views))
         self.transitions, self.bounds, self.orbits = 0, 0, 0
+        """Transitions taken, the mask of bounds reached, and the state count without symmetry reduction."""
         self.taken: Array = np.zeros(0, np.int64)
+        """How often each action was taken, excluding known self-loops."""
         self.visits: Array = np.zeros(0, np.int64)
         """For each local state, the number of expanded states that contain it."""
         self.branching = STEPS_PER_ROW
         self.stuck: int | None = None
+        """The index in its level of the first deadlocked state."""
 
     def reset(self) -> None:
         """Start with empty tables, before any row is expanded."""
@@ -83,7 +87,7 @@ class Expansion:
         steps = sum(int(worker.taken.sum()) for worker in workers)
         self.branching = max(self.branching, steps // (end - begin))
 
-    def _count(self, first: int) -> None:
+    def _add_statistics(self, first: int) -> None:
         """Accumulate the workers' statistics for a batch in the block that starts at row `first`."""
         self.taken = resized(self.taken, (len(self.tables.actions),))
         self.visits = resized(self.visits, (len(self.tables.locals),))
@@ -135,12 +139,12 @@ class Expansion:
             self.build(level, next_level, self.store.deduplicate())
 
     def build(self, level: Level, next_level: Level, keys: Array) -> None:
-        """Build the target rows of steps, given their ascending keys (row << 16 | action index)."""
+        """Build the target rows of steps, given their ascending keys (see `ORDINAL_BITS`)."""
         done, workers = 0, self.pool.workers
         while done < len(keys):
-            first = (int(keys[done]) >> 16) // CHUNK * CHUNK
-            end = int(np.searchsorted(keys, np.uint64(first + CHUNK << 16)))
-            steps = keys[done:end].view(np.int64) - (first << 16)
+            first = (int(keys[done]) >> ORDINAL_BITS) // CHUNK * CHUNK
+            end = int(np.searchsorted(keys, np.uint64((first + CHUNK) << ORDINAL_BITS)))
+            steps = keys[done:end].view(np.int64) - (first << ORDINAL_BITS)
             for worker, portion in zip(workers, np.array_split(steps, len(workers)), strict=True):
                 worker.take(self.tables.program, level.block(first), portion)
             self._build(level, next_level, first)
@@ -169,9 +173,7 @@ class Expansion:
 
 
 def compile_others() -> None:
-    """Compile the common kernels by calling them on trivial input, while another process compiles
-    `expand`.
-    """
+    """Compile the common kernels other than `expand`, by calling them on trivial input."""
     process = ProcessId("process")
     kind = ActionKind("tick", "tick", (Action("tick", ((process, "tick"),)),))
     system = System((process,), (0,), lambda *_: Outcome(1), (kind,))

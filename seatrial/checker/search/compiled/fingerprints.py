@@ -88,9 +88,7 @@ class ValueHasher:
         return {_hash(text)[0] for text in (classes, *words)} if len(words) <= MAX_WORDS else set()
 
     def check(self, primary: int, value: object) -> None:
-        """Raise WrongUsage if a different value has this hash, which means that both serialize
-        identically.
-        """
+        """Raise WrongUsage if a different value has this hash, because both serialize identically."""
         other = self._values.setdefault(primary, value)
         if other is not value and other != value:
             raise WrongUsage(

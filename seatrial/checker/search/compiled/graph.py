@@ -12,6 +12,7 @@ import numpy as np
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, KeyMap
 from seatrial.checker.search.compiled.kernels.expand import PRUNED
+from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.search import Exploration
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS, Worker
@@ -59,7 +60,7 @@ def _build_graph(search: Exploration) -> Graph:
             targets.append(np.empty(found, np.int32))
             kernels.get_values(indices.keys, indices.values, worker.steps.fingerprints, found, targets[-1])
             labels.append(worker.steps.action_ids[:found].copy())
-            np.add.at(degrees, (worker.steps.keys[:found] >> 16) + first + 1, 1)
+            np.add.at(degrees, (worker.steps.keys[:found] >> ORDINAL_BITS) + first + 1, 1)
             pruned.append(np.add(worker.pruned[: worker.counters[PRUNED]], (first, 0)))
             worker.watched.drain()
 

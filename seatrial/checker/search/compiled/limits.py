@@ -19,8 +19,8 @@ MAX_WITNESSES = 63
 
 def check_width(system: System, messages: int) -> None:
     """Raise WrongUsage if a state with this many messages could have too many candidate actions."""
-    static = sum(len(actions) for actions, about in system.action_table if about is None)
-    candidates = static + messages * sum(about is not None for _, about in system.action_table)
+    static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
+    candidates = static + messages * sum(for_message is not None for _, for_message in system.action_table)
     _check(candidates, MAX_CANDIDATES, f"a state has up to {candidates:,} actions")
 
 

@@ -85,6 +85,7 @@ class Exploration(Expansion):
 
     keeps_rows = False
     has_nodes = False
+    """Whether the search can hand levels to the nodes of a cluster."""
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
 
@@ -130,14 +131,14 @@ class Exploration(Expansion):
         try:
             if self.monitor.violated:
                 violation = self.inspector.violation_of(self.system, ())
-            while level.size and not violation and not self._is_over(level, next_level, done):
+            while level.size and not violation and not self._should_stop(level, next_level, done):
                 self._advance(level, next_level, done)
                 violation = self._violation(level, next_level)
                 self.depth += bool(next_level.size)
                 if self.keeps_rows:
                     self.levels.append(level)
                 level, next_level, done = next_level, self._level(next_level.width), 0
-            self._is_over(level, next_level, done)
+            self._should_stop(level, next_level, done)
         except KeyboardInterrupt:
             self.stopped_by, self.interrupted = "the search was interrupted", True
             with suppress(*STOPPED):
@@ -197,6 +198,7 @@ class Exploration(Expansion):
 
     def digest(self) -> str:
         """Return a digest that must be unchanged for a checkpoint to be trusted."""
+        # Faults do not count as progress, so deadlock detection depends on which actions are faults.
         faults = self.tables.faults_digest() if self.limits.deadlock else ""
         return self.tables.behaviour_digest() + faults + ("+rows" if self.keeps_rows else "")
 
@@ -209,16 +211,16 @@ class Exploration(Expansion):
             "transitions": self.transitions,
             "seconds": search["seconds"],
             "left": level.size - done,
-            "levels": self._sizes(),
+            "levels": self._level_sizes(),
         }
         self.store.save_checkpoint([*self.levels, level, next_level], {**search, "done": done}, progress)
 
-    def _sizes(self) -> list[Json]:
+    def _level_sizes(self) -> list[Json]:
         """Return the number of states in each level so far."""
         return [1, *np.diff([*self.predecessors.starts[1:], self.store.states - 1]).tolist()]
 
     def _snapshot(self) -> dict[str, Json]:
-        """Return the search state that a checkpoint needs in addition to the store's contents."""
+        """Return the search state that a checkpoint needs besides the store; see `records.SearchRecord`."""
         hasher = self.tables.hasher
         return {
             "digest": self.digest(),
@@ -230,7 +232,7 @@ class Exploration(Expansion):
             "asked": sorted(self.inspector.evaluated),
         }
 
-    def _is_over(self, level: Level, next_level: Level, done: int) -> bool:
+    def _should_stop(self, level: Level, next_level: Level, done: int) -> bool:
         """Check the stop conditions between levels, and write a final checkpoint if the search ends."""
         if self.stopped_by is None:
             self._compare_with_baseline(level, next_level, done)
@@ -249,13 +251,13 @@ class Exploration(Expansion):
             begin = max(0, done - first)
             while begin < used:
                 self._compare_with_baseline(level, next_level, first + begin)
-                is_over = self._limit_reached(level.size - first - begin, next_level.size)
-                should_save = is_over or self.store.is_due
+                should_stop = self._limit_reached(level.size - first - begin, next_level.size)
+                should_save = should_stop or self.store.is_due
                 if should_save or self.store.is_full:
                     self._flush_pending(level, next_level)
                 if should_save:
                     self._save_checkpoint(level, next_level, first + begin)
-                if is_over:
+                if should_stop:
                     return
                 end, started = min(used, begin + self._batch_size()), clock.now()
                 if self.baseline and self.baseline.depth == self.depth:
@@ -265,7 +267,7 @@ class Exploration(Expansion):
                     is_deduplicated = self.store.submit(self.pool, first)
                     if is_deduplicated:
                         self._build(level, next_level, first)
-                    self._count(first)
+                    self._add_statistics(first)
                     self._call_model(partial(self.monitor.check_queued, self.pool.workers))
                 elapsed = clock.now() - started
                 self._rows_per_second = (end - begin) / elapsed if elapsed > 0 else inf
@@ -286,12 +288,13 @@ class Exploration(Expansion):
             rows = min(rows, max(1, (self.limits.states - self.states) // self.branching))
         return rows
 
-    def _limit_reached(self, frontier: int, found: int) -> bool:
+    def _limit_reached(self, frontier: int, next_level_size: int) -> bool:
+        """Report progress, and set `stopped_by` if a limit forbids another batch."""
         seconds, states = monotonic() - self.started, self.states
         self.on_progress(Progress(states, self.transitions, self.depth, frontier, seconds))
         growth = self.store.visited.bytes_for(min(frontier, self._batch_size()) * self.branching)
         self.stopped_by = self.budget.reached(states, self.depth, 0 if self._spills else growth)
-        if self.stopped_by is None and found >= MAX_LEVEL_SIZE:
+        if self.stopped_by is None and next_level_size >= MAX_LEVEL_SIZE:
             self.stopped_by = f"the engine's own limit of {MAX_LEVEL_SIZE:,} states in one level"
         return self.stopped_by is not None
 

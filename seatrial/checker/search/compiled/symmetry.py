@@ -85,6 +85,7 @@ def check_symmetric(
     system: System, others: Sequence[Renaming], process: ProcessId, local: Local, event: Event
 ) -> Outcome | None:
     """Return a process's reaction. Raises WrongUsage unless it commutes with each renaming in `others`."""
+    # A reaction is None, or an outcome and the names of the bounds that it exceeds.
     original = system.reaction(process, local, event)
     if original and isinstance(original[0].local, Failure):
         return original[0]  # the error text contains names, and reaching it ends the search anyway

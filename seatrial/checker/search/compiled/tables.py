@@ -28,8 +28,10 @@ from seatrial.checker.search.compiled.kernels.program import (
     LAST,
     LOWER_HALF,
     MASK_COLUMNS,
+    NEXT_LOCAL,
     NO_MESSAGE,
     OTHER,
+    PART_EVENT,
     PASSED,
     PLAIN,
     POSSIBLE,
@@ -102,8 +104,8 @@ class Tables:
         self.in_order: list[int] = []  # message ids in sort order
         self._ranks: Array = np.zeros(1, np.int32)
 
-        static = sum(len(actions) for actions, about in system.action_table if about is None)
-        message_kinds = sum(about is not None for _, about in system.action_table)
+        static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
+        message_kinds = sum(for_message is not None for _, for_message in system.action_table)
         words = max(1, -(-static // 64))
         self._arrays = {
             "message_actions": GrowableArray(np.int32, max(1, message_kinds)),
@@ -147,9 +149,10 @@ class Tables:
     def state_of(self, row: Array) -> GlobalState:
         """Decode a row of ids to a global state."""
         processes = len(self.system.processes)
-        local_states = tuple(self.locals[number] for number in row[:processes])
+        local_states = tuple(self.locals[local_id] for local_id in row[:processes])
         return self.system.global_state(
-            local_states, tuple(self.messages[number] for number in row[processes:] if number >= 0)
+            local_states,
+            tuple(self.messages[message_id] for message_id in row[processes:] if message_id >= 0),
         )
 
     def bounds_in(self, mask: int) -> tuple[str, ...]:
@@ -158,12 +161,12 @@ class Tables:
 
     def outcome_step(self, outcome: int) -> tuple[int, int]:
         """Return the local states before and after an outcome."""
-        return self._outcome_before[outcome], int(self.program.outcomes[outcome, 0])
+        return self._outcome_before[outcome], int(self.program.outcomes[outcome, NEXT_LOCAL])
 
     def watched_steps(self, outcomes: list[int]) -> list[int]:
         """Return packed (before, after) local state ids for the outcomes that a step property applies to."""
         before = np.array([self._outcome_before[outcome] for outcome in outcomes], np.int64)
-        after = self.program.outcomes[outcomes, 0]
+        after = self.program.outcomes[outcomes, NEXT_LOCAL]
         is_watched = (before != after) & (self.program.steps_watched[before] != 0)
         keys: list[int] = ((before << 32 | after) + 1)[is_watched].tolist()
         return keys
@@ -188,10 +191,10 @@ class Tables:
     def fingerprint_rows(self, rows: Array) -> tuple[Array, Array]:
         """Return each row's smallest fingerprint over all renamings, and the matching bucket."""
         sums = self._hash_rows(rows)
-        least = 2 * sums[:, ::2].argmin(axis=1)
-        each = np.arange(len(rows))
-        buckets = (sums[each, least + 1] & LOWER_HALF) >> BUCKET_SHIFT
-        return np.maximum(sums[each, least], 1), buckets.astype(np.uint16)
+        smallest = 2 * sums[:, ::2].argmin(axis=1)
+        indices = np.arange(len(rows))
+        buckets = (sums[indices, smallest + 1] & LOWER_HALF) >> BUCKET_SHIFT
+        return np.maximum(sums[indices, smallest], 1), buckets.astype(np.uint16)
 
     def _hash_rows(self, rows: Array) -> Array:
         """Return each row's primary and secondary hash under every renaming."""
@@ -213,7 +216,7 @@ class Tables:
         not depend on names.
         """
         program = self.program
-        whole = (
+        names = (
             "local_hashes",
             "message_hashes",
             "message_actions",
@@ -222,7 +225,7 @@ class Tables:
             "steps_watched",
             "projections",
         )
-        arrays = [*map(self._used, whole), program.kinds, np.array(self.in_order, np.int64)]
+        arrays = [*map(self._used, names), program.kinds, np.array(self.in_order, np.int64)]
         arrays += [self._used("actions")[:, [FIRST, LAST, CONSUMED, PRIORITY]], self._used("parts")[:, :2]]
         for view in self._used("views").T:  # digest the partition of local states, not the hashes
             _, first, inverse = np.unique(view, return_index=True, return_inverse=True)
@@ -231,11 +234,12 @@ class Tables:
         return _digest(repr((program.processes, network, self._reactions_digest.hexdigest())), arrays)
 
     def faults_digest(self) -> str:
-        """Digest which actions are faults, on which deadlocks depend. It is empty if none is."""
+        """Digest which actions are faults, since that affects deadlock detection. Empty if none is."""
         progress = self._used("actions")[:, PROGRESS]
         return "" if progress.all() else _digest("faults", [progress])
 
     def _used(self, name: str) -> Array:
+        """Return a table without its spare capacity."""
         return self._arrays[name].array[: self._arrays[name].size]
 
     def needs_no_new_ids(self, local: int, event: int) -> bool:
@@ -310,8 +314,8 @@ class Tables:
         self.system.interned.update(zip(sends, sends, strict=True))
         messages, sent = [*map(self._intern_message, sends)], self._arrays["sent"]
         first = sent.size
-        for number in (*messages, self._intern_passed(passes)):
-            sent.append(number)
+        for value_id in (*messages, self._intern_passed(passes)):
+            sent.append(value_id)
         found = self._sent[sends, passes] = first, first + len(messages)
         return found
 
@@ -385,7 +389,7 @@ class Tables:
         ]
         self.hasher.check(hashes[0], message)
         self._arrays["message_hashes"].append(hashes)
-        candidates = [(about(message), priority) for about, priority in self._message_kinds]
+        candidates = [(for_message(message), priority) for for_message, priority in self._message_kinds]
         action_ids = [
             -1 if action is None else self._add_action(action, priority) for action, priority in candidates
         ]
@@ -405,24 +409,24 @@ class Tables:
         repeats = len({process for process, _ in action.parts}) < len(action.parts)
         self.max_parts = max(self.max_parts, len(action.parts))
         check_sends(self._max_sends, self.max_parts)
-        consumed, sums = NO_MESSAGE, [0, 0]
+        consumed, hash_deltas = NO_MESSAGE, [0, 0]
         if action.consumes and action.message is not None:
             consumed = self._message_ids[action.message]
-            sums = (-self._arrays["message_hashes"].array[consumed, :2].view(np.int64)).tolist()
+            hash_deltas = (-self._arrays["message_hashes"].array[consumed, :2].view(np.int64)).tolist()
         message_delta = INEXACT * (len(self.renamings) > 1) - (consumed >= 0)  # deltas ignore renamings
-        kind = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
-        if kind == PLAIN and len(columns) == 1 and not priority:
-            kind = SINGLE
-        begins = self._process_indices[action.parts[0][0]], columns[0]
+        form = REPEATS if repeats else PLAIN if min(columns) >= 0 else OTHER
+        if form == PLAIN and len(columns) == 1 and not priority:
+            form = SINGLE
+        first_part = self._process_indices[action.parts[0][0]], columns[0]
         return self._arrays["actions"].append(
             (
                 first,
                 first + len(columns),
                 consumed,
-                kind,
-                *begins,
+                form,
+                *first_part,
                 priority,
-                *sums,
+                *hash_deltas,
                 message_delta,
                 not self.system.is_fault(action),
             )
@@ -455,11 +459,11 @@ class Tables:
 
     def _compile_kinds(self) -> Array:
         kinds: list[tuple[int, int, int, int]] = []
-        for kind, (static, about) in zip(self.system.kinds, self.system.action_table, strict=True):
+        for kind, (static, for_message) in zip(self.system.kinds, self.system.action_table, strict=True):
             priority = URGENT if kind.urgent else WAITS_FOR_URGENT if kind.waits_for_urgent else 0
-            if about is not None:
+            if for_message is not None:
                 kinds.append((len(self._message_kinds), 0, 0, priority))
-                self._message_kinds.append((about, priority))
+                self._message_kinds.append((for_message, priority))
                 continue
             first = len(self.actions)
             for action in static:
@@ -472,7 +476,7 @@ class Tables:
         actions, parts = self._arrays["actions"].array, self._arrays["parts"].array
         static = [
             (
-                parts[actions[action_id, FIRST], 1],
+                parts[actions[action_id, FIRST], PART_EVENT],
                 action_id,
                 priority == 0 and actions[action_id, LAST] == actions[action_id, FIRST] + 1,
             )
@@ -487,18 +491,18 @@ class Tables:
     @staticmethod
     def _make_segments(kinds: Array) -> Array:
         """Return the `segments` of the program."""
-        joined: list[list[int]] = []
+        segments: list[list[int]] = []
         for column, first, last, _ in kinds.tolist():
             for word, index in (
                 [(-1, column)]
                 if column >= 0
                 else [(action_id // 64 * MASK_COLUMNS, action_id) for action_id in range(first, last)]
             ):
-                if joined and joined[-1][0] == word:
-                    joined[-1][2] += 1
+                if segments and segments[-1][0] == word:
+                    segments[-1][2] += 1
                 else:
-                    joined.append([word, index, index + 1])
-        return np.array(joined, np.int32).reshape(-1, Program.WIDTHS["segments"])
+                    segments.append([word, index, index + 1])
+        return np.array(segments, np.int32).reshape(-1, Program.WIDTHS["segments"])
 
     def _make_program(self) -> Program:
         network = self.system.network

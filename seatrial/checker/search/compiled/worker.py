@@ -35,6 +35,7 @@ ROWS = 1 << 16
 """The maximum number of rows per worker in a batch. Large batches amortize the Python overhead."""
 
 MAX_MISSES = 1 << 14
+"""The maximum number of missing reactions that a worker reports in one pass."""
 
 SPARE_KEYS = 1 << 10
 """Spare capacity in each `KeySet` before a kernel call, in addition to one row's worst case."""
@@ -50,6 +51,7 @@ class Worker:
         self.counters: Array = np.zeros(COUNTERS + LINE, np.int64)  # padded against false sharing
         self.missing: Array = np.zeros((MAX_MISSES, 2), np.int64)
         self.watched, self.pairs, self.combinations = KeySet(), KeySet(), KeySet(columns=1 + processes)
+        """The queued arguments of step, pairwise and global properties."""
         self._processes, self._views = processes, views
         self.recent: Array = np.zeros((BUCKETS, RECENT), np.uint64)
         self.taken: Array = np.zeros(0, np.int64)
@@ -101,12 +103,12 @@ class Worker:
         self.watched.reserve(SPARE_KEYS + MAX_PARTS)
         self.taken = resized(self.taken, (len(program.actions),))
         early, is_first = self.found, self.is_unstarted
-        left, done = int(self.counters[LEFT]), 0
+        to_expand, done = int(self.counters[LEFT]), 0
         self.counters[[LEFT, MISSED, TOO_WIDE]] = 0
         while True:
             work = WorkItem(self.remaining, self.missing, self.pruned, self.counters)
-            done = kernels.expand(program, rows, work, done, left, self.steps, self.watched.arrays)
-            if done == left:
+            done = kernels.expand(program, rows, work, done, to_expand, self.steps, self.watched.arrays)
+            if done == to_expand:
                 break
             self._grow_buffers(2 * len(self.steps.keys))
         if not is_first:
@@ -157,8 +159,8 @@ class WorkerPool:
 
     def __init__(self, threads: int, processes: int, views: int) -> None:
         self.workers = [Worker(processes, views) for _ in range(threads)]
-        self._helpers = [ThreadPoolExecutor(1) for _ in range(threads - 1)]
-        self._speeds: Array = np.full(threads, 1 / threads)
+        self._executors = [ThreadPoolExecutor(1) for _ in range(threads - 1)]
+        self._fractions: Array = np.full(threads, 1 / threads)
         """Each worker's fraction of the work. It adapts, because cores differ in speed and load."""
 
     @property
@@ -168,7 +170,9 @@ class WorkerPool:
     def parallel_map(self, function: Callable[..., T], *iterables: Iterable[Any]) -> list[T]:
         """Like the built-in `map`, in parallel, with exactly one item per worker."""
         *others, own = zip(*iterables, strict=True)
-        futures = [helper.submit(function, *args) for helper, args in zip(self._helpers, others, strict=True)]
+        futures = [
+            executor.submit(function, *args) for executor, args in zip(self._executors, others, strict=True)
+        ]
         last = function(*own)
         return [*(future.result() for future in futures), last]
 
@@ -181,22 +185,22 @@ class WorkerPool:
 
     def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
         """Split a range among the workers in proportion to their speeds."""
-        cuts = begin + (np.cumsum(self._speeds[:-1]) * (end - begin)).astype(np.int64)
+        cuts = begin + (np.cumsum(self._fractions[:-1]) * (end - begin)).astype(np.int64)
         return [*pairwise([begin, *cuts.tolist(), end])]
 
     def expand(self, program: Program, rows: Array) -> None:
         """Expand each worker's remaining rows, and update the speed estimates."""
-        left, started = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
+        remaining, started = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
 
         def expand(worker: Worker) -> float:
             worker.expand(program, rows)
             return perf_counter() - started
 
         is_first_pass = all(worker.is_unstarted for worker in self.workers)
-        speeds = left / self.parallel_map(expand, self.workers)
-        if is_first_pass and left.sum() >= ROWS // 2:
+        speeds = remaining / self.parallel_map(expand, self.workers)
+        if is_first_pass and remaining.sum() >= ROWS // 2:
             # The constant term leaves every worker enough work to measure its speed again.
-            self._speeds = 0.6 * self._speeds + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
+            self._fractions = 0.6 * self._fractions + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
 
     def admit(self, visited: Visited) -> None:
         """Insert the workers' successors into the visited set, and flag the new ones in `Worker.fresh`."""
@@ -206,5 +210,5 @@ class WorkerPool:
 
     def close(self) -> None:
         """Shut down the threads."""
-        for helper in self._helpers:
-            helper.shutdown()
+        for executor in self._executors:
+            executor.shutdown()

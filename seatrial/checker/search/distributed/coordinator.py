@@ -79,13 +79,14 @@ class Coordinator(SyncedExpansion, Exploration):
         """The depths at which the search was distributed, and at which the nodes last saved."""
         self._node_depth = -1
         """The depth that the nodes have reached, or -1 if they are not running."""
-        self._held: list[list[int]] = []
-        self._found: list[list[int]] = []
-        """Each node's row offset in each level, after rebalancing (`_held`) and before (`_found`)."""
+        self._balanced_offsets: list[list[int]] = []
+        self._found_offsets: list[list[int]] = []
+        """Each node's row offset in each level, then the level's size: after rebalancing, and as found."""
         self._combinations = 0
         self._repeated, self._to_repeat = set[tuple[int, int]](), list[Array]()
         """Model queries that nodes evaluated locally: those repeated here, and those still to repeat."""
         self._due = 0.0
+        """The earliest time for the nodes' next checkpoint."""
 
     def run(self) -> Result:
         try:
@@ -95,7 +96,7 @@ class Coordinator(SyncedExpansion, Exploration):
 
     @property
     def states(self) -> int:
-        return super().states + sum(offsets[-1] for offsets in self._found[1:])
+        return super().states + sum(offsets[-1] for offsets in self._found_offsets[1:])
 
     def _advance(self, level: Level, next_level: Level, done: int) -> None:
         if not self._is_distributed:
@@ -106,10 +107,10 @@ class Coordinator(SyncedExpansion, Exploration):
             self._distribute(level)
         if self.store.is_due and monotonic() >= self._due:
             self._save_checkpoint(level, next_level, 0)
-        reports = self._on_nodes(self.depth, self._find_level)
+        reports = self._on_nodes(self.depth, self._compute_level)
         self._memoize(NO_QUERY)
         self._merge_reports(reports)
-        next_level.size = self._found[-1][-1]
+        next_level.size = self._found_offsets[-1][-1]
         if not next_level.size or self.monitor.violated:
             digest = self.tables.digest()
             self._on_nodes(self.depth + 1, lambda: self._on_all("compare", digest))
@@ -124,7 +125,7 @@ class Coordinator(SyncedExpansion, Exploration):
         rows = np.array_split(np.concatenate([rows[:used] for _, rows, used in level.blocks()]), nodes)
         self._initial = [(chunk, *owned[:2]) for chunk, owned in zip(rows, visited, strict=True)]
         self._split_depth = self._saved_depth = self.depth
-        self._found = [[0, *accumulate(map(len, rows))]]
+        self._found_offsets = [[0, *accumulate(map(len, rows))]]
 
     def _on_nodes(self, depth: int, operation: Callable[[], T]) -> T:
         """Bring the nodes to `depth` and call `operation`. If a node is lost, restart them all and retry."""
@@ -133,7 +134,7 @@ class Coordinator(SyncedExpansion, Exploration):
                 if self._node_depth < 0:
                     self._start()
                 while self._node_depth < depth:
-                    self._find_level()
+                    self._compute_level()
                 return operation()
             except NodeLostError as error:
                 self._node_depth = -1
@@ -163,22 +164,22 @@ class Coordinator(SyncedExpansion, Exploration):
             self._transport.call(node, "begin", *initial)
         self._node_depth = self._saved_depth
         del (
-            self._found[self._node_depth - self._split_depth + 1 :],
-            self._held[self._node_depth - self._split_depth :],
+            self._found_offsets[self._node_depth - self._split_depth + 1 :],
+            self._balanced_offsets[self._node_depth - self._split_depth :],
         )
 
-    def _find_level(self) -> list[NodeResult]:
+    def _compute_level(self) -> list[NodeResult]:
         """Compute the next level on the nodes, and return their reports."""
         call, get, nodes = self._transport.call, self._transport.get, range(self._transport.nodes)
-        held = self._rebalance()
+        balanced = self._rebalance()
         in_flight, partitions = list[list[Any]](), list[list[Any]]()
 
         def forward() -> None:
             in_flight.append([call(node, "submit", *[parts[node] for parts in partitions]) for node in nodes])
 
-        for begin in range(0, max(map(sub, held[1:], held)), BATCH_SIZE):
+        for begin in range(0, max(map(sub, balanced[1:], balanced)), BATCH_SIZE):
             if self._node_depth == self.depth and self._limit_reached(
-                max(0, held[-1] - begin * len(nodes)), 0
+                max(0, balanced[-1] - begin * len(nodes)), 0
             ):
                 break
             expanded = [call(node, "expand", begin, begin + BATCH_SIZE, parts=len(nodes)) for node in nodes]
@@ -187,20 +188,20 @@ class Coordinator(SyncedExpansion, Exploration):
             if len(in_flight) > MAX_PENDING_CALLS:
                 get(in_flight.pop(0))
         forward()
-        self._catch_up()  # while the nodes work
-        new_keys = [call(node, "deduplicate", held[:-1], parts=len(nodes)) for node in nodes]
+        self._repeat_queries()  # while the nodes work
+        new_keys = [call(node, "deduplicate", balanced[:-1], parts=len(nodes)) for node in nodes]
         reports: list[NodeResult] = get(
             [call(node, "finish_level", *[keys[node] for keys in new_keys]) for node in nodes]
         )
-        self._held.append(held)
-        self._found.append([0, *accumulate(report.new for report in reports)])
+        self._balanced_offsets.append(balanced)
+        self._found_offsets.append([0, *accumulate(report.new for report in reports)])
         self._node_depth += 1
         return reports
 
     def _rebalance(self) -> list[int]:
         """Rebalance the newest level if necessary, and return each node's row offset."""
         call, nodes = self._transport.call, self._transport.nodes
-        found, total = self._found[-1], self._found[-1][-1]
+        found, total = self._found_offsets[-1], self._found_offsets[-1][-1]
         is_even = (
             max(map(sub, found[1:], found)) <= MAX_IMBALANCE * total / nodes + MIN_DISTRIBUTED_LEVEL // nodes
         )
@@ -208,17 +209,20 @@ class Coordinator(SyncedExpansion, Exploration):
             for node, begin in enumerate(found[:-1]):
                 call(node, "start_level", begin)
             return found
-        held = [total * node // nodes for node in range(nodes + 1)]
+        balanced = [total * node // nodes for node in range(nodes + 1)]
         transfers: list[list[Any]] = [[] for _ in range(nodes)]
         for sender, receiver in product(range(nodes), repeat=2):
-            first, last = max(found[sender], held[receiver]), min(found[sender + 1], held[receiver + 1])
+            first, last = (
+                max(found[sender], balanced[receiver]),
+                min(found[sender + 1], balanced[receiver + 1]),
+            )
             if first < last:
                 transfers[receiver].append(
                     call(sender, "export_rows", first - found[sender], last - found[sender])
                 )
         for node, chunks in enumerate(transfers):
-            call(node, "import_rows", held[node], *chunks)
-        return held
+            call(node, "import_rows", balanced[node], *chunks)
+        return balanced
 
     def _merge_reports(self, reports: Sequence[NodeResult]) -> None:
         """Merge the nodes' reports into the search's totals."""
@@ -239,7 +243,7 @@ class Coordinator(SyncedExpansion, Exploration):
                 self.monitor.journal.extend(report.arguments)
         self._combinations = sum(report.combinations for report in reports)
 
-    def _catch_up(self) -> None:
+    def _repeat_queries(self) -> None:
         """Repeat the nodes' model queries here, where rule calls are counted for the report."""
         self._memoize(NO_QUERY)
         while self._to_repeat:
@@ -263,10 +267,10 @@ class Coordinator(SyncedExpansion, Exploration):
         transport, level = self._transport, depth - self._split_depth
 
         def origin() -> tuple[int, int]:
-            found = self._found[level]
+            found = self._found_offsets[level]
             node = bisect_right(found, index) - 1
             ((parent, action),) = transport.get([transport.call(node, "origin", level, index - found[node])])
-            return self._held[level - 1][node] + parent, action
+            return self._balanced_offsets[level - 1][node] + parent, action
 
         parent, action = self._on_nodes(self.depth + 1, origin)
         return [*self._path(depth - 1, parent), action]
@@ -275,7 +279,7 @@ class Coordinator(SyncedExpansion, Exploration):
 
     def _save_checkpoint(self, level: Level, next_level: Level, done: int) -> None:
         if self._is_distributed and self.store.is_persistent and not self.monitor.violated:
-            self._catch_up()
+            self._repeat_queries()
             self._records = self._on_nodes(self.depth, self._save_nodes)
             self._saved_depth = self.depth
         super()._save_checkpoint(level, next_level, done)
@@ -287,11 +291,17 @@ class Coordinator(SyncedExpansion, Exploration):
         self._due = monotonic() + INTERVAL_FACTOR * (monotonic() - started)
         return records
 
-    def _sizes(self) -> list[Json]:
-        return [*super()._sizes(), *(offsets[-1] for offsets in self._found[1:])]
+    def _level_sizes(self) -> list[Json]:
+        return [*super()._level_sizes(), *(offsets[-1] for offsets in self._found_offsets[1:])]
 
     def _snapshot(self) -> dict[str, Json]:
-        shared: Json = [self._split_depth, self._found, self._held, self._records, self._combinations]
+        shared: Json = [
+            self._split_depth,
+            self._found_offsets,
+            self._balanced_offsets,
+            self._records,
+            self._combinations,
+        ]
         return {**super()._snapshot(), "shared": shared if self._records else None}
 
     def _resume(self) -> tuple[Level, Level, int]:
@@ -300,7 +310,13 @@ class Coordinator(SyncedExpansion, Exploration):
         self.sync_queries = QueryLog(self.query_batches).sync_queries
         shared = self.store.saved and self.store.saved["search"].get("shared")
         if shared:
-            self._split_depth, self._found, self._held, self._records, self._combinations = shared
+            (
+                self._split_depth,
+                self._found_offsets,
+                self._balanced_offsets,
+                self._records,
+                self._combinations,
+            ) = shared
             self._check_partitions(level)
             self._saved_depth = self.depth
             if level.size:
@@ -312,11 +328,12 @@ class Coordinator(SyncedExpansion, Exploration):
         """Raise WrongUsage unless the stored offsets match the nodes' rows: kernels do no bounds checking."""
         assert isinstance(self.store, DiskStore)
         sizes = [stored["size"] for record in self._records for stored in record["levels"][-1:]]
+        found, balanced = self._found_offsets, self._balanced_offsets
         if (
-            {len(offsets) for offsets in (*self._found, *self._held)} != {len(self._records) + 1}
-            or self._found[-1:] != [[0, *accumulate(sizes)]]
+            {len(offsets) for offsets in (*found, *balanced)} != {len(self._records) + 1}
+            or found[-1:] != [[0, *accumulate(sizes)]]
             or sum(sizes) != level.size
-            or (level.size and not len(self._found) - 1 == len(self._held) == self.depth - self._split_depth)
+            or (level.size and not len(found) - 1 == len(balanced) == self.depth - self._split_depth)
         ):
             raise self.store.checkpoint.damaged("the partitions of the nodes do not match")
 
@@ -324,6 +341,6 @@ class Coordinator(SyncedExpansion, Exploration):
         result = super()._result(violation)
         if not self._is_distributed:
             return result
-        self._catch_up()
+        self._repeat_queries()
         risk = collision_probability(self.states, self.transitions, self._combinations)
         return evolve(result, workers=self._transport.nodes, collision_probability=risk)

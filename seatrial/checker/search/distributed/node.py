@@ -12,7 +12,7 @@ from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys
 from seatrial.checker.search.compiled.expansion import Expansion
 from seatrial.checker.search.compiled.fingerprints import Numbers
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF, ORDINAL_BITS
 from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.candidates import Candidates
 from seatrial.checker.search.compiled.store.disk import ALL, DiskStore
@@ -138,7 +138,7 @@ class SearchNode(SyncedExpansion):
         self._pending = Candidates()
         self._own: list[Successors] = []
         self._local_queries = [NO_QUERY]
-        self._held = self._found = Level(len(self.system.processes))
+        self._expanding = self._newest = Level(len(self.system.processes))
 
     def prepare(self, aliases: Mapping[Numbers, Numbers], digest: str) -> None:
         """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
@@ -146,7 +146,7 @@ class SearchNode(SyncedExpansion):
         self.tables.row_of(self.system.initial(), len(self.system.processes))
         self.compare(digest)
         if isinstance(self.store, DiskStore) and self.store.saved:
-            self._found = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
+            self._newest = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
 
     def compare(self, digest: str) -> None:
         """Raise WrongUsage unless the tables match the coordinator's digest."""
@@ -168,35 +168,35 @@ class SearchNode(SyncedExpansion):
     def begin(self, rows: Array, fingerprints: Array, buckets: Array) -> None:
         """Load the initial rows and visited fingerprints."""
         self.store.begin(fingerprints, buckets)
-        self._found = self.store.level(rows.shape[1])
-        _append(self._found, rows)
+        self._newest = self.store.level(rows.shape[1])
+        _append(self._newest, rows)
 
     def save_checkpoint(self) -> Any:
         """Write a checkpoint, and return the record to resume from."""
         assert self._directory is not None
-        self.store.save_checkpoint([self._found], {}, {})
+        self.store.save_checkpoint([self._newest], {}, {})
         return self._directory.mark
 
     def export_rows(self, begin: int, end: int) -> Array:
         """Return a range of the newest level's rows."""
-        blocks = self._found.blocks(begin)
+        blocks = self._newest.blocks(begin)
         return np.concatenate(
             [rows[max(0, begin - offset) : end - offset] for offset, rows, _ in blocks if offset < end]
         )
 
     def import_rows(self, begin: int, *chunks: Array) -> None:
         """Replace this node's rows after rebalancing, then call `start_level`."""
-        self._found = Level(max((rows.shape[1] for rows in chunks), default=self._found.width))
+        self._newest = Level(max((rows.shape[1] for rows in chunks), default=self._newest.width))
         for rows in chunks:
-            _append(self._found, rows)
+            _append(self._newest, rows)
         self.start_level(begin)
 
     def start_level(self, begin: int) -> None:
         """Prepare to expand this node's rows, which start at index `begin` of the whole level."""
         self._memoize(NO_QUERY)
         self.monitor.journal = array("i") if self.store.is_persistent else None
-        self._offset, self._held = begin, self._found
-        self._found = self._level(self._held.width)
+        self._offset, self._expanding = begin, self._newest
+        self._newest = self._level(self._expanding.width)
         self.transitions, self.bounds, self.orbits, self.stuck = 0, 0, 0, None
         self.taken, self.visits, self._local_queries = (
             np.zeros(0, np.int64),
@@ -207,20 +207,22 @@ class SearchNode(SyncedExpansion):
     def expand(self, begin: int, end: int) -> list[Successors]:
         """Expand a range of rows, and return the successors by owner. This node's own are retained."""
         partitions = [[NOTHING] * self._nodes]
-        end = min(end, self._held.size)
+        end = min(end, self._expanding.size)
         assert CHUNK % ROWS == 0, "a batch is within one block"
         for offset in range(begin, end, ROWS):
             first = offset // CHUNK * CHUNK
-            self._expand(self._held, self._found, first, offset - first, min(end, offset + ROWS) - first)
+            self._expand(
+                self._expanding, self._newest, first, offset - first, min(end, offset + ROWS) - first
+            )
             (worker,) = self.pool.workers
-            keys = worker.steps.keys[: worker.found] + (self._offset + first << 16)
+            keys = worker.steps.keys[: worker.found] + ((self._offset + first) << ORDINAL_BITS)
             successors = partition_by_owner(
                 worker.steps.fingerprints, worker.steps.buckets, keys, self._nodes
             )
             self._own.append(successors[self._index])
             successors[self._index] = NOTHING
             partitions.append(successors)
-            self._count(first)
+            self._add_statistics(first)
             self.monitor.check_queued(self.pool.workers)
         return [joined(successors) for successors in zip(*partitions, strict=True)]
 
@@ -233,14 +235,15 @@ class SearchNode(SyncedExpansion):
     def deduplicate(self, offsets: Sequence[int]) -> list[Array]:
         """Return the keys of the new states, split by source node according to the row `offsets`."""
         keys = self._pending.deduplicate(self.store.begin)
-        return np.split(keys, np.searchsorted(keys, np.array(offsets[1:], np.uint64) << np.uint64(16)))
+        boundaries = np.array(offsets[1:], np.uint64) << np.uint64(ORDINAL_BITS)
+        return np.split(keys, np.searchsorted(keys, boundaries))
 
     def finish_level(self, *keys: Array) -> NodeResult:
         """Build the new states that this node discovered, and report on the level."""
-        own_keys = np.sort(np.concatenate(keys)) - np.uint64(self._offset << 16)
-        self.build(self._held, self._found, own_keys)
+        own_keys = np.sort(np.concatenate(keys)) - np.uint64(self._offset << ORDINAL_BITS)
+        self.build(self._expanding, self._newest, own_keys)
         return NodeResult(
-            self._found.size,
+            self._newest.size,
             self.transitions,
             self.bounds,
             self.orbits,
@@ -257,7 +260,7 @@ class SearchNode(SyncedExpansion):
     def first_violation(self) -> Step | None:
         """Return the first violating step from this node's rows."""
         origin = partial(self.predecessors.of, len(self.predecessors.starts) - 1)
-        step = self.monitor.first_violation(self._held, self._found, origin)
+        step = self.monitor.first_violation(self._expanding, self._newest, origin)
         return None if step is None else (self._offset + step[0], step[1])
 
     def origin(self, level: int, index: int) -> Step:

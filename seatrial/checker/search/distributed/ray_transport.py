@@ -69,7 +69,7 @@ class RayTransport:
 
     def __init__(self, address: str, make: Callable[[], Problem]) -> None:
         files = [str(sys.modules[name].__file__) for name in [*sys.modules] if as_typed(name) != name]
-        self._address, self._make = address, partial(_make_after_loading, files, make)
+        self._address, self._make_problem = address, partial(_make_after_loading, files, make)
         self._actors, self._query_log = list[Any](), cast("Any", None)
         self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
         self.nodes = 0
@@ -79,7 +79,9 @@ class RayTransport:
 
     def open(self, nodes: int | None) -> None:
         if self._is_local and not ray.is_initialized():
-            ray.init("local", num_cpus=int(self._address[6:]), include_dashboard=False, **QUIET)
+            ray.init(
+                "local", num_cpus=int(self._address.removeprefix("local:")), include_dashboard=False, **QUIET
+            )
         free = int(_free_cores())
         if not free:
             ray.shutdown()
@@ -98,7 +100,7 @@ class RayTransport:
         self._query_log = ray.remote(QueryLog).options(num_cpus=0).remote(query_batches)
         actor = ray.remote(Actor).options(num_cpus=cpus, scheduling_strategy="SPREAD")
         per_node: Sequence[tuple[str, Json] | None] = directories or [None] * self.nodes
-        arguments = self.nodes, self._make, self._query_log
+        arguments = self.nodes, self._make_problem, self._query_log
         self._actors = [actor.remote(index, *arguments, location) for index, location in enumerate(per_node)]
 
     def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
@@ -156,6 +158,7 @@ def _connect(address: str) -> None:
 def _probe(host: str, port: int) -> None:
     """Raise OSError unless the address speaks HTTP/2. Ray itself would keep retrying for minutes."""
     with socket.create_connection((host, port), RESPONSE_SECONDS) as connection:
+        # Send the preface and an empty SETTINGS frame. A frame's fourth byte is its type.
         settings = b"\0\0\0\4\0\0\0\0\0"
         connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings)
         if connection.recv(4)[3:] != settings[3:4]:

@@ -177,6 +177,8 @@ class _ViolationCondition:
 
 
 def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCondition:
+    # `evaluate` marks the states where a function returns None. A goal returns a message while it is unmet,
+    # and a trigger when it fires.
     unmet = ~graph.evaluate(prop, _type_checked(prop, prop.unmet_goal))
     everywhere = np.ones(graph.size, bool)
     initial = np.zeros(1, np.int64)

@@ -40,7 +40,7 @@ class Grouping(Enum):
 class Units:
     """Groups of actions that share a fairness obligation, which taking any one of them satisfies.
 
-    `by_action` maps each action to its unit or `NO_UNIT`. `strong` marks the strongly fair units; the others
+    `of_action` maps each action to its unit or `NO_UNIT`. `strong` marks the strongly fair units; the others
     are weakly fair. `are_actions` is true if every unit is a single action.
     """
 
@@ -57,7 +57,7 @@ def units_of(graph: Graph, fairness: Fairness, granularity: Grouping = Grouping.
     """Group the actions of a graph into fairness units."""
     indices: dict[Hashable, int] = {}
     strong: list[bool] = []
-    by_action = np.full(max(1, len(graph.actions)), NO_UNIT, np.int32)
+    of_action = np.full(max(1, len(graph.actions)), NO_UNIT, np.int32)
     for index, action in enumerate(graph.actions):
         if is_obligation(fairness, action) and not (
             granularity is Grouping.NO_MESSAGES and action.message is not None
@@ -70,9 +70,9 @@ def units_of(graph: Graph, fairness: Fairness, granularity: Grouping = Grouping.
             if key not in indices:
                 indices[key] = len(strong)
                 strong.append(action.kind in fairness.strong)
-            by_action[index] = indices[key]
-    are_actions = int(np.count_nonzero(by_action != NO_UNIT)) == len(strong)
-    return Units(by_action, np.array(strong, bool), are_actions)
+            of_action[index] = indices[key]
+    are_actions = int(np.count_nonzero(of_action != NO_UNIT)) == len(strong)
+    return Units(of_action, np.array(strong, bool), are_actions)
 
 
 def unit_key(action: Action) -> Hashable:

@@ -36,6 +36,7 @@ class Graph:
         labels: The action of each transition, as an index into `actions` (int32).
         levels: The distance of each state from the initial state (int32).
         pruned: A (state, label) row for each transition pruned by a bound (int64).
+        evaluate: Returns the mask of the states in which a goal or trigger returns None.
     """
 
     system: System

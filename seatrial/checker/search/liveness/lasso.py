@@ -62,7 +62,7 @@ def _mask(graph: Graph, states: list[int] | Array) -> Array:
 
 
 class Loops:
-    """Builds fair loops within the state mask `component`. See `find_fair_components` for the rest."""
+    """Builds fair loops within the state mask `component`. Arguments are as in `find_fair_components`."""
 
     def __init__(
         self, graph: Graph, units: Units, component: Array, pruned: Array, visit: Array | None

@@ -5,16 +5,22 @@ import numpy as np
 from seatrial.checker.jit.decorators import inline
 from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.jit.primitives import scratch
-from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
+from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     COLUMN,
     CONSUMED,
+    FIRST_SENT,
     FORM,
     GOLDEN,
+    LAST_SENT,
     MAX_PARTS,
     MAX_SENDS,
+    NEXT_LOCAL,
     ONE,
+    ORDINAL_BITS,
+    ORDINAL_MASK,
     PROCESS,
+    RESULT_SIZE,
     SINGLE,
 )
 from seatrial.checker.search.compiled.kernels.steps import filter_sends, merge, try_action
@@ -24,29 +30,31 @@ from seatrial.checker.search.compiled.kernels.steps import filter_sends, merge, 
 def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, combinations):
     """Write the target row and the predecessor of each chosen step.
 
-    New arguments of pairwise and global properties are added to `pairs` and `combinations`. Returns the
-    number of rows built, which is less than ``len(chosen)`` if either set is full.
+    New arguments of properties are added to two key sets: `pairs` for pairwise properties, and `combinations`
+    (one local state per process) for global ones. Returns the number of rows built, which is less than
+    ``len(chosen)`` if either set is full.
     """
-    sends, used, result = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32), scratch(3, np.int64)
+    sends, used = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32)
+    result = scratch(RESULT_SIZE, np.int64)
     max_pairs, max_combinations = (
         len(pairs.pending) - 2 * MAX_PARTS * p.processes,
         len(combinations.pending) - p.views.shape[1],
     )
     for index in range(len(chosen)):
-        if pairs.sizes[1] > max_pairs or combinations.sizes[1] > max_combinations:
+        if pairs.sizes[QUEUED] > max_pairs or combinations.sizes[QUEUED] > max_combinations:
             return index
         key, action_id = steps.keys[chosen[index]], steps.action_ids[chosen[index]]
-        r, removed = key >> 16, p.actions[action_id, CONSUMED]
-        parents[index], ordinals[index] = level_start + r, key & 0xFFFF
+        r, removed = key >> ORDINAL_BITS, p.actions[action_id, CONSUMED]
+        parents[index], ordinals[index] = level_start + r, key & ORDINAL_MASK
         old, new, action = rows[r], into[index], p.actions[action_id]
         for j in range(p.processes):
             new[j] = old[j]
         if action[FORM] == SINGLE:
             first, last, count = action[PROCESS], action[PROCESS] + 1, 0
             outcome = p.outcomes[p.dense[old[first], action[COLUMN]]]
-            new[first] = outcome[0]
-            while outcome[2] + count < outcome[3]:
-                sends[count] = p.sent[outcome[2] + count]
+            new[first] = outcome[NEXT_LOCAL]
+            while outcome[FIRST_SENT] + count < outcome[LAST_SENT]:
+                sends[count] = p.sent[outcome[FIRST_SENT] + count]
                 count += 1
         else:
             first, last, count = 0, p.processes, try_action(p, rows, r, action_id, new, sends, used, result)
@@ -82,7 +90,7 @@ def _queue_checks(p, old, new, process, pairs, combinations):
             for j in range(p.processes):
                 total += views[new[j], view]
             if add_key(combinations, total or ONE):
-                entry = combinations.rows[combinations.sizes[1] - 1]
-                entry[0] = view
+                entry = combinations.rows[combinations.sizes[QUEUED] - 1]
+                entry[0] = view  # followed by the local states
                 for j in range(p.processes):
                     entry[1 + j] = new[j]

@@ -11,13 +11,15 @@ import numpy as np
 from seatrial.checker.jit.decorators import cold_path, inline
 from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.jit.primitives import flat, lowest_bit, scratch
-from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
+from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     ANY_ENABLED,
     BUCKET_SHIFT,
     COLUMN,
     CONSUMED,
     COPIES_BIT,
+    COUNT_CHANGE,
+    DELTA_BOUNDS,
     DISABLED,
     EFFECTIVE,
     EXCEEDS,
@@ -33,14 +35,23 @@ from seatrial.checker.search.compiled.kernels.program import (
     MAX_SENDS,
     MESSAGE_DELTA,
     ONE,
+    ORDINAL_BITS,
+    PART_COLUMN,
+    PART_PROCESS,
     PLAIN,
     POSSIBLE,
+    PRIMARY_CHANGE,
     PRIMARY_DELTA,
     PRIORITY,
     PROCESS,
     PROGRESS,
     REPEATS,
     REQUESTED,
+    RESULT_BOUNDS,
+    RESULT_EVENT,
+    RESULT_LOCAL,
+    RESULT_SIZE,
+    SECONDARY_CHANGE,
     SECONDARY_DELTA,
     SENDS,
     SINGLE,
@@ -189,14 +200,15 @@ def _take_all(p, source, messages, distinct, found, work, steps, watched):
     primary hash, secondary hash).
     """
     rows, r, in_flight = source[0], source[1], source[2]
-    segments, message_actions, flags, key = p.segments, flat(p.message_actions), 0, r << 16
+    segments, message_actions, flags, key = p.segments, flat(p.message_actions), 0, r << ORDINAL_BITS
     for index in range(len(segments)):
         segment = segments[index]
-        first, last = segment[1], segment[2]
-        if segment[0] >= 0:
-            bits, others = _candidate_mask(p, rows[r], in_flight, segment[0], work)
+        word, first, last = segment[0], segment[1], segment[2]
+        if word >= 0:  # static actions
+            bits, skipped_flags = _candidate_mask(p, rows[r], in_flight, word, work)
+            # Keep the bits of actions `first` to `last`, shifted down to bit 0.
             bits = bits << np.uint64(-last & 63) >> np.uint64((first - last) & 63)
-            flags |= others
+            flags |= skipped_flags
             while bits:
                 i = lowest_bit(bits)
                 found, flags = _take(p, source, first + i, key + i, found, flags, work, steps, watched)
@@ -227,10 +239,13 @@ def _take(p, source, action_id, key, found, flags, work, steps, watched):
         outcome = p.dense[row[action[PROCESS]], action[COLUMN]]
         if outcome >= 0:
             deltas = p.deltas[outcome]
-            if np.int64(deltas[2]) + action[MESSAGE_DELTA] <= spare and not deltas[1] & bloom | deltas[3]:
+            if (
+                np.int64(deltas[COUNT_CHANGE]) + action[MESSAGE_DELTA] <= spare
+                and not deltas[SECONDARY_CHANGE] & bloom | deltas[DELTA_BOUNDS]
+            ):
                 primary, secondary = (
-                    np.uint64(action[PRIMARY_DELTA]) + deltas[0],
-                    np.uint64(action[SECONDARY_DELTA]) + deltas[1],
+                    np.uint64(action[PRIMARY_DELTA]) + deltas[PRIMARY_CHANGE],
+                    np.uint64(action[SECONDARY_DELTA]) + deltas[SECONDARY_CHANGE],
                 )
                 _write(steps, found, action_id, key, row_primary + primary, row_secondary + secondary)
                 return found + 1, flags
@@ -262,7 +277,7 @@ def _take_any(p, source, action_id, key, found, flags, work, steps, watched):
         if outcome == ENABLED:
             return found, flags | ENABLED * action[PROGRESS] | action[PRIORITY]
         if outcome:
-            # An unknown urgent action may be enabled, so properties must not see patient actions yet.
+            # An unknown urgent action may be enabled, so actions that wait for it must not be taken yet.
             return found, flags | (0 if outcome == DISABLED else outcome | action[PRIORITY])
     _write(steps, found, action_id, key, primary, secondary)
     return found + 1, flags | action[PRIORITY]
@@ -287,17 +302,17 @@ def _sum_deltas(p, row, action, bloom):
     index = action[FIRST]
     while outcome >= 0:
         deltas = p.deltas[outcome]
-        primary += deltas[0]
-        secondary += deltas[1]
-        added += np.int64(deltas[2])
-        mask |= np.int64(deltas[3])
-        if (bloom & deltas[1]) >> HALF:  # a sent message may already be in flight
+        primary += deltas[PRIMARY_CHANGE]
+        secondary += deltas[SECONDARY_CHANGE]
+        added += np.int64(deltas[COUNT_CHANGE])
+        mask |= np.int64(deltas[DELTA_BOUNDS])
+        if (bloom & deltas[SECONDARY_CHANGE]) >> HALF:  # a sent message may already be in flight
             added += INEXACT
         index += 1
         if index == action[LAST]:
             return outcome, primary, secondary, added, mask
-        bloom |= deltas[1]
-        outcome = p.dense[row[p.parts[index, 0]], p.parts[index, 2]]
+        bloom |= deltas[SECONDARY_CHANGE]
+        outcome = p.dense[row[p.parts[index, PART_PROCESS]], p.parts[index, PART_COLUMN]]
     return outcome, ZERO, ZERO, INEXACT, 0
 
 
@@ -308,18 +323,19 @@ def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
     Returns a status and the successor's two hashes. The status is 0 on success, DISABLED, ENABLED if a bound
     prunes the step, or RETRY.
     """
-    sends, used, result = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32), scratch(3, np.int64)
+    sends, used = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32)
+    result = scratch(RESULT_SIZE, np.int64)
     current, counters, action = scratch(p.processes, np.int32), work.counters, p.actions[action_id]
     for j in range(p.processes):
         current[j] = rows[r, j]
     count = try_action(p, rows, r, action_id, current, sends, used, result)
-    mask, local, event = result[0], result[1], result[2]
+    mask, local, event = result[RESULT_BOUNDS], result[RESULT_LOCAL], result[RESULT_EVENT]
     if count == UNKNOWN and counters[MISSED] < len(work.missing):  # otherwise the retry reports it
         work.missing[counters[MISSED], 0], work.missing[counters[MISSED], 1] = local, event
         counters[MISSED] += 1
         if p.slots[event] >= 0:
             p.dense[local, p.slots[event]] = REQUESTED
-    if count < 0 or watched.sizes[1] + MAX_PARTS > len(watched.pending):
+    if count < 0 or watched.sizes[QUEUED] + MAX_PARTS > len(watched.pending):
         return DISABLED if count == DISABLED else RETRY, ZERO, ZERO
     removed = action[CONSUMED]
     count, copies = filter_sends(rows, r, p.processes, p.processes + in_flight, removed, p.bag, sends, count)
@@ -336,12 +352,12 @@ def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
         return RETRY, ZERO, ZERO
     for i in range(action[LAST] - action[FIRST]):
         if action[FORM] == REPEATS:  # no single outcome describes the process's net change
-            process = p.parts[action[FIRST] + i, 0]
+            process = p.parts[action[FIRST] + i, PART_PROCESS]
             old, new = rows[r, process], current[process]
             if old != new and p.steps_watched[old]:
                 add_key(watched, pack_key(old, new))
         elif not p.taken[used[i]]:
             p.taken[used[i]] = 1  # a benign race: all workers write the same value
-            p.deltas[used[i], 2] &= ~np.uint64(UNTAKEN)
+            p.deltas[used[i], COUNT_CHANGE] &= ~np.uint64(UNTAKEN)
     primary, secondary = canonical_fingerprint(p, rows[r], current, removed, sends, count, base)
     return 0, primary, secondary

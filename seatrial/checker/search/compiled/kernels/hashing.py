@@ -10,14 +10,17 @@ from seatrial.checker.jit.primitives import LINE, equal_in_line, lowest_bit, pre
 from seatrial.checker.search.compiled.kernels.program import GOLDEN, HALF, LOWER_HALF, ONE, ZERO
 
 PREFETCH_DISTANCE = 24
-"""Prefetch distance, in fingerprints."""
+"""How many fingerprints ahead of the current lookup to prefetch."""
 
 BATCH_SIZE = 2048
 """Fingerprints per lookup batch."""
 
+TOTAL, QUEUED = range(2)
+"""Indices into `KeySetArrays.sizes`: the number of keys in the set, and the number in `pending`."""
+
 
 class KeySetArrays(NamedTuple):
-    """The arrays of a `KeySet`. `sizes` holds the total number of keys and the number in `pending`."""
+    """The arrays of a `KeySet`. `pending` queues the new keys, and `rows` holds their payloads."""
 
     table: Any
     pending: Any
@@ -62,9 +65,9 @@ def add_key(keys, key):
     slot = find_slot(keys.table, key)
     if keys.table[slot]:
         return False
-    keys.table[slot] = keys.pending[keys.sizes[1]] = key
-    keys.sizes[0] += 1
-    keys.sizes[1] += 1
+    keys.table[slot] = keys.pending[keys.sizes[QUEUED]] = key
+    keys.sizes[TOTAL] += 1
+    keys.sizes[QUEUED] += 1
     return True
 
 
@@ -97,7 +100,7 @@ def insert_visited(table, first, last, fingerprints, buckets, fresh):
     Only the first occurrence is flagged. Returns False if a bucket is full, in which case the call can be
     repeated with a larger table.
     """
-    selected, has_room = scratch(BATCH_SIZE, np.int64), True
+    selected, has_capacity = scratch(BATCH_SIZE, np.int64), True
     for begin in range(0, len(fingerprints), BATCH_SIZE):
         count, new = 0, 0
         for i in range(begin, min(begin + BATCH_SIZE, len(fingerprints))):
@@ -115,16 +118,16 @@ def insert_visited(table, first, last, fingerprints, buckets, fresh):
             bucket, key = table[buckets[i]], fingerprints[i]
             slot = look_up(bucket, key)
             if slot < 0:
-                has_room = False
+                has_capacity = False
                 break
             selected[new] = i
             new += bucket[slot] != key
             bucket[slot] = key
         for k in range(new):  # batched, because other threads write to the same cache lines
             fresh[selected[k]] = 1
-        if not has_room:
+        if not has_capacity:
             break
-    return has_room
+    return has_capacity
 
 
 @inline

@@ -12,15 +12,18 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from seatrial.checker.jit.decorators import inline
-from seatrial.checker.search.compiled.kernels.hashing import add_key, pack_key
+from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     DISABLED,
     FIRST,
     GOLDEN,
+    KIND_COLUMN,
     LAST,
     NO_MESSAGE,
     ONE,
+    PART_PROCESS,
+    RESULT_BOUNDS,
     UNKNOWN,
 )
 from seatrial.checker.search.compiled.kernels.steps import filter_sends, try_action
@@ -50,12 +53,17 @@ class MacroStep(NamedTuple):
     sends: Any
     used: Any
     result: Any
+    """Like `current`, `sends` and `used`, a buffer for `try_action`."""
     classes: Any
+    """uint64 [processes]: the equivalence class of each local state at the start of the macro step."""
     reached: Any
+    """int64 [processes]: 1 if the process receives this step's messages, -1 if not, 0 if undecided."""
     history: Any
     counts: Any
     choices: Any
+    """int64: the alternative taken at each choice point."""
     options: Any
+    """int64: the number of alternatives at each choice point."""
 
 
 @inline
@@ -63,7 +71,7 @@ def _queue_check(step, checks, kind, first, second, key):
     """Queue a property check unless it has been queued before."""
     key = mix64(key + np.uint64(kind + 1) * GOLDEN) | ONE
     if add_key(checks, key):
-        row = checks.rows[checks.sizes[1] - 1]
+        row = checks.rows[checks.sizes[QUEUED] - 1]
         row[CHECK_KIND], row[FIRST_ID], row[SECOND_ID] = kind, first, second
         for i in range(len(step.history)):
             row[CHECK_HEADER + i] = step.history[i]
@@ -75,7 +83,7 @@ def _queue_check(step, checks, kind, first, second, key):
 def _queue_step_checks(p, step, checks, action_id, sent):
     """Queue checks for the local state changes and the sent messages of an action."""
     for i in range(p.actions[action_id, FIRST], p.actions[action_id, LAST]):
-        old, new = step.row[0, p.parts[i, 0]], step.current[p.parts[i, 0]]
+        old, new = step.row[0, p.parts[i, PART_PROCESS]], step.current[p.parts[i, PART_PROCESS]]
         if old != new:
             _queue_check(step, checks, CHECK_STEP, old, new, pack_key(old, new))
     for i in range(sent):
@@ -117,7 +125,7 @@ def _take(p, step, action_id, index, checks):
     if sent < 0:
         return sent
     removed = p.actions[action_id, CONSUMED]
-    is_pruned = step.result[0] != 0 or step.history[TAKEN] == MAX_ACTIONS
+    is_pruned = step.result[RESULT_BOUNDS] != 0 or step.history[TAKEN] == MAX_ACTIONS
     sent, copies = filter_sends(step.row, 0, p.processes, step.counts[END], removed, p.bag, step.sends, sent)
     is_pruned |= copies > p.copies > 0
     after = step.counts[END] - p.processes + sent - (removed >= 0)
@@ -146,13 +154,14 @@ def _deliver(p, step, index, process, checks):
     while True:
         status, action_id = DISABLED, -1
         for kind in range(p.kinds.shape[0]):
-            action_id = p.message_actions[message, p.kinds[kind, 0]] if p.kinds[kind, 0] >= 0 else -1
+            column = p.kinds[kind, KIND_COLUMN]
+            action_id = p.message_actions[message, column] if column >= 0 else -1
             at_destination = False
             for i in range(
                 p.actions[action_id, FIRST] if action_id >= 0 else 0,
                 p.actions[action_id, LAST] if action_id >= 0 else 0,
             ):
-                at_destination |= p.parts[i, 0] == process
+                at_destination |= p.parts[i, PART_PROCESS] == process
             if at_destination:
                 status = _take(p, step, action_id, index, checks)
                 if status != DISABLED:
@@ -194,12 +203,13 @@ def run_macro_step(p, step, action_id, index, destinations, max_late, has_urgent
     for j in range(p.processes):
         step.reached[j] = has_urgent
     for i in range(p.actions[action_id, FIRST], p.actions[action_id, LAST]):
-        step.reached[p.parts[i, 0]] = 1
+        step.reached[p.parts[i, PART_PROCESS]] = 1
     while p.processes + step.counts[DELAYED] < step.counts[END]:
         index = p.processes + step.counts[DELAYED]
         process = destinations[step.row[0, index]]
         can_delay = step.history[LATE] < max_late and not has_urgent
         is_undecided = step.reached[process] == 0
+        # The alternatives, in order: deliver, disconnect the destination, delay.
         chosen = _choose(step, 1 + is_undecided + can_delay)
         if can_delay and chosen == 1 + is_undecided:
             step.counts[DELAYED] += 1

@@ -22,7 +22,7 @@ ANY_ENABLED = 1 << 32
 """Flag in a mask of bounds: an action other than a fault is enabled."""
 
 URGENT, WAITS_FOR_URGENT = 1, 2
-"""Action priorities. A patient action is enabled only while no urgent action is."""
+"""Action priorities. A WAITS_FOR_URGENT action is enabled only while no URGENT action is."""
 
 MAX_SENDS = 1024
 MAX_PARTS = 64
@@ -35,12 +35,25 @@ BUCKETS = 4096
 BUCKET_SHIFT = np.uint64(20)
 """Bits 20 to 31 of a state's secondary hash select its bucket."""
 
+ORDINAL_BITS, ORDINAL_MASK = 16, 0xFFFF
+"""A *step key* is ``source row << ORDINAL_BITS | ordinal``, where the ordinal is the action's index among the
+row's candidate actions."""
+
+# Columns of `Program.kinds`, `parts`, `outcomes` and `deltas`, which `Program` describes.
+KIND_COLUMN, KIND_FIRST, KIND_LAST, KIND_PRIORITY = range(4)
+PART_PROCESS, PART_EVENT, PART_COLUMN = range(3)
+NEXT_LOCAL, OUTCOME_BOUNDS, FIRST_SENT, LAST_SENT = range(4)
+PRIMARY_CHANGE, SECONDARY_CHANGE, COUNT_CHANGE, DELTA_BOUNDS = range(4)
+
+RESULT_BOUNDS, RESULT_LOCAL, RESULT_EVENT, RESULT_SIZE = range(4)
+"""Indices into the `result` array that `try_action` fills."""
+
 # Columns of `Program.actions`.
 FIRST, LAST = 0, 1  # half-open range in `Program.parts`
 CONSUMED = 2  # the consumed message, or -1
 FORM = 3  # SINGLE, PLAIN, REPEATS or OTHER
 PROCESS, COLUMN = 4, 5  # of the first part
-PRIORITY = 6  # URGENT, PATIENT or 0
+PRIORITY = 6  # URGENT, WAITS_FOR_URGENT or 0
 PRIMARY_DELTA, SECONDARY_DELTA, MESSAGE_DELTA = 7, 8, 9  # effect on both hashes and on the message count
 PROGRESS = 10  # 0 for a fault, otherwise 1
 

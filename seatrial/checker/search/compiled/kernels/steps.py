@@ -7,19 +7,36 @@ from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.search.compiled.kernels.hashing import find_slot, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     ANY_ENABLED,
+    COUNT_CHANGE,
+    DELTA_BOUNDS,
     DISABLED,
     EFFECTIVE,
     EXCEEDS,
     FIRST,
+    FIRST_SENT,
     FULL_BLOOM,
+    KIND_COLUMN,
+    KIND_FIRST,
+    KIND_LAST,
+    KIND_PRIORITY,
     LAST,
+    LAST_SENT,
     LOWER_HALF,
     MASK_COLUMNS,
+    NEXT_LOCAL,
     NO_MESSAGE,
     ONE,
+    OUTCOME_BOUNDS,
+    PART_EVENT,
+    PART_PROCESS,
     PASSED,
     POSSIBLE,
+    PRIMARY_CHANGE,
     PROGRESS,
+    RESULT_BOUNDS,
+    RESULT_EVENT,
+    RESULT_LOCAL,
+    SECONDARY_CHANGE,
     SELF_LOOPS,
     SENDS,
     UNKNOWN,
@@ -42,8 +59,8 @@ def lookup_outcome(p, local, event_id):
 def try_action(p, rows, r, action_id, current, sends, used, result):
     """Apply an action to the local states in `current`; return the send count, DISABLED or UNKNOWN.
 
-    `sends` receives the messages, `used` the outcomes and ``result[0]`` the exceeded bounds. On failure,
-    `current` is restored from row `r`, and ``result[1:3]`` holds the local state and the event.
+    `sends` receives the messages, `used` the outcomes and `result` the exceeded bounds. On failure, `current`
+    is restored from row `r`, and `result` also holds the local state and the event of the failing part.
     """
     parts, outcomes, sent = p.parts, p.outcomes, p.sent
     first, last = p.actions[action_id, FIRST], p.actions[action_id, LAST]
@@ -52,27 +69,27 @@ def try_action(p, rows, r, action_id, current, sends, used, result):
     outcome = 0
     i = first
     while i < last:
-        process = parts[i, 0]
-        event_id = parts[i, 1]
+        process = parts[i, PART_PROCESS]
+        event_id = parts[i, PART_EVENT]
         if event_id == PASSED:
-            event_id = sent[outcomes[outcome, 3]] + process
+            event_id = sent[outcomes[outcome, LAST_SENT]] + process
         local = current[process]
         outcome = lookup_outcome(p, local, event_id)
         if outcome < 0:
-            result[1] = local
-            result[2] = event_id
+            result[RESULT_LOCAL] = local
+            result[RESULT_EVENT] = event_id
             for j in range(first, i):
-                current[parts[j, 0]] = rows[r, parts[j, 0]]
+                current[parts[j, PART_PROCESS]] = rows[r, parts[j, PART_PROCESS]]
             count = outcome
             break
         used[i - first] = outcome
-        current[process] = outcomes[outcome, 0]
-        mask |= outcomes[outcome, 1]
-        for j in range(outcomes[outcome, 2], outcomes[outcome, 3]):
+        current[process] = outcomes[outcome, NEXT_LOCAL]
+        mask |= outcomes[outcome, OUTCOME_BOUNDS]
+        for j in range(outcomes[outcome, FIRST_SENT], outcomes[outcome, LAST_SENT]):
             sends[count] = sent[j]
             count += 1
         i += 1
-    result[0] = mask
+    result[RESULT_BOUNDS] = mask
     return count
 
 
@@ -136,18 +153,20 @@ def precompute(p, local_states, events, outcomes, begins, static):
         local, outcome, mask, is_change, count = local_states[i], outcomes[i], 0, False, 0
         if outcome >= 0:
             _compute_deltas(p, local, outcome)
-            mask, count = p.outcomes[outcome, 1], p.outcomes[outcome, 3] - p.outcomes[outcome, 2]
-            is_change = count > 0 or p.outcomes[outcome, 0] != local
+            mask = p.outcomes[outcome, OUTCOME_BOUNDS]
+            count = p.outcomes[outcome, LAST_SENT] - p.outcomes[outcome, FIRST_SENT]
+            is_change = count > 0 or p.outcomes[outcome, NEXT_LOCAL] != local
         if events[i] + 1 >= begins.shape[0]:
             continue  # only message actions use this event
         for k in range(begins[events[i]], begins[events[i] + 1]):
-            action_masks, offset = p.action_masks[local], (static[k, 0] >> 6) * MASK_COLUMNS
-            bit = ONE << np.uint64(static[k, 0] & 63)
-            progress = p.actions[static[k, 0], PROGRESS]
+            action_id, is_simple = static[k, 0], static[k, 1]
+            action_masks, offset = p.action_masks[local], (action_id >> 6) * MASK_COLUMNS
+            bit = ONE << np.uint64(action_id & 63)
+            progress = p.actions[action_id, PROGRESS]
             if outcome == DISABLED:
                 action_masks[offset + POSSIBLE] &= ~bit
                 action_masks[offset + EFFECTIVE] &= ~bit
-            elif static[k, 1] and (progress or not count):  # an action in SENDS counts as progress
+            elif is_simple and (progress or not count):  # an action in SENDS counts as progress
                 if count:
                     action_masks[offset + SENDS] |= bit
                 if mask or not is_change:
@@ -160,11 +179,11 @@ def precompute(p, local_states, events, outcomes, begins, static):
 @inline
 def _compute_deltas(p, before, outcome):
     """Fill in `p.deltas` for an outcome."""
-    after = p.outcomes[outcome, 0]
+    after = p.outcomes[outcome, NEXT_LOCAL]
     primary = p.local_hashes[after, 0] - p.local_hashes[before, 0]
     secondary = p.local_hashes[after, 1] - p.local_hashes[before, 1]
     bloom = ZERO
-    for i in range(p.outcomes[outcome, 2], p.outcomes[outcome, 3]):
+    for i in range(p.outcomes[outcome, FIRST_SENT], p.outcomes[outcome, LAST_SENT]):
         primary += p.message_hashes[p.sent[i], 0]
         secondary += p.message_hashes[p.sent[i], 1]
         bit = p.message_hashes[p.sent[i], 1] & FULL_BLOOM
@@ -173,8 +192,9 @@ def _compute_deltas(p, before, outcome):
     if p.bag and p.copies < 0:
         bloom = ZERO  # duplicates need no special handling
     deltas = p.deltas[outcome]
-    deltas[0], deltas[1] = primary, bloom | (secondary & LOWER_HALF)
-    deltas[2], deltas[3] = p.outcomes[outcome, 3] - p.outcomes[outcome, 2] + UNTAKEN, p.outcomes[outcome, 1]
+    deltas[PRIMARY_CHANGE], deltas[SECONDARY_CHANGE] = primary, bloom | (secondary & LOWER_HALF)
+    deltas[COUNT_CHANGE] = p.outcomes[outcome, LAST_SENT] - p.outcomes[outcome, FIRST_SENT] + UNTAKEN
+    deltas[DELTA_BOUNDS] = p.outcomes[outcome, OUTCOME_BOUNDS]
 
 
 @inline
@@ -209,11 +229,11 @@ def urgent_enabled(p, rows, r, current, sends, used, result):
     """
     kinds, message_actions, processes = p.kinds, p.message_actions, p.processes
     for kind in range(len(kinds)):
-        if kinds[kind, 3] != URGENT:
+        if kinds[kind, KIND_PRIORITY] != URGENT:
             continue
-        column = kinds[kind, 0]
-        position = processes if column >= 0 else kinds[kind, 1]
-        while position < (rows.shape[1] if column >= 0 else kinds[kind, 2]):
+        column = kinds[kind, KIND_COLUMN]
+        position = processes if column >= 0 else kinds[kind, KIND_FIRST]
+        while position < (rows.shape[1] if column >= 0 else kinds[kind, KIND_LAST]):
             if column >= 0 and rows[r, position] < 0:
                 break
             action_id = message_actions[rows[r, position], column] if column >= 0 else position

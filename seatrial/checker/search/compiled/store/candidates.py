@@ -13,6 +13,7 @@ OLD = np.uint64(2**64 - 1)
 """Replaces the step key of a pending state that turns out to be a duplicate."""
 
 BATCH_SIZE = 64
+"""Buckets per chunk."""
 
 NOTHING: Array = np.zeros((BUCKETS, LINE), np.uint64)
 
@@ -37,7 +38,8 @@ class Candidates:
         while needed > MAX_LOAD * self.fingerprints.size or not self._put(visited, batch, base):
             old = [self._chunk(begin) for begin in range(0, BUCKETS, BATCH_SIZE)]
             self._allocate(2 * self.fingerprints.shape[1])
-            assert all(self._put(NOTHING, chunk) for chunk in old), "the capacity has doubled"
+            all_fit = all(self._put(NOTHING, chunk) for chunk in old)
+            assert all_fit, "the capacity has doubled"
 
     def _put(self, visited: Array, batch: Offered, base: int = 0) -> bool:
         new = int(kernels.add_pending(visited, self.fingerprints, self.min_keys, *batch, base))
@@ -66,7 +68,12 @@ class Candidates:
         fingerprints, min_keys = (
             table[begin : begin + BATCH_SIZE] for table in (self.fingerprints, self.min_keys)
         )
-        left = (fingerprints != 0) & (min_keys != OLD)
+        is_new = (fingerprints != 0) & (min_keys != OLD)
         buckets = np.arange(begin, begin + BATCH_SIZE, dtype=np.uint16)
-        count = np.count_nonzero(left, axis=1)
-        return fingerprints[left], np.repeat(buckets, count), min_keys[left].view(np.int64), int(count.sum())
+        count = np.count_nonzero(is_new, axis=1)
+        return (
+            fingerprints[is_new],
+            np.repeat(buckets, count),
+            min_keys[is_new].view(np.int64),
+            int(count.sum()),
+        )

@@ -20,7 +20,7 @@ import numpy.typing as npt
 from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.fingerprints import Numbers
-from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE
+from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE, ORDINAL_BITS
 from seatrial.checker.search.compiled.limits import MAX_CANDIDATES, check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.candidates import Candidates
@@ -33,6 +33,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
 ALL = 2**62
+"""A memory limit that is never reached, so that the store does not spill."""
 
 CHUNK_SIZE = 1 << 20
 """Items per read."""
@@ -62,10 +63,10 @@ class Log:
     ) -> None:
         self.name, self._path = name, directory.path / name
         self._directory, self._dtype = directory, np.dtype(dtype)
-        self.size, self._total = saved
+        self.size, self._checksum = saved
         self._written = self.size
         self._buffer: list[Array] = []
-        if self._total != sum(_sum(chunk) for chunk in self.pieces(0)) % 2**64:
+        if self._checksum != sum(_sum(chunk) for chunk in self.pieces(0)) % 2**64:
             raise directory.damaged(f"{name} has the wrong checksum")
 
     def append(self, values: Array) -> None:
@@ -86,7 +87,7 @@ class Log:
                 file.flush()
                 os.fsync(file.fileno())
         self._buffer, self._written = [], self.size
-        self._total = (self._total + _sum(values)) % 2**64
+        self._checksum = (self._checksum + _sum(values)) % 2**64
 
     def read(self, begin: int, end: int) -> Array:
         """Return the items from `begin` to `end`."""
@@ -119,7 +120,7 @@ class Log:
     def sync(self) -> tuple[int, int]:
         """Flush to disk, and return the item count and checksum."""
         self._write(sync=True)
-        return self.size, self._total
+        return self.size, self._checksum
 
 
 def _sum(values: Array) -> int:
@@ -142,6 +143,7 @@ class DiskStore(StateStore):
         directory = self.checkpoint
         self.saved: Any = None if directory.mark is None else directory.parse(directory.mark, StoreMark)
         self._columns: dict[str, Log] = {}
+        # The file names are part of the checkpoint format.
         self._fingerprints, self._buckets = (
             self._column("prints", np.uint64),
             self._column("buckets", np.uint16),
@@ -165,7 +167,7 @@ class DiskStore(StateStore):
         self._pending: Candidates | None = None
         self._in_memory = 0
         self._freeze_if_full(0)
-        self._fill()
+        self._load_visited()
 
     def _column(self, name: str, dtype: npt.DTypeLike) -> Log:
         if name not in self._columns:
@@ -174,7 +176,7 @@ class DiskStore(StateStore):
             )
         return self._columns[name]
 
-    def _fill(self) -> None:
+    def _load_visited(self) -> None:
         """Load as many stored fingerprints into the visited set as memory allows."""
         for fingerprints, buckets in self._chunks(0):
             if not self._has_capacity(len(fingerprints)):
@@ -234,7 +236,7 @@ class DiskStore(StateStore):
         assert self._pending is not None
         for worker in pool.workers:
             found = worker.steps.fingerprints, worker.steps.buckets, worker.steps.keys, worker.found
-            self._pending.submit(self.visited.table, found, first << 16)
+            self._pending.submit(self.visited.table, found, first << ORDINAL_BITS)
         return False
 
     @property
@@ -320,9 +322,8 @@ class DiskStore(StateStore):
             for name, column in self._columns.items()
             if name in needed or not ROWS_FILE.fullmatch(name)
         }
-        needed.update(
-            self.checkpoint.mark["logs"] if self.checkpoint.mark else ()
-        )  # valid until it is replaced
+        # The previous checkpoint must stay valid until it is replaced.
+        needed.update(self.checkpoint.mark["logs"] if self.checkpoint.mark else ())
         for path in [*self.checkpoint.path.iterdir()]:
             if ROWS_FILE.fullmatch(path.name) and path.name not in needed:
                 with suppress(OSError):  # the next checkpoint tries again

@@ -67,6 +67,7 @@ class Level:
         self._cached: tuple[int, Array] | None = None
         """The index and the rows of the block that was read last."""
         self._saved: tuple[int, list[Location]] = 0, []
+        """The size and the block locations at the last `save`."""
 
     def reserve(self, more: int) -> int:
         """Append `more` uninitialized rows, and return the index of the first."""
@@ -103,8 +104,8 @@ class Level:
         """Release the block that starts at row `first`."""
         self._blocks[first // CHUNK] = np.empty((0, self.width), np.int32)
 
-    def widen(self, width: int, for_each: Any = map) -> None:
-        """Pad every row to `width`. `for_each` is `map` or a parallel equivalent."""
+    def widen(self, width: int, parallel_map: Any = map) -> None:
+        """Pad every row to `width`. `parallel_map` is `map` or a parallel equivalent."""
 
         def wider(index: int) -> Array:
             old, used = self._blocks[index], self.size - index * CHUNK
@@ -113,7 +114,7 @@ class Level:
             new[:used, : old.shape[1]] = old[:used]
             return new
 
-        self._blocks = [*for_each(wider, range(len(self._blocks)))]
+        self._blocks = [*parallel_map(wider, range(len(self._blocks)))]
         self.width, self._cached = width, None
 
     # Spilling and checkpoints

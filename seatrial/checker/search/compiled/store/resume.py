@@ -40,10 +40,11 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
     assert isinstance(checkpoint, Checkpoint)
     while store.saved:
         record = store.saved["search"] = checkpoint.parse(store.saved["search"], SearchMark)
-        if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < record["counts"][1] + 2:
+        _, depth, *_ = record["counts"]
+        if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < depth + 2:
             raise checkpoint.damaged("a level is missing")
         if checkpoint.format == FORMAT and _replay(search, store, record["digest"]):
-            if reason := _violated(search) or _changed_properties(search, record):
+            if reason := _describe_violations(search) or _describe_property_changes(search, record):
                 raise checkpoint.refuse(reason)
             if search.tables.hasher.aliases and _has_same_names(search, record):
                 raise checkpoint.refuse(OTHER_VALUES)
@@ -125,7 +126,7 @@ class Baseline:
 
     def check_properties(self) -> None:
         """Raise WrongUsage if a property is violated: no checkpoint is written after a violation."""
-        if reason := _violated(self._search):
+        if reason := _describe_violations(self._search):
             raise self._checkpoint.refuse(reason)
 
     def is_reached(self, level: Level, done: int) -> bool:
@@ -142,7 +143,7 @@ class Baseline:
         """Accept the rebuild, which must have no pending states. Raises WrongUsage if the totals differ."""
         self.check_properties()
         search, states = self._search, sum(self._sizes)
-        reason = _changed_properties(search, self._record)
+        reason = _describe_property_changes(search, self._record)
         if (search.states, search.transitions) != (states, self._transitions):
             reason = (
                 f"its transitions or bounds give {search.states:,} states and {search.transitions:,} "
@@ -150,7 +151,8 @@ class Baseline:
             )
         elif not search.tables.hasher.aliases and _has_same_names(search, self._record):
             count, total = self._store.checksum()  # a cluster has only the first levels here
-            if count == self._checksum[0] and total != self._checksum[1]:
+            stored_count, stored_total = self._checksum
+            if count == stored_count and total != stored_total:
                 reason = OTHER_VALUES
         # Renaming a message can reorder a level. Its first rows are then other states, with other totals.
         if reason and (
@@ -165,16 +167,17 @@ class Baseline:
 
 def _has_same_names(search: "Exploration", record: Any) -> bool:
     """Return whether nothing was renamed, so that other fingerprints mean other values."""
-    was, now = {*record.get("vocabulary", ())}, search.tables.hasher.vocabulary(search.system.initial_locals)
-    return bool(was and now) and (was <= now or now <= was)
+    stored = {*record.get("vocabulary", ())}
+    current = search.tables.hasher.vocabulary(search.system.initial_locals)
+    return bool(stored and current) and (stored <= current or current <= stored)
 
 
-def _violated(search: "Exploration") -> str | None:
+def _describe_violations(search: "Exploration") -> str | None:
     names = search.monitor.violated
     return f"the part already searched now violates {_listed(names)}" if names else None
 
 
-def _changed_properties(search: "Exploration", record: Any) -> str | None:
+def _describe_property_changes(search: "Exploration", record: Any) -> str | None:
     if names := search.inspector.evaluated ^ {*record["asked"]}:
         return f"properties were added or removed ({_listed(names)})"
     if names := search.monitor.witnesses.keys() ^ record["witnesses"].keys():
