@@ -24,7 +24,7 @@ class Node(Process):
 
     def hear(self, member, number):
         if number > self.news.get(member, 0):
-            self.news[member] = number + (member == self and number % 2)
+            self.news[member] = number + (member == self and number % 2)  # refute a suspicion of itself
 
 
 @scenario

@@ -77,7 +77,7 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
         react=react,
         kinds=tuple(kinds_of(spec)),
         bounds=(
-            Bound("revisions", spec.budgets.revisions, Store, _revision),
+            Bound("revisions", spec.budgets.revisions, Store, _highest_revision),
             *(
                 faults.budget(name, getattr(spec.budgets, name))
                 for name in ("deaths", "returns", "crashes", "failures", "cuts", "give_ups")
@@ -86,7 +86,7 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
     )
 
 
-def _revision(store: Store) -> int:
+def _highest_revision(store: Store) -> int:
     return max(revision for _, revision in (member.position for member in store.members))
 
 
@@ -111,7 +111,7 @@ def _initial_states(spec: Spec) -> Iterator[Part]:
             initial = Component(component_on(host, role), role, spec.elects, newest_first=number % 2 == 1)
             yield initial if host not in spec.dead else replace(initial, memory=None)
     for worker in spec.workers:
-        yield from _worker(spec, worker, data)
+        yield from _worker_states(spec, worker, data)
     if spec.balancer:
         apiservers = tuple(apiserver_on(host) for host in spec.entrances)
         yield Balancer(BALANCER, apiservers, apiservers)
@@ -119,7 +119,7 @@ def _initial_states(spec: Spec) -> Iterator[Part]:
         yield User(spec.user.id, spec.user)
 
 
-def _worker(spec: Spec, worker: Worker, data: Data) -> Iterator[Part]:
+def _worker_states(spec: Spec, worker: Worker, data: Data) -> Iterator[Part]:
     if worker.has_kubelet:
         # Bypass the rules, so that a mutant cannot change the initial state.
         addresses = addresses_of(worker.name, spec.addresses)

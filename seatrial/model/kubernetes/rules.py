@@ -1,7 +1,7 @@
 """The decisions that Kubernetes components make, each as a method that cites its source.
 
 Event handlers delegate to these rules. A mutant (`seatrial.model.kubernetes.mutants`) overrides one of them.
-The first paragraph of a rule's docstring appears in reports.
+The first paragraph of a rule's docstring appears in reports. Some parameters exist only for mutants to use.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -51,7 +51,10 @@ class Kubernetes:
 
     @rule(cites="§5.4.1 of the Raft paper")
     def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
-        """A member is elected only if its log is at least as up to date as those of a majority."""
+        """A member is elected only if its log is at least as up to date as those of a majority.
+
+        `position` and each of `voters` are the term and length of a log.
+        """
         return sum(voter <= position for voter in voters) >= majority(members)
 
     @rule(cites="§8 of the Raft paper; etcd documentation, KV API guarantees")
@@ -68,7 +71,7 @@ class Kubernetes:
         return True
 
     @rule(cites="etcd documentation, Disaster recovery")
-    def restored(self, snapshot: Data, current: Data) -> Data:  # a mutant may look at what is there
+    def restored(self, snapshot: Data, current: Data) -> Data:
         """A restore resets the data and the revision to the snapshot. Later writes are lost."""
         return snapshot
 
@@ -77,7 +80,7 @@ class Kubernetes:
         """All API servers are stopped before etcd is restored."""
         return not apiserver_runs
 
-    @rule(cites=f"{DOCS}, Operating etcd clusters, Restoring: restart what may rely on stale data")
+    @rule(cites=f"{DOCS}, Operating etcd clusters, Restoring: restart components that may have stale data")
     def may_restore_beside(self, *, watcher_runs: bool) -> bool:
         """Watch clients are stopped before a restore, since they may have seen later revisions."""
         return not watcher_runs
@@ -89,7 +92,7 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Operating etcd clusters, Securing etcd")
     def store_trusts(self, *, is_apiserver: bool) -> bool:
-        """Etcd accepts requests only from API servers."""
+        """Only API servers may send requests to etcd."""
         return is_apiserver
 
     # The API server
@@ -141,7 +144,7 @@ class Kubernetes:
 
     # The kubelet
 
-    @rule(cites=f"{DOCS}, Nodes; a pod in the kubelet's list that is bound to it and not to be deleted")
+    @rule(cites=f"{DOCS}, Nodes; Pod lifecycle, Termination of pods")
     def should_run(self, pod: Pod, node: NodeName) -> bool:
         """A kubelet runs the pods that are bound to its node and not marked for deletion."""
         return pod.node == node and not pod.deleting
@@ -153,7 +156,10 @@ class Kubernetes:
 
     @rule(cites="kubernetes/kubernetes#59848")
     def trusts_listing(self, revision: int, seen: int, *, is_cached: bool) -> bool:
-        """A kubelet rejects a cached list that is older than its last list, or its first after a restart."""
+        """A kubelet rejects a cached list that is older than its last list, or its first after a restart.
+
+        `seen` is the highest revision that it has seen since it started, or 0.
+        """
         return not is_cached or 0 < seen <= revision
 
     @rule(cites=f"{DOCS}, Cluster networking: non-overlapping IP addresses; kubernetes/kubernetes#21458")
@@ -186,7 +192,10 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Kubernetes scheduler, filtering; taints and tolerations")
     def fits(self, node: Node, bound: int) -> bool:
-        """A pod is bound only to an untainted node with free capacity."""
+        """A pod is bound only to an untainted node with free capacity.
+
+        `bound` is the number of pods that count against its capacity.
+        """
         return bound < node.capacity and not node.tainted
 
     @rule(cites="kubernetes/kubernetes, scheduler cache: assumed pods")
@@ -210,7 +219,7 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, ReplicaSet; kubernetes/kubernetes#129795, controller expectations")
     def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:
-        """A ReplicaSet creates missing pods; it counts those that it has created and not seen yet."""
+        """A ReplicaSet creates missing pods, counting those that it has created but not yet observed."""
         return self.replicas - sum(not pod.deleting for pod in pods) - expected
 
     @rule(cites=f"{DOCS}, ReplicaSet, Scaling a ReplicaSet")
@@ -230,7 +239,10 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Nodes, Rate limits on eviction; kubernetes/kubernetes#105617")
     def may_evict(self, silent: int, nodes: int) -> bool:
-        """No pod is evicted if all nodes are unreachable, since the controller may be partitioned."""
+        """No pod is evicted if all nodes are unreachable, since the controller may be partitioned.
+
+        `silent` is the number of unreachable nodes.
+        """
         return silent < nodes
 
     @rule(cites=f"{DOCS}, Force delete StatefulSet pods; kubernetes/kubernetes#54368, PR#35235")
@@ -246,9 +258,7 @@ class Kubernetes:
     # The proxy and the load balancer
 
     @rule(cites=f"{DOCS}, Virtual IPs and service proxies")
-    def backends_told(
-        self, told: frozenset[Address], backends: frozenset[Address]
-    ) -> frozenset[Address]:  # a mutant may keep them
+    def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:
         """kube-proxy replaces its rules with the latest endpoints.
 
         `told` holds the addresses just received, and `backends` those in the current rules.
@@ -268,9 +278,7 @@ class Kubernetes:
     @rule(
         cites=f"{DOCS}, Creating highly available clusters with kubeadm; kubernetes/kubernetes#44557, #48638"
     )
-    def backend_for(
-        self, pool: Sequence[ProcessId], last: ProcessId | None
-    ) -> ProcessId | None:  # a mutant may stay with it
+    def backend_for(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
         """The load balancer forwards to an API server that passed its health check."""
         return pool[0] if pool else None
 

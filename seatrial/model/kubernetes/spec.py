@@ -142,6 +142,7 @@ class Spec:
 
     @property
     def nodes(self) -> tuple[NodeName, ...]:
+        """The names of the workers that have a kubelet."""
         return tuple(worker.name for worker in self.workers if worker.has_kubelet)
 
 
@@ -194,8 +195,8 @@ def member_of(spec: Spec, apiserver: ProcessId) -> str | None:
 def sessions_of(spec: Spec, client: ProcessId) -> range:
     """Return the possible values of a client's restart count."""
     returns = spec.budgets.returns if any(client in processes_on(spec, host) for host in spec.mortal) else 0
-    is_stopped = spec.operator and reads_cache(spec, client, Role.KUBELET)
-    may_crash = client in {kubelet_on(node) for node in spec.fragile} or is_stopped
+    may_be_stopped = spec.operator and reads_cache(spec, client, Role.KUBELET)
+    may_crash = client in {kubelet_on(node) for node in spec.fragile} or may_be_stopped
     return range(1 + returns + (spec.budgets.crashes if may_crash else 0))
 
 

@@ -38,7 +38,7 @@ class Topology:
     members: int = field(validator=ge(1))
 
     @members.validator
-    def _share_hosts(self, _: object, members: int) -> None:
+    def _validate_members(self, _: object, members: int) -> None:
         if self.kind is not Kind.EXTERNAL and members != self.control_planes:
             raise ValueError(
                 f"a {self.kind} topology has one etcd member per control-plane node; "

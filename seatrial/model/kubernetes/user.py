@@ -42,14 +42,14 @@ class User(Part):
         )
 
 
-def on_submit(rules: Kubernetes, user: User, event: Submit) -> Outcome | None:  # the table's signature
+def on_submit(rules: Kubernetes, user: User, event: Submit) -> Outcome | None:
     if user.waits is not None or event.number != len(user.outcomes) + 1:
         return None
     payload = Ask(event.request, user.id, event.number)
     return Outcome(replace(user, waits=event.request), (Message(user.id, event.via, payload),))
 
 
-def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:  # the table's signature
+def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:
     payload = event.message.payload
     if isinstance(payload, Listing):
         return Outcome(_finish_read(user, payload))
@@ -59,11 +59,11 @@ def on_receive(rules: Kubernetes, user: User, event: Receive) -> Outcome | None:
     return Outcome(_finish_request(user, payload.result))
 
 
-def on_give_up(rules: Kubernetes, user: User, event: GiveUp) -> Outcome | None:  # the table's signature
+def on_give_up(rules: Kubernetes, user: User, event: GiveUp) -> Outcome | None:
     return None if user.waits is None else Outcome(_finish_request(user, Result.UNKNOWN))
 
 
-def on_begin_list(rules: Kubernetes, user: User, event: BeginList) -> Outcome | None:  # the table's signature
+def on_begin_list(rules: Kubernetes, user: User, event: BeginList) -> Outcome | None:
     if user.reads is not None:
         return None
     return Outcome(replace(user, reads=event.is_cached, due=user.acknowledged))
@@ -75,6 +75,7 @@ def _finish_request(user: User, result: Result) -> User:
 
 
 def _finish_read(user: User, listing: Listing) -> User:
+    """Record the acknowledged objects that a list response omits."""
     if user.reads is None:
         return user
     missing = user.due - {obj.name for obj in values_in(listing.items, Thing)}

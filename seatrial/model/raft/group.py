@@ -139,11 +139,11 @@ def _kinds(
         )
         yield ActionKind("heartbeat", "a leader sends a heartbeat to one peer", heartbeats)
     # Offer one request beyond the budget, so that the search reports reaching this bound like any other.
-    values = range(1, bounds.requests + 2 if bounds.requests else 1)
+    numbers = range(1, bounds.requests + 2 if bounds.requests else 1)
     yield ActionKind(
         "request",
         "a client asks a leader to store a value",
-        tuple(_request(server, number) for number in values for server in servers),
+        tuple(_request(server, number) for number in numbers for server in servers),
     )
     yield from timeouts.kinds()
     if bounds.crashes:
@@ -274,6 +274,7 @@ def membership_group(bounds: MembershipBounds, protocol: type[Membership]) -> Sy
     members, others = servers[: bounds.members], servers[bounds.members :]
     rules = protocol(members, bounds.batch)
     system = group_under(rules, bounds)
+    # Insert the new kinds right after client requests.
     index = next(i for i, kind in enumerate(system.kinds) if kind.name == "request") + 1
     return replace(
         system,

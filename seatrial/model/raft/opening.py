@@ -69,15 +69,15 @@ def with_promotion(
 
 def with_logs(system: System, terms: Iterable[Reign]) -> System:
     """Elect the given leaders in successive terms and replicate their entries. The last stays leader."""
-    state, value = system.initial(), 0
+    state, requests = system.initial(), 0
     for leader, receivers in terms:
         server = _local(system, state, leader)
         if server.leads():  # a leader must restart before it can run in another election
             state = _replace_server(system, state, replace(server, volatile=Volatile()))
         state = _deliver_all(system, _apply(system, state, leader, ElectionTimeout()))
         for peers in receivers:
-            value += 1
-            state = _apply(system, state, leader, ClientRequest(Value(f"v{value}")))
+            requests += 1
+            state = _apply(system, state, leader, ClientRequest(Value(f"v{requests}")))
             state = _replicate(system, state, leader, peers)
     return _start_from(system, state)
 

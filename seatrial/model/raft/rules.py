@@ -177,7 +177,10 @@ class Raft:
 
     @rule(cites="§5.2; etcd-io/raft (tracker: RecordVote)")
     def is_first_answer(self, voter: ServerId, otherwise: frozenset[ServerId]) -> bool:
-        """Only a server's first response in an election counts."""
+        """Only a server's first response in an election counts.
+
+        `otherwise` holds the servers that have already given the opposite response.
+        """
         return voter not in otherwise
 
     @rule(cites="§5.2")

@@ -67,8 +67,8 @@ def _terms_in(value: Any) -> frozenset[int]:
     """Return the terms in an immutable value. Memoized because many states share each value."""
     if attrs.has(type(value)):
         fields = [(field.name, getattr(value, field.name)) for field in attrs.fields(type(value))]
-        own = frozenset(inner for name, inner in fields if name in TERMS)
-        return own.union(*(_terms_in(inner) for name, inner in fields if name not in TERMS))
+        own = frozenset(child for name, child in fields if name in TERMS)
+        return own.union(*(_terms_in(child) for name, child in fields if name not in TERMS))
     if isinstance(value, tuple | frozenset):
         return frozenset[int]().union(*map(_terms_in, value))
     return frozenset()
@@ -77,13 +77,13 @@ def _terms_in(value: Any) -> frozenset[int]:
 def _rename_terms(value: Any, renaming: Mapping[int, int]) -> Any:
     if attrs.has(type(value)):
         fields = {
-            field.name: renaming[inner] if field.name in TERMS else _rename_terms(inner, renaming)
+            field.name: renaming[child] if field.name in TERMS else _rename_terms(child, renaming)
             for field in attrs.fields(type(value))
-            for inner in [getattr(value, field.name)]
+            for child in [getattr(value, field.name)]
         }
         return type(value)(**fields)
     if isinstance(value, tuple):
-        return tuple(_rename_terms(inner, renaming) for inner in value)
+        return tuple(_rename_terms(child, renaming) for child in value)
     if isinstance(value, frozenset):
-        return frozenset(_rename_terms(inner, renaming) for inner in value)
+        return frozenset(_rename_terms(child, renaming) for child in value)
     return value

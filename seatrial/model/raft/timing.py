@@ -88,19 +88,19 @@ class TimedActions:
             if together
             else tuple(action for server in self.servers for action in self._elections(server))
         )
-        patient = self.timing.outlasts_broadcast
-        yield ActionKind("time-out", "a server starts an election", timeouts, waits_for_urgent=patient)
+        waits = self.timing.outlasts_broadcast
+        yield ActionKind("time-out", "a server starts an election", timeouts, waits_for_urgent=waits)
         if isinstance(self.rules, CheckQuorum):
             leases = tuple(action for server in self.servers for action in self._lease_expiries(server))
             yield ActionKind(
                 "lease",
-                "a server has not heard from its leader for a while",
+                "a server's lease expires without a heartbeat from its leader",
                 leases,
-                waits_for_urgent=patient,
+                waits_for_urgent=waits,
             )
             quorums = tuple(action for server in self.servers for action in self._quorum_checks(server))
             yield ActionKind(
-                "quorum", "a leader checks whether a quorum is active", quorums, waits_for_urgent=patient
+                "quorum", "a leader checks whether a quorum is active", quorums, waits_for_urgent=waits
             )
 
     def _shared_timeout(self) -> Action:
@@ -124,10 +124,11 @@ class TimedActions:
         for connected, link_guard, label in self._connectivity(leader):
             for heard in subsets(connected):
                 down_guards = tuple((peer, IsDown()) for peer in connected if peer not in heard)
-                parts = ((leader, QuorumTimeout(frozenset(heard))), *link_guard, *down_guards)
+                guards = (*link_guard, *down_guards) if self._is_timed else ()
+                parts = ((leader, QuorumTimeout(frozenset(heard))), *guards)
                 senders = "{}" if heard else "nobody"
                 description = say(f"{{}} has heard from {senders} during an election time-out", label, heard)
-                yield Action("quorum", parts if self._is_timed else parts[:1], description=description)
+                yield Action("quorum", parts, description=description)
 
     @property
     def _is_timed(self) -> bool:

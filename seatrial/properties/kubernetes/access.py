@@ -1,4 +1,7 @@
-"""Access control properties: all traffic goes through an API server, which authorizes each request."""
+"""Access control properties: all traffic goes through an API server, which authorizes each request.
+
+Properties that read ``members[0]`` are used only in scenarios with a single etcd member.
+"""
 
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes

@@ -1,4 +1,7 @@
-"""Functions that build each scenario's cluster specification from its parameter values."""
+"""Functions that build each scenario's cluster specification from its parameter values.
+
+A pod's UID is its creation revision, so the UID of an initial pod is its position in ``stored``, from 1.
+"""
 
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -43,7 +43,7 @@ def hosted(identity: str, local: Any) -> Iterator[Hosted]:
 def _member(member: Member, *, leads: bool) -> Figure:
     role = "down" if not member.is_up else "cut off" if member.is_cut else "leader" if leads else "follower"
     stored = (_item(item) for item in sorted(member.data.items, key=lambda item: item.revision))
-    tail = () if member.tail is None else (Box(member.tail.key[1]),)
+    tail = () if member.tail is None else (Box(member.tail.key[1]),)  # a key is (kind, name)
     boxes = (*(box for box in stored if box is not None), *tail)
     revision = member.data.revision
     highlighted = leads and member.is_up
@@ -55,7 +55,8 @@ def _item(item: Item) -> Box | None:
     if item.value is None or isinstance(item.value, Node | Lease):
         return None
     binding = f" → {item.value.node}" if isinstance(item.value, Pod) and item.value.node else ""
-    return Box(f"{item.key[1]}{binding}", item.revision, is_final=True)
+    _, name = item.key
+    return Box(f"{name}{binding}", item.revision, is_final=True)
 
 
 def _pod(sandbox: Sandbox) -> Box:

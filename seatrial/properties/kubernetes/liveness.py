@@ -1,4 +1,7 @@
-"""Liveness properties of the Kubernetes model and their fairness assumptions."""
+"""Liveness properties of the Kubernetes model and their fairness assumptions.
+
+Properties that read ``members[0]`` are used only in scenarios with a single etcd member.
+"""
 
 from typing import Any
 
@@ -84,9 +87,7 @@ CONNECTED = Fairness(
 def dead_backend_served(states: tuple[Any, ...]) -> GoalResult:
     """Describe a kube-proxy rule that points to an address with no pod, if any."""
     stale = dead_backend(states)
-    return (
-        None if stale is None else say("{} sends connections to {}, where nothing runs", stale[0], stale[1])
-    )
+    return None if stale is None else say("{} sends connections to {}, where nothing runs", *stale)
 
 
 @leads_to(

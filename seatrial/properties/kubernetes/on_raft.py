@@ -51,7 +51,9 @@ def object_acknowledged(apiserver: RaftApiserver) -> PropertyResult:
 @sometimes(Shape.ALL, object, cites="etcd: a failed write is indeterminate", projection=disks_and_apiserver)
 def object_committed_unheard(states: tuple[Any, ...]) -> PropertyResult:
     """An object is committed but not yet acknowledged by the API server."""
-    acknowledged = {v for state in states if isinstance(state, RaftApiserver) for v in state.acknowledged}
+    acknowledged = {
+        value for state in states if isinstance(state, RaftApiserver) for value in state.acknowledged
+    }
     for server in states:
         if isinstance(server, Server) and server.volatile is not None:
             for entry in server.durable.log[: server.volatile.commit_index]:

@@ -1,4 +1,7 @@
-"""Safety properties of pod scheduling, execution, deletion and eviction."""
+"""Safety properties of pod scheduling, execution, deletion and eviction.
+
+Properties that read ``members[0]`` are used only in scenarios with a single etcd member.
+"""
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step
 from seatrial.core.text import say
@@ -11,10 +14,10 @@ from seatrial.properties.kubernetes.store import NOBODY
 
 def running_pods(state: Part) -> Part:
     """Project a local state onto a node's pod sandboxes."""
-    return _node(state) if isinstance(state, Kubelet) else NOBODY
+    return _sandboxes_only(state) if isinstance(state, Kubelet) else NOBODY
 
 
-def _node(kubelet: Kubelet) -> Kubelet:
+def _sandboxes_only(kubelet: Kubelet) -> Kubelet:
     return Kubelet(kubelet.id, kubelet.node, static=kubelet.static, memory=None, sandboxes=kubelet.sandboxes)
 
 

@@ -1,4 +1,7 @@
-"""Witnesses (reachability properties) that show the safety properties do not hold vacuously."""
+"""Witnesses (reachability properties) that show the safety properties do not hold vacuously.
+
+One occurrence is enough for a witness, so these read only the first etcd member.
+"""
 
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.text import say
@@ -28,10 +31,14 @@ def _pods_before_and_after(
 @sometimes(Shape.STEP, Kubelet)
 def pod_runs(before: Kubelet, after: Kubelet) -> PropertyResult:
     """A pod starts to run."""
-    ran = {sandbox.uid for sandbox in before.sandboxes if sandbox.is_running}
-    new = [sandbox for sandbox in in_order(after.sandboxes) if sandbox.is_running and sandbox.uid not in ran]
-    started = any(State.STARTING in sandbox.containers for sandbox in before.sandboxes)
-    return say("{} starts to run on {}", new[0].pod, after.node) if new and started else None
+    already_running = {sandbox.uid for sandbox in before.sandboxes if sandbox.is_running}
+    new = [
+        sandbox
+        for sandbox in in_order(after.sandboxes)
+        if sandbox.is_running and sandbox.uid not in already_running
+    ]
+    was_starting = any(State.STARTING in sandbox.containers for sandbox in before.sandboxes)
+    return say("{} starts to run on {}", new[0].pod, after.node) if new and was_starting else None
 
 
 @sometimes(Shape.STEP, Store)
@@ -112,8 +119,14 @@ def evicted_pod_runs_on(states: tuple[Part, ...]) -> PropertyResult:
         if pod.evicted
     }
     kubelets = [state for state in states if isinstance(state, Kubelet)]
-    old = [k for k in kubelets for s in k.sandboxes if (s.pod, s.uid) in evicted and s.is_running]
-    new = [k for k in kubelets for s in k.sandboxes if (s.pod, s.uid) not in evicted and s.is_running]
+    running = [
+        (kubelet, (sandbox.pod, sandbox.uid))
+        for kubelet in kubelets
+        for sandbox in kubelet.sandboxes
+        if sandbox.is_running
+    ]
+    old = [kubelet for kubelet, pod in running if pod in evicted]
+    new = [kubelet for kubelet, pod in running if pod not in evicted]
     for kubelet in old:
         for other in new:
             if kubelet.id != other.id:
@@ -149,6 +162,7 @@ def beliefs(state: Part) -> Part:
     """Project a local state onto whether the component acts as the leader."""
     if not isinstance(state, Component):
         return NOBODY
+    # The default memory acts as the leader exactly if leader election is off.
     return Component(state.id, state.role, elects=not state.leads)
 
 

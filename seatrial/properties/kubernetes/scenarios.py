@@ -1,4 +1,7 @@
-"""The built-in Kubernetes scenarios, each with its default bounds, properties and mutation tests."""
+"""The built-in Kubernetes scenarios, each with its default bounds, properties and mutation tests.
+
+`scenario` prepends `access.apiserver_between`, so ``properties[1:]`` are the properties listed here.
+"""
 
 from seatrial.core.scenario import Scenario
 from seatrial.properties.kubernetes import access, clusters, components, liveness, pods, store, traffic
@@ -408,8 +411,9 @@ TOPOLOGY = scenario(
     "topology",
     "A user creates a pod while some control-plane or etcd hosts are down.",
     clusters.topology,
-    {"control-planes": 3, "members": 0, "dead": 1},
+    {"control-planes": 3, "members": 0, "dead": 1},  # stacked etcd, with cp1 down
     (*RUNNING, witnesses.pod_runs),
+    # The bit mask 2 selects db1, the first etcd endpoint.
     ("first-endpoint-only", liveness.the_pod_runs, {"control-planes": 1, "members": 3, "dead": 2}),
     liveness=(liveness.the_pod_runs,),
     least={"control-planes": 1},

@@ -151,10 +151,10 @@ def nobody_waits_for_the_past(states: tuple[Part, ...]) -> PropertyResult:
         for state in states:
             if not isinstance(store, Store) or store.leading is None or not isinstance(state, Kubelet):
                 continue
-            seen, written = state.memory.seen if state.memory else 0, store.leading.data.revision
-            if seen > written:
+            seen, current = state.memory.seen if state.memory else 0, store.leading.data.revision
+            if seen > current:
                 return say(
-                    "{} has seen revision {}, but the store is at revision {}", state.id, seen, written
+                    "{} has seen revision {}, but the store is at revision {}", state.id, seen, current
                 )
     return None
 
@@ -253,7 +253,8 @@ def deposed_leader_answers(states: tuple[Part, ...]) -> PropertyResult:
     for store, user in stores_and_users(states):
         if store.unaware and user.missed:
             template = "{} was acknowledged by {}, and {}, which led before, does not show it"
-            return say(template, min(user.missed)[0], store.leader, min(store.unaware))
+            name, _ = min(user.missed)
+            return say(template, name, store.leader, min(store.unaware))
     return None
 
 

@@ -1,4 +1,7 @@
-"""Properties and witnesses of kube-proxy and of the load balancer."""
+"""Properties and witnesses of kube-proxy and of the load balancer.
+
+Properties that read ``members[0]`` are used only in scenarios with a single etcd member.
+"""
 
 from typing import Any
 
@@ -70,7 +73,7 @@ def dead_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
     nodes = {str(state.node): state for state in states if isinstance(state, Kubelet)}
     for state in states:
         for address in sorted(state.backends) if isinstance(state, Proxy) else ():
-            node = nodes.get(address.split("/")[0])
+            node = nodes.get(address.split("/")[0])  # an address is NODE/NUMBER
             if node is not None and address not in {sandbox.address for sandbox in node.sandboxes}:
                 return state.id, address
     return None
@@ -85,9 +88,12 @@ def dead_backend_kept(states: tuple[Any, ...]) -> PropertyResult:
     current = {
         address for data in stores for service in data.values(Endpoints) for address in service.addresses
     }
-    if stale is None or stale[0] not in partitioned[0] or stale[1] in current:
+    if stale is None:
         return None
-    return say("{} is cut off and sends connections to {}, where nothing runs", stale[0], stale[1])
+    proxy, backend = stale
+    if proxy not in partitioned[0] or backend in current:
+        return None
+    return say("{} is cut off and sends connections to {}, where nothing runs", proxy, backend)
 
 
 @sometimes(Shape.STEP, Proxy, cites="Kubernetes documentation, Virtual IPs and service proxies")
@@ -100,13 +106,14 @@ def dead_backend_dropped(before: Proxy, after: Proxy) -> PropertyResult:
 @sometimes(Shape.ALL, Part, cites="kubernetes/kubernetes#44557, #48638, #99602", projection=balancer_and_user)
 def stuck_on_dead_apiserver(states: tuple[Part, ...]) -> PropertyResult:
     """Two requests time out because the load balancer uses an unresponsive API server."""
-    dead = {state.id for state in states if isinstance(state, Apiserver) and not state.answers}
+    unresponsive = {state.id for state in states if isinstance(state, Apiserver) and not state.answers}
     timed_out = any(
         isinstance(state, User) and [result for _, result in state.outcomes].count(Result.UNKNOWN) > 1
         for state in states
     )
     last = {state.last for state in states if isinstance(state, Balancer) and state.last is not None}
-    return say("the user gave up twice on {}", min(last & dead)) if timed_out and last & dead else None
+    stuck = last & unresponsive
+    return say("the user gave up twice on {}", min(stuck)) if timed_out and stuck else None
 
 
 @sometimes(Shape.ONE, User, cites="kubernetes/kubernetes#44557, #48638")

@@ -17,6 +17,7 @@ from seatrial.properties.lemmas.venn import Venn
 
 Found = Mapping[str, Any]
 
+# n members, f failures, s members in a set, and k for the even and odd sizes 2k and 2k ± 1
 n, f, k, s = symbolic_int("N"), symbolic_int("f"), symbolic_int("k"), symbolic_int("s")
 SETS = Venn(("A", "B"))
 
@@ -25,7 +26,7 @@ def _members(members: int) -> str:
     return plural(members, "member")
 
 
-def _disjoint(model: Found) -> str:
+def _describe_disjoint(model: Found) -> str:
     sets = SETS.format_sets(model)
     return f"of {_members(sum(model.values()))}, {sets['A']} and {sets['B']} are disjoint"
 
@@ -35,7 +36,7 @@ def _describe_overlap(size: int, members: int) -> str:
     return f"of {_members(members)}, two sets of {size} {always} intersect"
 
 
-def _after_failures(model: Found) -> str:
+def _describe_failures(model: Found) -> str:
     members, failures = model["N"], model["f"]
     return (
         f"with {failures} of {_members(members)} down, {members - failures} remain, and the quorum is "
@@ -59,7 +60,7 @@ def _always_intersect(size: Any, members: Any) -> Any:
 # Quorum intersection
 
 
-@lemma(_disjoint, cites="§5.2")
+@lemma(_describe_disjoint, cites="§5.2")
 def majorities_intersect() -> Any:
     """Any two majorities of the same members intersect."""
     a_is_majority = quorum.is_quorum(SETS.size("A"), SETS.size())
@@ -80,7 +81,7 @@ def majority_is_least() -> Any:
     return Implies(And(n >= 1, s >= 0, s <= n), _always_intersect(s, n) == quorum.is_quorum(s, n))
 
 
-@lemma(_disjoint, cites="§5.2; akka-raft#42", expected="refuted")
+@lemma(_describe_disjoint, cites="§5.2; akka-raft#42", expected="refuted")
 def halves_intersect() -> Any:
     """Any two sets of N // 2 out of N >= 2 members intersect."""
     half = SETS.size() // 2
@@ -93,14 +94,14 @@ def halves_intersect() -> Any:
 # Failure tolerance
 
 
-@lemma(_after_failures, cites="etcd FAQ, What is failure tolerance?")
+@lemma(_describe_failures, cites="etcd FAQ, What is failure tolerance?")
 def survives_failures() -> Any:
     """A majority of N members survives f failures if and only if N >= 2f + 1."""
     return Implies(And(n >= 1, f >= 0, f <= n), quorum.is_quorum(n - f, n) == (n >= 2 * f + 1))
 
 
 @lemma(
-    lambda model: f"{_after_failures(model)}; the claimed tolerance is {quorum.tolerated(model['N'])}",
+    lambda model: f"{_describe_failures(model)}; the claimed tolerance is {quorum.tolerated(model['N'])}",
     cites="etcd FAQ, What is failure tolerance?",
 )
 def tolerated_is_exact() -> Any:
@@ -141,7 +142,7 @@ def odd_member_adds_one() -> Any:
 
 
 @lemma(
-    lambda model: _after_failures({"N": 2 * model["k"], "f": 1}),
+    lambda model: _describe_failures({"N": 2 * model["k"], "f": 1}),
     cites="etcd FAQ, Why an odd number of cluster members?",
 )
 def even_group_survives_one_loss() -> Any:
@@ -157,7 +158,7 @@ def _followers_suffice(members: Any, failures: Any) -> Any:
     return quorum.is_quorum(members - failures - 1, members)
 
 
-def _followers_left(model: Found) -> str:
+def _describe_followers(model: Found) -> str:
     members, failures = model["N"], model["f"]
     return (
         f"with {failures} of {_members(members)} down and a survivor leading, {members - failures - 1} can "
@@ -165,13 +166,13 @@ def _followers_left(model: Found) -> str:
     )
 
 
-@lemma(_followers_left, cites="§5.3")
+@lemma(_describe_followers, cites="§5.3")
 def followers_only_stops_three() -> Any:
     """If N // 2 + 1 *followers* had to confirm, three members could commit only with all three up."""
     return Implies(And(n == 3, f >= 0, f < n), _followers_suffice(n, f) == (f == 0))
 
 
-@lemma(_followers_left, cites="§5.3")
+@lemma(_describe_followers, cites="§5.3")
 def followers_only_tolerates_one_fewer() -> Any:
     """If N // 2 + 1 *followers* had to confirm, every group would tolerate exactly one failure fewer; one
     or two members could commit nothing at all.
@@ -204,7 +205,7 @@ def failure_tolerance(members: int, quorum_size: int, tolerated: int) -> Lemma:
         if (2 * size > members) != (size >= quorum_size):
             mismatches.append(f"{_describe_overlap(size, members)}, but the claimed quorum is {quorum_size}")
         if quorum.is_quorum(members - failures, members) != (failures <= tolerated):
-            after = _after_failures({"N": members, "f": failures})
+            after = _describe_failures({"N": members, "f": failures})
             mismatches.append(f"{after}, but the claimed tolerance is {tolerated}")
         return "; ".join(mismatches)
 

@@ -18,6 +18,7 @@ from seatrial.properties.lemmas.symbolic import symbolic_int
 
 Found = Mapping[str, Any]
 
+# m control-plane nodes, n etcd members, and f failures, of which a are control-plane and b etcd hosts
 m, n, f, a, b = symbolic_int("m"), symbolic_int("n"), symbolic_int("f"), symbolic_int("a"), symbolic_int("b")
 
 DOCS = "Kubernetes documentation, Options for highly available topology"
@@ -53,14 +54,14 @@ def _explain_external(model: Found) -> str:
 
 @lemma(_explain_stacked, cites=f"{DOCS}, stacked")
 def stacked_tolerates() -> Any:
-    """N stacked nodes tolerate f failures if and only if f <= ceil(n / 2) - 1."""
+    """A topology of n stacked nodes tolerates f failures if and only if f <= ceil(n / 2) - 1."""
     return Implies(And(n >= 1, f >= 0, f <= n), stacked_survives(n, f) == (f <= (n + 1) // 2 - 1))
 
 
 @lemma(_explain_external, cites=f"{DOCS}, external")
 def external_tolerates() -> Any:
-    """M control-plane nodes with n external etcd members tolerate any f failures if and only if f <= min(m -
-    1, ceil(n / 2) - 1).
+    """A topology of m control-plane nodes and n external etcd members tolerates any f failures if and only
+    if f <= min(m - 1, ceil(n / 2) - 1).
     """
     claimed = And(f <= m - 1, f <= (n + 1) // 2 - 1)
     return Implies(And(m >= 1, n >= 1, f >= 0, f <= m + n), external_survives(m, n, f) == claimed)
@@ -85,12 +86,12 @@ def third_control_plane_adds_nothing() -> Any:
 def external_costs_half_as_much_again() -> Any:
     """Tolerating f failures takes 2f + 1 stacked nodes, or f + 1 control-plane and 2f + 1 etcd hosts."""
     enough = And(m >= f + 1, n >= 2 * f + 1)
-    least = And(
+    stacked_minimum = And(
         stacked_survives(2 * f + 1, f),
         Implies(And(n >= 1, n <= 2 * f), Not(stacked_survives(n, f))),
     )
     sizes = And(m >= 1, n >= 1, f >= 0, f <= m + n)
-    return Implies(f >= 0, And(least, Implies(sizes, external_survives(m, n, f) == enough)))
+    return Implies(f >= 0, And(stacked_minimum, Implies(sizes, external_survives(m, n, f) == enough)))
 
 
 @lemma(
@@ -110,7 +111,7 @@ def _any_failures(number: int) -> str:
 
 
 def tolerance_of(topology: Topology) -> Lemma:
-    """Return the lemma that `failure_tolerance` is exact for a topology."""
+    """Return the lemma that `tolerated_by` is exact for a topology."""
     claimed = tolerated_by(topology.kind, topology.control_planes, topology.members)
 
     def claim() -> Any:

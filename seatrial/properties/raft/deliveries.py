@@ -58,10 +58,8 @@ def _describe_vote(before: Server, after: Server, voter: str, *, granted: bool) 
 def _describe_append(before: Server, after: Server, leader: str) -> Text:
     """Describe the effect of an accepted AppendEntries."""
     old, new = before.durable.log, after.durable.log
-    common = next(
-        (index for index, pair in enumerate(zip(old, new, strict=False)) if pair[0] != pair[1]), None
-    )
-    common = min(len(old), len(new)) if common is None else common
+    shorter = min(len(old), len(new))
+    common = next((index for index in range(shorter) if old[index] != new[index]), shorter)
     removed, added = [entry.value for entry in old[common:]], [entry.value for entry in new[common:]]
     if removed and added:
         return say("{} replaces {} with {}", after.id, removed, added)

@@ -134,8 +134,8 @@ class RaftDescription(Description):
         return None
 
     def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
-        is_running = isinstance(before, Server) and isinstance(after, Server)
-        return describe_delivery(message, before, after, sent) if is_running else None
+        are_servers = isinstance(before, Server) and isinstance(after, Server)
+        return describe_delivery(message, before, after, sent) if are_servers else None
 
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]

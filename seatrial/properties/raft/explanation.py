@@ -21,7 +21,7 @@ Run = Sequence[tuple[Any, ...]]
 
 @frozen
 class Election:
-    """A successful election. `voters` includes the leader itself."""
+    """A successful election. `voters` includes the leader itself, and `step` is its index in the run."""
 
     term: int
     leader: ServerId

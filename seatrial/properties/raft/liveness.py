@@ -16,7 +16,7 @@ from seatrial.core.liveness import (
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Configuration, Log, Role, Server, ServerId, last_index, named, term_at
-from seatrial.properties.raft import projections as raft_views
+from seatrial.properties.raft import projections
 
 DELIVERED = Fairness(
     "strong for each message delivery; weak for a leader's sends to each peer; none for other actions, "
@@ -43,13 +43,13 @@ RANDOM = Fairness(
 """Every deliverable message disables timeouts, so weak fairness alone would not force them to fire."""
 
 
-@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=raft_views.office)
+@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=projections.office)
 def a_leader_is_elected(servers: tuple[Server, ...]) -> GoalResult:
     """A leader is eventually elected."""
     return None if any(server.leads() for server in servers) else "no server leads"
 
 
-@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=raft_views.office)
+@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=projections.office)
 def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     """Eventually there is always a leader, with a majority in its term.
 
@@ -62,7 +62,7 @@ def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     return "no server leads a term that a majority is in"
 
 
-@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=raft_views.office_and_log)
+@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=projections.office_and_log)
 def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     """There is a leader infinitely often, provided that a majority of the voters are up.
 
@@ -99,7 +99,7 @@ def entry_waits(servers: tuple[Server, ...]) -> GoalResult:
     return None
 
 
-@leads_to(Server, entry_waits, fairness=DELIVERED, cites="§5.3", projection=raft_views.led_log)
+@leads_to(Server, entry_waits, fairness=DELIVERED, cites="§5.3", projection=projections.led_log)
 def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> GoalResult:
     """An entry that a leader appends in its own term is eventually committed, unless it stops leading."""
     return entry_waits(servers)
@@ -118,7 +118,7 @@ def candidate_beside_leader(servers: tuple[Server, ...]) -> GoalResult:
     return None
 
 
-@leads_to(Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=raft_views.office)
+@leads_to(Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=projections.office)
 def candidates_follow(servers: tuple[Server, ...]) -> GoalResult:
     """A candidate eventually follows the leader of its term, or one of the two enters another term."""
     return candidate_beside_leader(servers)

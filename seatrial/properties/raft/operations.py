@@ -119,7 +119,8 @@ def validate_single_replacement(parameters: Mapping[str, Any]) -> str | None:
     if parameters["requests"] < 1:
         return invalid(parameters, "requests", "at least 1, because the scenario's setup commits an entry")
     members, target = parameters["members"], parameters["target"]
-    if (target ^ (1 << members) - 1).bit_count() != 1:
+    initial = (1 << members) - 1  # the bit mask of the initial members
+    if (target ^ initial).bit_count() != 1:
         return f"invalid --target: add one member to the first {members} servers, or remove one"
     return validate_replacement(parameters)
 
@@ -138,6 +139,7 @@ PARTITIONED = evolve(
         Split(
             "split",
             "the partition sizes; the initial leader n1 is in the first",
+            # The default is two halves, with n1 in the larger one.
             lambda values: 1 << (values["servers"] + 1) // 2 - 1 if values["servers"] > 1 else 0,
             whole=lambda values: values["servers"],
         ),
@@ -156,6 +158,7 @@ PARTITIONED_CHECK_QUORUM = evolve(
     PARTITIONED,
     name="raft-split-check-quorum",
     summary="A group is partitioned, and a leader without a quorum steps down, as in etcd.",
+    # The default split is two halves, with n1 in the smaller one.
     parameters=with_defaults(
         PARTITIONED.parameters, split=lambda values: 1 << max(0, values["servers"] // 2 - 1)
     ),
@@ -188,7 +191,7 @@ REPLACED = evolve(
 REPLACED_ONE = evolve(
     REPLACED,
     name="raft-replace-one-member",
-    summary="A group adds or removes one member, as etcd does, while some servers are dead.",
+    summary="A group adds or removes one member, as etcd does, while some servers are down.",
     parameters=with_defaults(REPLACED.parameters, servers=4, requests=1),
     build=partial(build_replacement, correct=SingleChange, prefix=with_entry),
     protocol=SingleChange,

@@ -3,7 +3,7 @@
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
 from seatrial.core.text import say
 from seatrial.model.raft.state import Role, Server
-from seatrial.properties.raft import projections as raft_views
+from seatrial.properties.raft import projections
 
 
 @always(Shape.ONE, Server, cites="dissertation §9.6; daos-stack/raft#70")
@@ -16,7 +16,7 @@ def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
 
 @each_step(Server, cites="dissertation §9.6")
 def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResult:
-    """A server that asks for pre-votes keeps its term, and does not vote for itself."""
+    """A server that requests pre-votes keeps its term, and does not vote for itself."""
     if after.volatile is None or after.volatile.role is not Role.PRE_CANDIDATE:
         return None
     old, new = before.durable, after.durable
@@ -29,7 +29,7 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResul
     return None
 
 
-@always(Shape.ALL, Server, cites="§5.2, dissertation §9.6", projection=raft_views.vote)
+@always(Shape.ALL, Server, cites="§5.2, dissertation §9.6", projection=projections.vote)
 def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     """A term begins with a candidate that votes for itself, never with a pre-vote."""
     latest = max(server.durable.current_term for server in servers)

@@ -1,7 +1,7 @@
 """Projections of a Raft server onto the fields that a property reads.
 
-A property selects one with ``sees=``. All other fields are reset to their defaults, so the search evaluates
-the property only once for states with equal projections.
+A property selects one with ``projection=``. All other fields are reset to their defaults, so the search
+evaluates the property only once for states with equal projections.
 """
 
 from seatrial.model.raft.state import Durable, History, Role, Server, Volatile

@@ -7,7 +7,7 @@ from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Configuration, Server
-from seatrial.properties.raft import projections as raft_views
+from seatrial.properties.raft import projections
 
 
 @sometimes(Shape.ONE, Server, cites="§5.2")
@@ -16,7 +16,7 @@ def leader_elected(server: Server) -> PropertyResult:
     return say("{} leads term {}", server.id, server.durable.current_term) if server.leads() else None
 
 
-@sometimes(Shape.PAIR, Server, cites="§5.2", projection=raft_views.elections)
+@sometimes(Shape.PAIR, Server, cites="§5.2", projection=projections.elections)
 def leader_replaced(a: Server, b: Server) -> PropertyResult:
     """A leader is replaced by another in a later term."""
     if a.id == b.id or not a.history.elected or not b.history.elected:
@@ -46,7 +46,7 @@ def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ALL, Server, cites="§5.2", projection=raft_views.vote)
+@sometimes(Shape.ALL, Server, cites="§5.2", projection=projections.vote)
 def split_vote(servers: tuple[Server, ...]) -> PropertyResult:
     """All servers have voted in one term, and no candidate has a majority."""
     terms = {server.durable.current_term for server in servers}
@@ -67,7 +67,7 @@ def split_vote(servers: tuple[Server, ...]) -> PropertyResult:
 @sometimes(Shape.ONE, Server, cites="§6, dissertation §4.1")
 def configuration_changed(server: Server) -> PropertyResult:
     """A configuration change completes."""
-    for committed in raft_views.commits(server).history.committed:
+    for committed in projections.commits(server).history.committed:
         configuration = committed.entry.value
         if isinstance(configuration, Configuration) and not configuration.outgoing:
             return say("{} knows of {}", server.id, committed)

@@ -105,7 +105,7 @@ def change_builder(
 RETURN = evolve(
     RAFT,
     name="raft-return",
-    summary="A server is cut off from the group, and returns.",
+    summary="A server is partitioned from the group, and rejoins.",
     parameters=with_defaults(
         disturbed_by_cuts(RAFT_PARAMETERS), entries=0, requests=0, cuts=2, in_flight=in_flight_of_two_rounds
     ),
@@ -119,7 +119,7 @@ RETURN = evolve(
 RETURN_PREVOTE = evolve(
     RETURN,
     name="raft-return-prevote",
-    summary="A server is cut off from the group, and returns; all servers have PreVote.",
+    summary="A server is partitioned from the group, and rejoins; all servers have PreVote.",
     build=rejoin_builder(PreVote),
     properties=(*PROPERTIES, *properties_in(pre_vote)),
     protocol=PreVote,

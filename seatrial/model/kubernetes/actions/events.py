@@ -213,7 +213,7 @@ class Forward:
 
 @frozen(cache_hash=True)
 class StartContainer:
-    """A container of a pod's sandbox has started."""
+    """A container has started. `number` is its index in the pod's sandbox."""
 
     pod: str
     number: int

@@ -6,8 +6,7 @@ from itertools import product
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action
 from seatrial.core.text import say
-from seatrial.model.kubernetes.actions import events as on
-from seatrial.model.kubernetes.actions import faults
+from seatrial.model.kubernetes.actions import events, faults
 from seatrial.model.kubernetes.actions.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
     BALANCER,
@@ -31,7 +30,7 @@ def submissions(spec: Spec) -> Iterator[Action]:
     endpoints += [ETCD] if spec.user_reaches_store else []
     for number, request in enumerate(spec.plan, start=1):
         for endpoint in endpoints:
-            event = on.Submit(number, request, endpoint)
+            event = events.Submit(number, request, endpoint)
             yield Action(
                 "submit", ((user, event),), description=say("{} asks {}: {}", user, endpoint, request)
             )
@@ -39,7 +38,7 @@ def submissions(spec: Spec) -> Iterator[Action]:
 
 def give_ups(spec: Spec) -> Iterator[Action]:
     if spec.budgets.give_ups:
-        parts = ((spec.user.id, on.GiveUp()), (FAULTS, faults.Spend("give_ups")))
+        parts = ((spec.user.id, events.GiveUp()), (FAULTS, faults.Spend("give_ups")))
         yield Action("give-up", parts, description=say("{} gives up waiting", spec.user.id))
 
 
@@ -51,6 +50,7 @@ def readings(spec: Spec) -> Iterator[Action]:
     for host in spec.entrances:
         apiserver = apiserver_on(host)
         colocated = member_of(spec, apiserver)
+        # Each target is (whether the read is linearizable, etcd member).
         targets = [(True, member) for member in spec.severed or (colocated,)]
         targets += [
             (False, member) for member in (spec.topology.member_hosts if colocated is None else (colocated,))
@@ -58,8 +58,12 @@ def readings(spec: Spec) -> Iterator[Action]:
         for is_quorum, member in targets:
             if spec.read is not None and member not in spec.read:
                 continue
-            show = on.Show(user, Role.USER, None, apiserver, member, is_quorum)
-            parts = ((user, on.BeginList(is_cached=not is_quorum)), (apiserver, on.Serve()), (ETCD, show))
+            read = events.Show(user, Role.USER, None, apiserver, member, is_quorum)
+            parts = (
+                (user, events.BeginList(is_cached=not is_quorum)),
+                (apiserver, events.Serve()),
+                (ETCD, read),
+            )
             template = "{0} reads through the quorum, by {1}"
             if not is_quorum:
                 template = "{0} reads what the member on {2} has, by {1}"
@@ -74,27 +78,29 @@ def operations(spec: Spec) -> Iterator[Action]:
         return
     for host in spec.topology.member_hosts:
         yield _operate(
-            ((ETCD, on.Save(host)),), say("the operator saves a snapshot of the member on {}", host)
+            ((ETCD, events.Save(host)),), say("the operator saves a snapshot of the member on {}", host)
         )
     apiservers = [apiserver_on(host) for host in spec.topology.control_hosts]
     for apiserver in apiservers:
-        yield _operate(((apiserver, on.Restart()),), say("the operator starts {}", apiserver))
+        yield _operate(((apiserver, events.Restart()),), say("the operator starts {}", apiserver))
     watchers = [kubelet_on(node) for node in spec.nodes if reads_cache(spec, kubelet_on(node), Role.KUBELET)]
-    guards: tuple[ProcessEvent, ...] = tuple((process, on.StandBy()) for process in (*apiservers, *watchers))
-    yield _operate((*guards, (ETCD, on.Restore())), "the operator restores the store from the snapshot")
+    guards: tuple[ProcessEvent, ...] = tuple(
+        (process, events.StandBy()) for process in (*apiservers, *watchers)
+    )
+    yield _operate((*guards, (ETCD, events.Restore())), "the operator restores the store from the snapshot")
     for apiserver in apiservers:
-        yield _operate(((apiserver, on.Stop()),), say("the operator stops {}", apiserver))
+        yield _operate(((apiserver, events.Stop()),), say("the operator stops {}", apiserver))
     for watcher in watchers:
         count_crash = (FAULTS, faults.Spend("crashes"))
-        yield _operate(((watcher, on.Crash()), count_crash), say("the operator stops {}", watcher))
-        yield _operate(((watcher, on.Restart()),), say("the operator starts {}", watcher))
+        yield _operate(((watcher, events.Crash()), count_crash), say("the operator stops {}", watcher))
+        yield _operate(((watcher, events.Restart()),), say("the operator starts {}", watcher))
 
 
 def probes(spec: Spec) -> Iterator[Action]:
     for host in spec.entrances if spec.balancer and spec.checks_health else ():
         apiserver = apiserver_on(host)
         for passed, answers in product((True, False), repeat=2):
-            event = on.Probe(apiserver, passed, answers)
+            event = events.Probe(apiserver, passed, answers)
             template = "{} passes the check of the {}" if passed else "{} fails the check of the {}"
             yield Action(
                 "probe",
@@ -106,14 +112,16 @@ def probes(spec: Spec) -> Iterator[Action]:
 def hangs(spec: Spec) -> Iterator[Action]:
     for host in spec.entrances if spec.hangs else ():
         apiserver = apiserver_on(host)
-        yield Action("hang", ((apiserver, on.Hang()),), description=say("{} no longer answers", apiserver))
+        yield Action(
+            "hang", ((apiserver, events.Hang()),), description=say("{} no longer answers", apiserver)
+        )
 
 
 def cuts(spec: Spec) -> Iterator[Action]:
     for client in cuttable(spec) if spec.budgets.cuts else ():
         yield Action("cut", ((FAULTS, faults.CutOff(client)),), description=say("{} is cut off", client))
     for host in spec.severed if spec.budgets.cuts else ():
-        parts = ((FAULTS, faults.Spend("cuts")), (ETCD, on.CutMember(host)))
+        parts = ((FAULTS, faults.Spend("cuts")), (ETCD, events.CutMember(host)))
         yield Action("cut", parts, description=say("the member on {} is cut off from the others", host))
 
 
@@ -123,21 +131,21 @@ def heals(spec: Spec) -> Iterator[Action]:
         yield Action("heal", ((FAULTS, faults.Heal(client)),), description=description)
     for host in spec.severed if spec.budgets.cuts else ():
         description = say("the member on {} is connected again", host)
-        yield Action("heal", ((ETCD, on.HealMember(host)),), description=description)
+        yield Action("heal", ((ETCD, events.HealMember(host)),), description=description)
 
 
 def deaths(spec: Spec) -> Iterator[Action]:
     for host in spec.mortal if spec.budgets.deaths else ():
-        crashes = tuple((process, on.Crash(with_host=True)) for process in processes_on(spec, host))
-        members = ((ETCD, on.CrashMember(host)),) if host in spec.topology.member_hosts else ()
+        crashes = tuple((process, events.Crash(with_host=True)) for process in processes_on(spec, host))
+        members = ((ETCD, events.CrashMember(host)),) if host in spec.topology.member_hosts else ()
         parts = ((FAULTS, faults.Die(host)), *crashes, *members)
         yield Action("die", parts, description=say("the host {} dies", host))
 
 
 def returns(spec: Spec) -> Iterator[Action]:
     for host in dict.fromkeys((*spec.mortal, *sorted(spec.dead))) if spec.budgets.returns else ():
-        starts = tuple((process, on.Restart()) for process in processes_on(spec, host))
-        members = ((ETCD, on.RestartMember(host)),) if host in spec.topology.member_hosts else ()
+        starts = tuple((process, events.Restart()) for process in processes_on(spec, host))
+        members = ((ETCD, events.RestartMember(host)),) if host in spec.topology.member_hosts else ()
         parts = ((FAULTS, faults.Return(host)), *members, *starts)
         yield Action("return", parts, description=say("the host {} returns", host))
 

@@ -6,9 +6,7 @@ from functools import partial
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
 from seatrial.core.text import say
-from seatrial.model.kubernetes.actions import events as on
-from seatrial.model.kubernetes.actions import external as outside
-from seatrial.model.kubernetes.actions import on_nodes as nodes
+from seatrial.model.kubernetes.actions import events, external, on_nodes
 from seatrial.model.kubernetes.control_plane.requests import Ask
 from seatrial.model.kubernetes.spec import (
     BALANCER,
@@ -33,37 +31,38 @@ def kinds_of(spec: Spec) -> Iterator[ActionKind]:
     yield ActionKind("deliver", "a response is delivered", for_message=partial(_deliver, spec))
     yield ActionKind("admit", "an API server authorizes a request", for_message=partial(_admit, spec))
     yield ActionKind("turn-away", "an API server rejects a request", for_message=partial(_turn_away, spec))
-    for name, description, actions in _static(spec):
+    for name, description, actions in _static_kinds(spec):
         candidates = tuple(actions)
         if candidates:
             yield ActionKind(name, description, candidates, fault=name in FAULT_KINDS)
 
 
-def _static(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:
-    yield "replicate", "the etcd leader replicates to a member", _member_actions(spec, on.Replicate)
-    yield "elect", "the etcd members elect a leader", _member_actions(spec, on.Elect)
+def _static_kinds(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:
+    """Yield the name, description and actions of each kind that does not depend on a message."""
+    yield "replicate", "the etcd leader replicates to a member", _member_actions(spec, events.Replicate)
+    yield "elect", "the etcd members elect a leader", _member_actions(spec, events.Elect)
     yield "watch", "etcd sends watch events to an API server", _watches(spec)
     yield "list", "a client sends a list request", _lists(spec)
     yield "list-cached", "a client lists from a watch cache", _cached_lists(spec)
-    yield "start", "a container starts", nodes.starts(spec)
-    yield "end", "a pod sandbox terminates", nodes.ends(spec)
-    yield "static-pod", "a kubelet starts a static pod", nodes.static_pods(spec)
-    yield "renew", "a kubelet renews its node's lease", nodes.renewals(spec)
-    yield "submit", "a user sends a request", outside.submissions(spec)
-    yield "read", "a user reads", outside.readings(spec)
-    yield "operate", "an operator takes a backup or restore step", outside.operations(spec)
-    yield "probe", "a load balancer health-checks an API server", outside.probes(spec)
-    yield "restart-container", "a kubelet restarts a container", nodes.container_restarts(spec)
-    yield "give-up", "a user's request times out", outside.give_ups(spec)
-    yield "restart", "a kubelet restarts", nodes.kubelet_restarts(spec)
-    yield "heal", "a network partition heals", outside.heals(spec)
-    yield "return", "a failed host recovers", outside.returns(spec)
-    yield "fail", "a container fails", nodes.failures(spec)
-    yield "lose-contact", "a worker loses contact with the API servers", nodes.lost_contacts(spec)
-    yield "crash", "a kubelet crashes", nodes.kubelet_crashes(spec)
-    yield "cut", "a worker or an etcd member is partitioned", outside.cuts(spec)
-    yield "hang", "an API server hangs", outside.hangs(spec)
-    yield "die", "a host fails", outside.deaths(spec)
+    yield "start", "a container starts", on_nodes.starts(spec)
+    yield "end", "a pod sandbox terminates", on_nodes.ends(spec)
+    yield "static-pod", "a kubelet starts a static pod", on_nodes.static_pods(spec)
+    yield "renew", "a kubelet renews its node's lease", on_nodes.renewals(spec)
+    yield "submit", "a user sends a request", external.submissions(spec)
+    yield "read", "a user reads", external.readings(spec)
+    yield "operate", "an operator takes a backup or restore step", external.operations(spec)
+    yield "probe", "a load balancer health-checks an API server", external.probes(spec)
+    yield "restart-container", "a kubelet restarts a container", on_nodes.container_restarts(spec)
+    yield "give-up", "a user's request times out", external.give_ups(spec)
+    yield "restart", "a kubelet restarts", on_nodes.kubelet_restarts(spec)
+    yield "heal", "a network partition heals", external.heals(spec)
+    yield "return", "a failed host recovers", external.returns(spec)
+    yield "fail", "a container fails", on_nodes.failures(spec)
+    yield "lose-contact", "a worker loses contact with the API servers", on_nodes.lost_contacts(spec)
+    yield "crash", "a kubelet crashes", on_nodes.kubelet_crashes(spec)
+    yield "cut", "a worker or an etcd member is partitioned", external.cuts(spec)
+    yield "hang", "an API server hangs", external.hangs(spec)
+    yield "die", "a host fails", external.deaths(spec)
 
 
 # Messages
@@ -73,7 +72,7 @@ def _deliver(spec: Spec, message: Message) -> Action | None:
     if isinstance(message.payload, Ask):
         if message.destination != BALANCER:
             return None
-        event: Event = on.Forward(message)
+        event: Event = events.Forward(message)
         description = say("{} forwards: {}, from {}", BALANCER, message.payload, message.source)
     else:
         event = Receive(message)
@@ -83,20 +82,21 @@ def _deliver(spec: Spec, message: Message) -> Action | None:
 
 
 def _admit(spec: Spec, message: Message) -> Action | None:
+    """Return the atomic step in which a request is authorized and reaches etcd."""
     payload = message.payload
     if not isinstance(payload, Ask) or message.destination == BALANCER:
         return None
     if message.destination == ETCD:
         return Action(
             "admit",
-            ((ETCD, on.Transact(message)),),
+            ((ETCD, events.Transact(message)),),
             message,
             description=say("{} itself is asked by {}: {}", ETCD, payload.client, payload),
         )
     parts = (
         *carry(spec, payload.client),
-        (message.destination, on.Admit(message)),
-        (ETCD, on.Transact(message, member_of(spec, message.destination))),
+        (message.destination, events.Admit(message)),
+        (ETCD, events.Transact(message, member_of(spec, message.destination))),
     )
     description = say("{} allows a request of {}: {}", message.destination, payload.client, payload)
     return Action("admit", parts, message, description=description)
@@ -106,7 +106,7 @@ def _turn_away(spec: Spec, message: Message) -> Action | None:
     payload = message.payload
     if not isinstance(payload, Ask) or message.destination in {BALANCER, ETCD}:
         return None
-    parts = (*carry(spec, payload.client), (message.destination, on.TurnAway(message)))
+    parts = (*carry(spec, payload.client), (message.destination, events.TurnAway(message)))
     description = say("{} refuses a request of {}: {}", message.destination, payload.client, payload)
     return Action("turn-away", parts, message, description=description)
 
@@ -114,11 +114,11 @@ def _turn_away(spec: Spec, message: Message) -> Action | None:
 # etcd and the API servers
 
 
-def _member_actions(spec: Spec, event: type[on.Replicate] | type[on.Elect]) -> Iterator[Action]:
+def _member_actions(spec: Spec, event: type[events.Replicate] | type[events.Elect]) -> Iterator[Action]:
     hosts = spec.topology.member_hosts
     if len(hosts) < 2:
         return
-    is_election = event is on.Elect
+    is_election = event is events.Elect
     for host in hosts:
         template = (
             "the member on {} is elected leader" if is_election else "the member on {} is brought up to date"
@@ -130,10 +130,10 @@ def _member_actions(spec: Spec, event: type[on.Replicate] | type[on.Elect]) -> I
 def _watches(spec: Spec) -> Iterator[Action]:
     for host in spec.cached:
         apiserver = apiserver_on(host)
-        feed = on.Feed(apiserver, member_of(spec, apiserver))
+        feed = events.Feed(apiserver, member_of(spec, apiserver))
         yield Action(
             "watch",
-            ((apiserver, on.Watch()), (ETCD, feed)),
+            ((apiserver, events.Watch()), (ETCD, feed)),
             description=say("{} is sent new events", apiserver),
         )
 
@@ -145,18 +145,18 @@ def _lists(spec: Spec) -> Iterator[Action]:
                 apiserver = apiserver_on(host)
                 member = member_of(spec, apiserver)
                 needs_revision = reads_cache(spec, client, role)
-                read = on.Show(
+                read = events.Show(
                     client, role, node, apiserver, member, session=session, tells_revision=needs_revision
                 )
                 yield _list(spec, read)
 
 
-def _list(spec: Spec, read: on.Show) -> Action:
+def _list(spec: Spec, read: events.Show) -> Action:
     client, apiserver = read.reader, read.via
     parts = (
-        (client, on.BeginList(session=read.session)),
+        (client, events.BeginList(session=read.session)),
         *carry(spec, client),
-        (apiserver, on.Serve()),
+        (apiserver, events.Serve()),
         (ETCD, read),
     )
     return Action("list", parts, description=say("{} lists through {}", client, apiserver))
@@ -170,9 +170,9 @@ def _cached_lists(spec: Spec) -> Iterator[Action]:
                 yield Action(
                     "list-cached",
                     (
-                        (client, on.BeginList(is_cached=True, session=session)),
+                        (client, events.BeginList(is_cached=True, session=session)),
                         *carry(spec, client),
-                        (apiserver, on.ServeCached(client, role, node, session)),
+                        (apiserver, events.ServeCached(client, role, node, session)),
                     ),
                     description=say("{} lists from the cache of {}", client, apiserver),
                 )

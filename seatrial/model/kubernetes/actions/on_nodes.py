@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from seatrial.core.process import Event, Message, ProcessId
 from seatrial.core.system import Action
 from seatrial.core.text import say
-from seatrial.model.kubernetes.actions import events as on
-from seatrial.model.kubernetes.actions import faults
+from seatrial.model.kubernetes.actions import events, faults
 from seatrial.model.kubernetes.actions.faults import FAULTS
 from seatrial.model.kubernetes.control_plane.requests import Ask, Create, Heartbeat
 from seatrial.model.kubernetes.spec import (
@@ -40,8 +39,8 @@ def pods_of(spec: Spec) -> tuple[str, ...]:
 
 def starts(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec):
-        description = say("{} of {} has started on {}", _container(worker, number), pod, worker.name)
-        yield _kubelet_action(worker, "start", on.StartContainer(pod, number), description)
+        description = say("{} of {} has started on {}", _container_label(worker, number), pod, worker.name)
+        yield _kubelet_action(worker, "start", events.StartContainer(pod, number), description)
 
 
 def failures(spec: Spec) -> Iterator[Action]:
@@ -49,17 +48,17 @@ def failures(spec: Spec) -> Iterator[Action]:
         yield Action(
             "fail",
             (
-                (kubelet_on(worker.name), on.FailContainer(pod, number)),
+                (kubelet_on(worker.name), events.FailContainer(pod, number)),
                 (FAULTS, faults.Spend("failures")),
             ),
-            description=say("{} of {} fails on {}", _container(worker, number), pod, worker.name),
+            description=say("{} of {} fails on {}", _container_label(worker, number), pod, worker.name),
         )
 
 
 def container_restarts(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec) if spec.budgets.failures else ():
-        kubelet, container = kubelet_on(worker.name), _container(worker, number)
-        event = on.RestartContainer(pod, number)
+        kubelet, container = kubelet_on(worker.name), _container_label(worker, number)
+        event = events.RestartContainer(pod, number)
         yield _kubelet_action(
             worker, "restart-container", event, say("{} restarts {} of {} by itself", kubelet, container, pod)
         )
@@ -69,7 +68,10 @@ def ends(spec: Spec) -> Iterator[Action]:
     for worker in _with_kubelet(spec):
         for pod in (*pods_of(spec), *worker.static):
             yield _kubelet_action(
-                worker, "end", on.EndSandbox(pod), say("the sandbox of {} on {} has ended", pod, worker.name)
+                worker,
+                "end",
+                events.EndSandbox(pod),
+                say("the sandbox of {} on {} has ended", pod, worker.name),
             )
 
 
@@ -77,7 +79,7 @@ def static_pods(spec: Spec) -> Iterator[Action]:
     for worker in _with_kubelet(spec):
         for pod in worker.static:
             description = say("{} starts {} from its own disk", kubelet_on(worker.name), pod)
-            yield _kubelet_action(worker, "static-pod", on.StartStaticPod(pod), description)
+            yield _kubelet_action(worker, "static-pod", events.StartStaticPod(pod), description)
 
 
 def renewals(spec: Spec) -> Iterator[Action]:
@@ -88,10 +90,10 @@ def renewals(spec: Spec) -> Iterator[Action]:
             apiserver, kubelet = apiserver_on(host), kubelet_on(worker.name)
             heartbeat = Message(kubelet, apiserver, Ask(Heartbeat(worker.name), kubelet))
             parts = (
-                (kubelet, on.Renew()),
+                (kubelet, events.Renew()),
                 *carry(spec, kubelet),
-                (apiserver, on.Admit(heartbeat)),
-                (ETCD, on.Transact(heartbeat, member_of(spec, apiserver))),
+                (apiserver, events.Admit(heartbeat)),
+                (ETCD, events.Transact(heartbeat, member_of(spec, apiserver))),
             )
             yield Action(
                 "renew", parts, description=say("{} renews its lease through {}", kubelet, apiserver)
@@ -101,14 +103,14 @@ def renewals(spec: Spec) -> Iterator[Action]:
 def kubelet_crashes(spec: Spec) -> Iterator[Action]:
     for node in spec.fragile if spec.budgets.crashes else ():
         kubelet = kubelet_on(node)
-        parts = ((kubelet, on.Crash()), (FAULTS, faults.Spend("crashes")))
+        parts = ((kubelet, events.Crash()), (FAULTS, faults.Spend("crashes")))
         yield Action("crash", parts, description=say("{} crashes; its pods go on", kubelet))
 
 
 def kubelet_restarts(spec: Spec) -> Iterator[Action]:
     for node in spec.fragile if spec.budgets.crashes else ():
         kubelet = kubelet_on(node)
-        parts = ((kubelet, on.Restart()), (FAULTS, faults.Lives(node)))
+        parts = ((kubelet, events.Restart()), (FAULTS, faults.Lives(node)))
         yield Action("restart", parts, description=say("{} starts again", kubelet))
 
 
@@ -125,7 +127,7 @@ def lost_contacts(spec: Spec) -> Iterator[Action]:
 
 
 def _lose_contact(client: ProcessId, guards: tuple[Event, ...]) -> Action:
-    parts = ((client, on.LoseContact()), *((FAULTS, guard) for guard in guards))
+    parts = ((client, events.LoseContact()), *((FAULTS, guard) for guard in guards))
     return Action("lose-contact", parts, description=say("{} notices that it reaches no apiserver", client))
 
 
@@ -140,7 +142,8 @@ def _containers(spec: Spec) -> Iterator[tuple[Worker, str, int]]:
                 yield worker, pod, number
 
 
-def _container(worker: Worker, number: int) -> str:
+def _container_label(worker: Worker, number: int) -> str:
+    """Return the name of a container in action descriptions."""
     return "the container" if worker.containers == 1 else say("container {}", number + 1)
 
 

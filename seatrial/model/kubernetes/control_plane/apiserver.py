@@ -38,6 +38,7 @@ class Apiserver(Part):
 
     @property
     def answers(self) -> bool:
+        """Whether it responds to requests."""
         return self.is_up and not self.is_hung
 
 
@@ -50,22 +51,18 @@ def on_turn_away(rules: Kubernetes, apiserver: Apiserver, event: TurnAway) -> Ou
         return None
     payload = event.message.payload
     assert isinstance(payload, Ask)
-    if not payload.number:
+    if not payload.number:  # the client expects no response
         return Outcome(apiserver)
     return Outcome(
         apiserver, (Message(apiserver.id, payload.client, Answer(payload.number, Result.REFUSED)),)
     )
 
 
-def on_serve(
-    rules: Kubernetes, apiserver: Apiserver, event: Serve
-) -> Outcome | None:  # the table's signature
+def on_serve(rules: Kubernetes, apiserver: Apiserver, event: Serve) -> Outcome | None:
     return Outcome(apiserver) if apiserver.answers else None
 
 
-def on_serve_cached(
-    rules: Kubernetes, apiserver: Apiserver, event: ServeCached
-) -> Outcome | None:  # the table's signature
+def on_serve_cached(rules: Kubernetes, apiserver: Apiserver, event: ServeCached) -> Outcome | None:
     cache = apiserver.cache
     if not apiserver.answers or cache is None:
         return None
@@ -75,9 +72,7 @@ def on_serve_cached(
     return Outcome(apiserver, (Message(apiserver.id, event.reader, listing),))
 
 
-def on_watch(
-    rules: Kubernetes, apiserver: Apiserver, event: Watch
-) -> Outcome | None:  # the table's signature
+def on_watch(rules: Kubernetes, apiserver: Apiserver, event: Watch) -> Outcome | None:
     if not apiserver.answers or apiserver.watches:
         return None
     return Outcome(replace(apiserver, watches=True))
@@ -92,33 +87,27 @@ def on_receive(rules: Kubernetes, apiserver: Apiserver, event: Receive) -> Outco
     return Outcome(replace(apiserver, cache=updated, watches=False))
 
 
-def on_crash(
-    rules: Kubernetes, apiserver: Apiserver, event: Crash
-) -> Outcome | None:  # the table's signature
+def on_crash(rules: Kubernetes, apiserver: Apiserver, event: Crash) -> Outcome | None:
     if not apiserver.is_up:
         return Outcome(apiserver) if event.with_host else None
     return Outcome(Apiserver(apiserver.id, is_up=False))
 
 
-def on_restart(
-    rules: Kubernetes, apiserver: Apiserver, event: Restart
-) -> Outcome | None:  # the table's signature
+def on_restart(rules: Kubernetes, apiserver: Apiserver, event: Restart) -> Outcome | None:
     return None if apiserver.is_up else Outcome(Apiserver(apiserver.id))
 
 
-def on_stand_by(
-    rules: Kubernetes, apiserver: Apiserver, event: StandBy
-) -> Outcome | None:  # the table's signature
+def on_stand_by(rules: Kubernetes, apiserver: Apiserver, event: StandBy) -> Outcome | None:
     return Outcome(apiserver) if rules.may_restore(apiserver_runs=apiserver.is_up) else None
 
 
-def on_stop(rules: Kubernetes, apiserver: Apiserver, event: Stop) -> Outcome | None:  # the table's signature
+def on_stop(rules: Kubernetes, apiserver: Apiserver, event: Stop) -> Outcome | None:
     if not apiserver.is_up or apiserver.watches:
         return None
     return Outcome(Apiserver(apiserver.id, is_up=False))
 
 
-def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | None:  # the table's signature
+def on_hang(rules: Kubernetes, apiserver: Apiserver, event: Hang) -> Outcome | None:
     return Outcome(replace(apiserver, is_hung=True)) if apiserver.answers else None
 
 

@@ -38,7 +38,7 @@ def on_forward(rules: Kubernetes, balancer: Balancer, event: Forward) -> Outcome
     return Outcome(forwarded, (Message(balancer.id, backend, payload),))
 
 
-def on_probe(rules: Kubernetes, balancer: Balancer, event: Probe) -> Outcome | None:  # the table's signature
+def on_probe(rules: Kubernetes, balancer: Balancer, event: Probe) -> Outcome | None:
     pool = tuple(
         server
         for server in balancer.apiservers

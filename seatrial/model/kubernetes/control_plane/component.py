@@ -1,6 +1,6 @@
 """The control loop shared by schedulers and controllers: list objects, reconcile, send requests.
 
-`DECISIONS` holds each role's reconcile function. With leader election, a component reconciles only if its
+`RECONCILERS` holds each role's reconcile function. With leader election, a component reconciles only if its
 latest list response shows it as the lease holder.
 """
 
@@ -60,9 +60,7 @@ class Component(Part):
         return self.memory is not None and self.memory.leads
 
 
-def on_begin_list(
-    rules: Kubernetes, component: Component, event: BeginList
-) -> Outcome | None:  # the table's signature
+def on_begin_list(rules: Kubernetes, component: Component, event: BeginList) -> Outcome | None:
     memory = component.memory
     if memory is None or memory.lists or event.session != component.session:
         return None
@@ -87,17 +85,13 @@ def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outco
     return Outcome(replace(component, memory=memory, unjustified=flagged), sends)
 
 
-def on_crash(
-    rules: Kubernetes, component: Component, event: Crash
-) -> Outcome | None:  # the table's signature
+def on_crash(rules: Kubernetes, component: Component, event: Crash) -> Outcome | None:
     if component.memory is None:
         return Outcome(component) if event.with_host else None
     return Outcome(replace(component, memory=None))
 
 
-def on_restart(
-    rules: Kubernetes, component: Component, event: Restart
-) -> Outcome | None:  # the table's signature
+def on_restart(rules: Kubernetes, component: Component, event: Restart) -> Outcome | None:
     if component.memory is not None:
         return None
     memory = Memory(leads=not component.elects)
@@ -111,10 +105,8 @@ def _campaign(
     name = LEASE_OF[component.role]
     item = next((item for item in items if item.key == ("lease", name)), None)
     lease = item.value if item is not None and isinstance(item.value, Leadership) else None
-    previous_lease, memory = (
-        memory.lease,
-        replace(memory, lease=lease, leads=rules.leads(lease, component.id)),
-    )
+    previous_lease = memory.lease
+    memory = replace(memory, lease=lease, leads=rules.leads(lease, component.id))
     if memory.leads and lease is not None:
         new_lease = replace(lease, renewals=lease.renewals + 1)
     elif rules.lease_is_free(lease, previous_lease):

@@ -35,7 +35,7 @@ def replica_set(rules: Kubernetes, view: View) -> Decision:
     return expected, (() if surplus is None else (Delete(surplus.key, surplus.uid),))
 
 
-def stateful_set(rules: Kubernetes, view: View) -> Decision:  # the table's signature
+def stateful_set(rules: Kubernetes, view: View) -> Decision:
     """Create the StatefulSet's pod once its predecessor has been removed."""
     exists = any(pod.name == STATEFUL for pod in values_in(view.items, Pod))
     return view.remembered, (() if exists else (Create(Pod(STATEFUL)),))

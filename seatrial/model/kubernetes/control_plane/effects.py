@@ -96,14 +96,14 @@ def on_ended(rules: Kubernetes, ended: Ended, data: Data) -> Effect:
     return StoreWrite(pod.key, None) if pod.deleting else REFUSED
 
 
-def on_heartbeat(rules: Kubernetes, heartbeat: Heartbeat, data: Data) -> Effect:  # the table's signature
+def on_heartbeat(rules: Kubernetes, heartbeat: Heartbeat, data: Data) -> Effect:
     item = data.find(("lease", heartbeat.node))
     if item is None or not isinstance(item.value, Lease):
         return REFUSED
     return StoreWrite(item.key, replace(item.value, renewals=item.value.renewals + 1))
 
 
-def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:  # the table's signature
+def on_taint(rules: Kubernetes, taint: Taint, data: Data) -> Effect:
     item = data.find(("node", taint.node))
     if item is None or not isinstance(item.value, Node):
         return REFUSED

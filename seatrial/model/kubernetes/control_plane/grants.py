@@ -40,7 +40,7 @@ def kind_of(request: Request) -> str:
     """Return the kind of resource that a request targets."""
     match request:
         case Create(value) | Update(value):
-            return value.key[0]
+            return value.key[0]  # a key is (kind, name)
         case Delete(key):
             return key[0]
         case Taint():

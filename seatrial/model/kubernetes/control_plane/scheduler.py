@@ -36,11 +36,11 @@ def decide(rules: Kubernetes, view: View) -> Decision:
 def _select_node(rules: Kubernetes, view: View, assumed: frozenset[Assumed]) -> NodeName | None:
     """Return the feasible node with the fewest pods."""
     nodes, pods = values_in(view.items, Node), values_in(view.items, Pod)
-    bound = {
+    load = {
         node.name: rules.room_taken(
             sum(pod.node == node.name for pod in pods), sum(binding.node == node.name for binding in assumed)
         )
         for node in nodes
     }
-    feasible = [node.name for node in nodes if rules.fits(node, bound[node.name])]
-    return min(feasible, key=lambda name: (bound[name], name), default=None)
+    feasible = [node.name for node in nodes if rules.fits(node, load[node.name])]
+    return min(feasible, key=lambda name: (load[name], name), default=None)

@@ -50,7 +50,7 @@ class EvictWhenAllAreSilent(Kubernetes):
 
 @mutant("forget-expected", cites="kubernetes/kubernetes#129795")
 class ForgetExpected(Kubernetes):
-    """A ReplicaSet ignores the pods that it has created and not seen yet, and creates more."""
+    """A ReplicaSet ignores the pods that it has created but not yet observed, and creates more."""
 
     def replicas_missing(self, pods: Iterable[Pod], expected: int) -> int:
         return self.replicas - sum(not pod.deleting for pod in pods)

@@ -83,7 +83,7 @@ class ProxyFlushes(Kubernetes):
 
 @mutant("keep-old-backends", cites="kubernetes/kubernetes#28674, #67875")
 class KeepOldBackends(Kubernetes):
-    """kube-proxy adds new endpoints but never removes old ones."""
+    """kube-proxy adds new endpoints but never removes stale ones."""
 
     def backends_told(self, told: frozenset[Address], backends: frozenset[Address]) -> frozenset[Address]:
         return told | backends

@@ -7,7 +7,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.store.data import Data
 
 
-@mutant("write-on-one-disk", cites="etcd-io/etcd, --force-new-cluster: one survivor goes on alone")
+@mutant("write-on-one-disk", cites="etcd-io/etcd, --force-new-cluster: one surviving member continues alone")
 class WriteOnOneDisk(Kubernetes):
     """A write is acknowledged as soon as the leader has it."""
 

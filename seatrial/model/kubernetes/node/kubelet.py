@@ -60,12 +60,11 @@ class Kubelet(Part):
         return any(sandbox.pod == pod and sandbox.is_running for sandbox in self.sandboxes)
 
     def with_sandbox(self, old: Sandbox, *new: Sandbox) -> "Kubelet":
+        """Return the kubelet with `old` replaced by `new`, or removed if there is no `new`."""
         return replace(self, sandboxes=self.sandboxes - {old} | frozenset(new))
 
 
-def on_begin_list(
-    rules: Kubernetes, kubelet: Kubelet, event: BeginList
-) -> Outcome | None:  # the table's signature
+def on_begin_list(rules: Kubernetes, kubelet: Kubelet, event: BeginList) -> Outcome | None:
     memory = kubelet.memory
     if memory is None or memory.lists or event.session != kubelet.session:
         return None
@@ -89,24 +88,18 @@ def on_receive(rules: Kubernetes, kubelet: Kubelet, event: Receive) -> Outcome |
     )
 
 
-def on_lose_contact(
-    rules: Kubernetes, kubelet: Kubelet, event: LoseContact
-) -> Outcome | None:  # the table's signature
+def on_lose_contact(rules: Kubernetes, kubelet: Kubelet, event: LoseContact) -> Outcome | None:
     remaining = rules.kept_when_cut_off(kubelet.sandboxes)
     if kubelet.memory is None or remaining == kubelet.sandboxes:
         return None
     return Outcome(replace(kubelet, sandboxes=remaining))
 
 
-def on_start_container(
-    rules: Kubernetes, kubelet: Kubelet, event: StartContainer
-) -> Outcome | None:  # the table's signature
+def on_start_container(rules: Kubernetes, kubelet: Kubelet, event: StartContainer) -> Outcome | None:
     return _transition_container(kubelet, event.pod, event.number, State.STARTING, State.RUNNING)
 
 
-def on_fail_container(
-    rules: Kubernetes, kubelet: Kubelet, event: FailContainer
-) -> Outcome | None:  # the table's signature
+def on_fail_container(rules: Kubernetes, kubelet: Kubelet, event: FailContainer) -> Outcome | None:
     return _transition_container(kubelet, event.pod, event.number, State.RUNNING, State.FAILED)
 
 
@@ -116,9 +109,7 @@ def on_restart_container(rules: Kubernetes, kubelet: Kubelet, event: RestartCont
     return _transition_container(kubelet, event.pod, event.number, State.FAILED, State.STARTING)
 
 
-def on_end_sandbox(
-    rules: Kubernetes, kubelet: Kubelet, event: EndSandbox
-) -> Outcome | None:  # the table's signature
+def on_end_sandbox(rules: Kubernetes, kubelet: Kubelet, event: EndSandbox) -> Outcome | None:
     for sandbox in in_order(kubelet.sandboxes):
         if sandbox.pod == event.pod and sandbox.is_ending:
             return Outcome(kubelet.with_sandbox(sandbox))
@@ -132,27 +123,23 @@ def on_start_static_pod(rules: Kubernetes, kubelet: Kubelet, event: StartStaticP
     return None if started == kubelet else Outcome(started)
 
 
-def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | None:  # the table's signature
+def on_renew(rules: Kubernetes, kubelet: Kubelet, event: Renew) -> Outcome | None:
     return None if kubelet.memory is None else Outcome(kubelet)
 
 
-def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:  # the table's signature
+def on_crash(rules: Kubernetes, kubelet: Kubelet, event: Crash) -> Outcome | None:
     if event.with_host:
         return Outcome(replace(kubelet, memory=None, sandboxes=frozenset()))
     return None if kubelet.memory is None else Outcome(replace(kubelet, memory=None))
 
 
-def on_restart(
-    rules: Kubernetes, kubelet: Kubelet, event: Restart
-) -> Outcome | None:  # the table's signature
+def on_restart(rules: Kubernetes, kubelet: Kubelet, event: Restart) -> Outcome | None:
     if kubelet.memory is not None:
         return None
     return Outcome(replace(kubelet, memory=Memory(), session=kubelet.session + 1))
 
 
-def on_stand_by(
-    rules: Kubernetes, kubelet: Kubelet, event: StandBy
-) -> Outcome | None:  # the table's signature
+def on_stand_by(rules: Kubernetes, kubelet: Kubelet, event: StandBy) -> Outcome | None:
     runs = kubelet.memory is not None
     return Outcome(kubelet) if rules.may_restore_beside(watcher_runs=runs) else None
 

@@ -14,7 +14,8 @@ from seatrial.model.kubernetes.store.objects import Address, Endpoints, Part
 class Proxy(Part):
     """kube-proxy's state.
 
-    `lists` is true while a list request is pending. `updates` counts rule changes, and `session` restarts.
+    `lists` is true while a list request is pending. `updates` counts rule changes, and `session` is
+    its restart count.
     """
 
     backends: frozenset[Address] = frozenset()
@@ -24,9 +25,7 @@ class Proxy(Part):
     session: int = 0
 
 
-def on_begin_list(
-    rules: Kubernetes, proxy: Proxy, event: BeginList
-) -> Outcome | None:  # the table's signature
+def on_begin_list(rules: Kubernetes, proxy: Proxy, event: BeginList) -> Outcome | None:
     if proxy.lists or not proxy.is_up or event.session != proxy.session:
         return None
     return Outcome(replace(proxy, lists=True))
@@ -43,9 +42,7 @@ def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | Non
     return Outcome(replace(proxy, lists=False, backends=backends, updates=updates))
 
 
-def on_lose_contact(
-    rules: Kubernetes, proxy: Proxy, event: LoseContact
-) -> Outcome | None:  # the table's signature
+def on_lose_contact(rules: Kubernetes, proxy: Proxy, event: LoseContact) -> Outcome | None:
     remaining = rules.backends_when_cut_off(proxy.backends)
     return (
         None
@@ -54,11 +51,11 @@ def on_lose_contact(
     )
 
 
-def on_crash(rules: Kubernetes, proxy: Proxy, event: Crash) -> Outcome | None:  # the table's signature
+def on_crash(rules: Kubernetes, proxy: Proxy, event: Crash) -> Outcome | None:
     return Outcome(replace(proxy, backends=frozenset(), lists=False, is_up=False))
 
 
-def on_restart(rules: Kubernetes, proxy: Proxy, event: Restart) -> Outcome | None:  # the table's signature
+def on_restart(rules: Kubernetes, proxy: Proxy, event: Restart) -> Outcome | None:
     return None if proxy.is_up else Outcome(replace(proxy, is_up=True, session=proxy.session + 1))
 
 

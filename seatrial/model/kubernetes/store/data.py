@@ -74,7 +74,9 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
 
 def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
     """Return the values of a class among items, in the order of their keys."""
-    return tuple(item.value for item in sorted(items, key=lambda it: it.key) if isinstance(item.value, kind))
+    return tuple(
+        item.value for item in sorted(items, key=lambda item: item.key) if isinstance(item.value, kind)
+    )
 
 
 def data_of(values: Iterable[Value]) -> Data:

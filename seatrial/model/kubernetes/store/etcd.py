@@ -98,18 +98,14 @@ def on_restart_member(rules: Kubernetes, store: Store, event: RestartMember) -> 
     return elected or Outcome(store)
 
 
-def on_cut_member(
-    rules: Kubernetes, store: Store, event: CutMember
-) -> Outcome | None:  # the table's signature
+def on_cut_member(rules: Kubernetes, store: Store, event: CutMember) -> Outcome | None:
     member = store.member(event.member)
     if member is None or not member.is_up or member.is_cut:
         return None
     return Outcome(store.with_member(replace(member, is_cut=True)))
 
 
-def on_heal_member(
-    rules: Kubernetes, store: Store, event: HealMember
-) -> Outcome | None:  # the table's signature
+def on_heal_member(rules: Kubernetes, store: Store, event: HealMember) -> Outcome | None:
     member = store.member(event.member)
     if member is None or not member.is_cut:
         return None
@@ -118,27 +114,27 @@ def on_heal_member(
 
 
 def on_show(rules: Kubernetes, store: Store, event: Show) -> Outcome | None:
-    read = _read(rules, store, event.member, is_quorum=event.is_quorum)
-    if read is None:
+    data = _read(rules, store, event.member, is_quorum=event.is_quorum)
+    if data is None:
         return None
-    revision = read.revision if event.tells_revision else 0
-    listing = listing_for(event.role, event.node, read, session=event.session, revision=revision)
+    revision = data.revision if event.tells_revision else 0
+    listing = listing_for(event.role, event.node, data, session=event.session, revision=revision)
     return Outcome(store, (Message(event.via, event.reader, listing),))
 
 
 def on_feed(rules: Kubernetes, store: Store, event: Feed) -> Outcome | None:
-    read = _read(rules, store, event.member, is_quorum=True)
-    return None if read is None else Outcome(store, (Message(ETCD, event.apiserver, Events(read)),))
+    data = _read(rules, store, event.member, is_quorum=True)
+    return None if data is None else Outcome(store, (Message(ETCD, event.apiserver, Events(data)),))
 
 
-def on_save(rules: Kubernetes, store: Store, event: Save) -> Outcome | None:  # the table's signature
+def on_save(rules: Kubernetes, store: Store, event: Save) -> Outcome | None:
     member = store.member(event.member)
     if member is None or not member.is_up or store.snapshot is not None:
         return None
     return Outcome(replace(store, snapshot=member.data))
 
 
-def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | None:  # the table's signature
+def on_restore(rules: Kubernetes, store: Store, event: Restore) -> Outcome | None:
     if store.snapshot is None:
         return None
     members = tuple(
@@ -171,12 +167,10 @@ def _read(rules: Kubernetes, store: Store, endpoint: str | None, *, is_quorum: b
         member = store.leading if endpoint is None else store.member(endpoint)
         return None if member is None else member.data
     if endpoint in store.unaware:
-        leader, reachable = store.member(endpoint), 1
+        leader, reachable = store.member(endpoint), 1  # a stale leader reaches only itself
     else:
-        leader, reachable = (
-            (store.leading if _reaches_leader(rules, store, endpoint) else None),
-            store.heard_by_leader,
-        )
+        leader = store.leading if _reaches_leader(rules, store, endpoint) else None
+        reachable = store.heard_by_leader
     if leader is None:
         return None
     if not rules.may_read(has_tail=leader.tail is not None, heard=reachable, members=len(store.members)):

@@ -55,7 +55,7 @@ def cluster_on_raft(bounds: RaftBounds, protocol: type[Raft] = Raft) -> System:
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == APISERVER:
-            return _apiserver(local, event)
+            return _react_apiserver(local, event)
         if isinstance(event, HasCommitted):
             return Outcome(local) if has_committed(local, event.value) else None
         return group.react(process, local, event)
@@ -77,7 +77,7 @@ def has_committed(server: Server, value: Value) -> bool:
     return any(entry.value == value for entry in server.durable.log[: server.volatile.commit_index])
 
 
-def _apiserver(apiserver: RaftApiserver, event: Event) -> Outcome | None:
+def _react_apiserver(apiserver: RaftApiserver, event: Event) -> Outcome | None:
     match event:
         case Take(value):
             return Outcome(replace(apiserver, under_way=apiserver.under_way | {value}))

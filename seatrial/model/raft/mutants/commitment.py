@@ -41,7 +41,7 @@ class CommitOldTermByCount(Raft):
 
 @mutant("stop-commit-scan-at-old-term", cites="§5.4.2, Figure 2 (leaders); raftos PR#30")
 class StopCommitScanAtOldTerm(Raft):
-    """A leader that looks for entries to commit stops at one of an older term. Later ones never commit."""
+    """A leader's scan for entries to commit stops at one of an older term. Later ones never commit."""
 
     def leader_commit_index(
         self, durable: Durable, commit_index: int, leader: ServerId, progress: Collection[Progress]

@@ -32,7 +32,7 @@ class MatchIndexRegress(Raft):
 
 @mutant("stale-term-append-accepted", cites="§5.1, Figure 2 (AppendEntries 1)")
 class StaleTermAppendAccepted(Raft):
-    """A follower accepts the entries of an older leader. They overwrite committed entries."""
+    """A follower accepts the entries of a stale leader. They overwrite committed entries."""
 
     def accepts_leader(self, term: int, current_term: int) -> bool:
         return True

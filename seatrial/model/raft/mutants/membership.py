@@ -17,7 +17,7 @@ class DirectConfigSwitch(JointConsensus):
 
 @mutant("reconfig-before-own-term-commit", cites="Ongaro, raft-dev, July 2015; copycat#23, sorock#60")
 class ReconfigBeforeOwnTermCommit(SingleChange):
-    """A leader changes the members before it commits in its term. Two majorities do not overlap."""
+    """A leader changes the membership before it commits in its term. Two majorities do not overlap."""
 
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         return True
@@ -25,7 +25,7 @@ class ReconfigBeforeOwnTermCommit(SingleChange):
 
 @mutant("conf-change-at-apply-lag", cites="dissertation §4.1; etcd#7280, etcd#11284, etcd#12134")
 class ConfChangeAtApplyLag(JointConsensus):
-    """A configuration takes effect only once committed. A lagging server campaigns with an old one."""
+    """A configuration takes effect only once committed. A lagging server campaigns with a stale one."""
 
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         return super().configuration(log[:commit_index], commit_index)

@@ -25,7 +25,7 @@ class CheckQuorum(Raft):
 
     @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def in_lease(self, role: Role, leader: ServerId | None) -> bool:
-        """A lease is active on the leader, and on servers that have recently heard from it."""
+        """A lease is active on the leader, and on servers that have recently received its heartbeats."""
         return role is Role.LEADER or leader is not None
 
     @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
@@ -41,7 +41,7 @@ class CheckQuorum(Raft):
 
     @rule(cites="dissertation §6.2, §6.4.1")
     def leads_on(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
-        """A leader steps down if it does not hear from a quorum for an election timeout."""
+        """A leader steps down unless a quorum responds to its heartbeats within an election timeout."""
         return self.is_replicated(heard | {leader})
 
 

@@ -161,15 +161,15 @@ def _message_constraints(s: Any, message: Message) -> Constraints:
 
 
 def _append_constraints(s: Any, t: Any, payload: AppendEntries) -> Constraints:
-    first, committed = payload.prev_log_index, s.of("i", payload.leader_commit)
+    previous, committed = payload.prev_log_index, s.of("i", payload.leader_commit)
     formulas = {
         "the previous entry": s.exists(
-            lambda y: s.book(t, s.of("i", first), s.of("t", payload.prev_log_term), y)
+            lambda y: s.book(t, s.of("i", previous), s.of("t", payload.prev_log_term), y)
         )
     }
     if payload.leader_commit:
         formulas["the commit index"] = s.exists(lambda u, c: s.counted(u, c) & (u <= t) & (committed <= c))
-    for index, sent in enumerate(payload.entries, start=first + 1):
+    for index, sent in enumerate(payload.entries, start=previous + 1):
         formulas[say("the entry at {}", index)] = s.book(
             t, s.of("i", index), s.of("t", sent.term), s.of("x", sent.value)
         )

@@ -53,13 +53,13 @@ def first(s: Any) -> Updates:
         return (t == s.zero) & (i == s.start) & (u == s.zero) & (x == s.nothing)
 
     return {
-        "reached": lambda n, t: t == s.zero,  # of every server
-        "log": lambda n, i, u, x: entry(s.zero, i, u, x),  # as above
-        "has": lambda n, i: i == s.start,  # as above
+        "reached": lambda n, t: t == s.zero,
+        "log": lambda n, i, u, x: entry(s.zero, i, u, x),
+        "has": lambda n, i: i == s.start,
         "book": entry,
-        "acked": lambda m, t, i: (t == s.zero) & (i == s.start),  # as above
+        "acked": lambda m, t, i: (t == s.zero) & (i == s.start),
         "counted": lambda t, i: (t == s.zero) & (i == s.start),
-        "applied": lambda n, t, c, i: (t == s.zero) & (c == s.start) & (i == s.start),  # as above
+        "applied": lambda n, t, c, i: (t == s.zero) & (c == s.start) & (i == s.start),
     }
 
 

@@ -34,13 +34,14 @@ def domains(system: System) -> raft.Domains:
     domains = dict(raft.domains(system))
     subsets = _subsets(domains["server"])
     positions = [FIRST, *product(domains["term"][1:], domains["index"][1:])]
-    values = [_name(value, position) for value in domains["value"][1:] for position in positions]
-    configurations = [_name(None, position) for position in positions[1:]]
+    # The first value is the sentinel's, which is not tagged.
+    values = [_tagged_name(value, position) for value in domains["value"][1:] for position in positions]
+    configurations = [_tagged_name(None, position) for position in positions[1:]]
     return {
         **domains,
         "value": [raft.NOTHING, *values, *configurations],
         "quorum": subsets,
-        "members": subsets[::-1],
+        "members": subsets[::-1],  # the initial member set, all servers, comes first
     }
 
 
@@ -48,9 +49,10 @@ def _subsets(servers: Sequence[str]) -> list[str]:
     return ["+".join(subset) for size in range(1, len(servers) + 1) for subset in combinations(servers, size)]
 
 
-def _name(value: object, position: Position) -> str:
+def _tagged_name(value: object, position: Position) -> str:
     """Return the tagged name of a value, or of a configuration entry if `value` is None."""
-    return f"{value or 'members'} under {position[0]}.{position[1]}"
+    term, index = position
+    return f"{value or 'members'} under {term}.{index}"
 
 
 def _voters(configuration: object) -> str:
@@ -103,7 +105,7 @@ def _tag_entry(log: Log, index: int) -> Entry:
     """Return the entry at `index` with its value tagged."""
     entry = log[index - 1]
     value = None if isinstance(entry.value, Configuration) else entry.value
-    return Entry(entry.term, Value(_name(value, _configuration_at(log, index))))
+    return Entry(entry.term, Value(_tagged_name(value, _configuration_at(log, index))))
 
 
 def _tag_server(server: Server) -> Server:
@@ -127,8 +129,8 @@ def constraints(s: Any, subject: Any) -> Constraints:
         return {**raft.constraints(s, _tag_server(subject)), **_server_constraints(s, subject)}
     if isinstance(subject, Message) and isinstance(subject.payload, AppendEntries):
         request = subject.payload
-        rest = evolve(subject, payload=evolve(request, entries=()))
-        return {**raft.constraints(s, rest), **_entry_constraints(s, request)}
+        without_entries = evolve(subject, payload=evolve(request, entries=()))
+        return {**raft.constraints(s, without_entries), **_entry_constraints(s, request)}
     return raft.constraints(s, subject)
 
 
@@ -154,7 +156,8 @@ def _server_constraints(s: Any, server: Server) -> Constraints:
 
 
 def _position_terms(s: Any, position: Position) -> tuple[Any, Any]:
-    return s.of("t", position[0]), s.of("i", position[1])
+    term, index = position
+    return s.of("t", term), s.of("i", index)
 
 
 def _defines_quorums(s: Any, entry: Entry, index: int) -> Any:
@@ -176,7 +179,10 @@ def _entry_constraints(s: Any, request: AppendEntries) -> Constraints:
         before = [FIRST, *product(range(1, entry.term + 1), range(1, request.prev_log_index + 1))]
         formulas[say("the entry at {}", index)] = reduce(
             or_,
-            (s.book(t, i, u, s.of("x", _name(value, position))) for position in ([sent] if sent else before)),
+            (
+                s.book(t, i, u, s.of("x", _tagged_name(value, position)))
+                for position in ([sent] if sent else before)
+            ),
         )
     return formulas
 
