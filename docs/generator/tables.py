@@ -89,7 +89,7 @@ def cluster_scenarios() -> Lines:
             f"`{scenario.name}`",
             scenario.expected,
             f"{_manifest()[scenario.name]['states']:,}",
-            shows[scenario.name],
+            shows.get(scenario.name, scenario.summary),
         )
         for scenario in KUBERNETES
     )
@@ -125,7 +125,9 @@ def mutation_tests() -> Lines:
         name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
         bug = f"{mutant.description} (`{mutant.rule}`)"
         rows.append((name, bug, entry.test.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))
-    yield from _table(("mutant", "bug (rule)", "violates", "scenario", "steps", "states", "source"), rows)
+    yield from _table(
+        ("mutant", "bug (rule)", "violates", "scenario", "trace length", "states", "source"), rows
+    )
 
 
 def simulations() -> Lines:
@@ -148,7 +150,7 @@ def simulations() -> Lines:
         length = f"{len(report.trace.actions)}{star}"
         rows.append((f"`{entry.name}`", *(f"{figure:,}" for figure in figures), length, weights or "-"))
     yield from _table(
-        ("mutant", "runs", "steps", "failed after", "shrunk to", "trace steps", "weights"), rows
+        ("mutant", "runs", "total steps", "failed after", "shrunk to", "trace length", "weights"), rows
     )
 
 
