@@ -1,120 +1,110 @@
-"""The public names of `seatrial`, with their arguments and docstrings, as one needs them."""
+"""Generate the API reference from the signatures and docstrings of the public names."""
 
 import inspect
 import re
 from collections.abc import Iterator
 from enum import Enum
+from textwrap import dedent
+from types import ModuleType
+from typing import Any
 
 import seatrial
 from seatrial import Durable, core
-from seatrial.core.rule import description_of
 from seatrial.objects import field_types
 
 GROUPS = {
-    "A system in ordinary Python": (
-        "Process",
-        "Shared",
-        "Durable",
-        "may",
-        "will",
-        "timeout",
-        "require",
-        "remote",
-        "System",
-    ),
-    "A scenario, and what is said of it": ("scenario", "Scenario", "InFlight"),
-    "Running it": ("check", "Report", "replay", "Fuzz"),
+    "Models": ("Process", "Shared", "Durable", "may", "will", "timeout", "require", "remote", "System"),
+    "Scenarios and properties": ("scenario", "Scenario", "InFlight"),
+    "Checking and fuzzing": ("check", "Report", "replay", "Fuzz"),
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
 """The names of `seatrial`."""
 
 METHODS = {
     "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
-    "Report": ("verdict", "exit_code", "standing", "as_json"),
+    "Report": ("verdict", "exit_code", "property_statuses", "as_json"),
 }
-"""The documented methods and properties of classes."""
+"""The documented methods and properties of classes in `seatrial`."""
 
 CONTRACT = {
-    "The contract: a system as a pure function": (
-        *(
-            "ProcessId",
-            "Message",
-            "Receive",
-            "Outcome",
-            "Passed",
-            "Action",
-            "ActionKind",
-            "Network",
-            "Bound",
-            "System",
-        ),
-    ),
-    "What must hold": ("always", "each_step", "sometimes", "Shape"),
-    "What must eventually happen": (
-        *("eventually", "always_eventually", "leads_to", "eventually_always", "Fairness"),
-    ),
-    "A scenario, and its mutants": (
-        *("Parameter", "Scenario", "Description", "Figure", "Box", "rule", "mutant", "hunt"),
-    ),
+    "Low level: processes": ("ProcessId", "Message", "Receive", "Outcome", "Passed"),
+    "Low level: transition systems": ("Action", "ActionKind", "Network", "Bound", "System"),
+    "Low level: safety properties": ("always", "each_step", "sometimes", "Shape"),
+    "Low level: liveness": ("eventually", "always_eventually", "leads_to", "eventually_always", "Fairness"),
+    "Low level: scenarios": ("Parameter", "Scenario", "Description", "Figure", "Box"),
+    "Low level: mutation testing": ("rule", "mutant", "mutation_test", "hunt"),
 }
 """The names of `seatrial.core`."""
 
 
 def api() -> Iterator[str]:
-    """Return what each public name is: its signature, and its docstring."""
-    groups = [(seatrial, *group) for group in GROUPS.items()]
-    for module, title, names in [*groups, *((core, *group) for group in CONTRACT.items())]:
-        yield f"\n## {title}"
-        for name in names:
-            thing = getattr(module, name)
-            yield f"\n### {name}\n"
-            if thing is Durable:
-                yield _sentence_under("Durable", inspect.getsource(field_types))
-                continue
-            if not isinstance(thing, type) or (hasattr(thing, "__attrs_attrs__") and name != "Report"):
-                yield f"`{name}({_arguments(thing)})`\n"
-            yield _markdown(inspect.getdoc(thing) or "")
-            if module is seatrial and name in METHODS:
-                yield ""
-                yield from (_method(thing, method) for method in METHODS[name])
-            if isinstance(thing, type) and issubclass(thing, Enum):
-                yield ""
-                yield from _members(thing)
+    """Yield the lines of the reference."""
+    for module, groups in ((seatrial, GROUPS), (core, CONTRACT)):
+        for title, names in groups.items():
+            yield f"\n## {title}"
+            for name in names:
+                yield f"\n### {'core.' if module is core else ''}{name}\n"
+                yield from _entry(module, name)
 
 
-def _method(cls: type, name: str) -> str:
-    """Return a list item with the summary of a method or property."""
-    member = getattr(cls, name)
-    return f"- `{name}{'()' if callable(member) else ''}`: {_markdown(description_of(member))}"
+def _entry(module: ModuleType, name: str) -> Iterator[str]:
+    value = getattr(module, name)
+    if value is Durable:
+        docstring = re.search(
+            r'^Durable = [^\n]*\n"""(.*?)"""', inspect.getsource(field_types), re.MULTILINE | re.DOTALL
+        )
+        assert docstring is not None
+        yield _markdown(docstring[1])
+        return
+    if value.__name__ != name:
+        yield f"An alias of `{value.__name__}`."
+        return
+    if not isinstance(value, type) or (hasattr(value, "__attrs_attrs__") and name != "Report"):
+        yield f"`{name}({_parameters(value)})`\n"
+    yield _markdown(inspect.getdoc(value) or "")
+    for method in METHODS.get(name, ()) if module is seatrial else ():
+        member = getattr(value, method)
+        yield f"\n#### {name}.{method}{'()' if callable(member) else ''}\n"
+        yield _markdown(inspect.getdoc(member) or "")
+    if isinstance(value, type) and issubclass(value, Enum):
+        yield ""
+        for member, text in re.findall(r'(\w+) = .*\n +"""(.*?)"""', inspect.getsource(value)):
+            yield f"- `{name}.{member}`: {_markdown(text)}"
 
 
-def _arguments(thing: object) -> str:
-    """Return the arguments of a function or a record by name, with those defaults that are plain."""
-    assert callable(thing)
-    told, is_by_name = [], False
-    for one in inspect.signature(thing).parameters.values():
-        if one.kind is one.KEYWORD_ONLY and not is_by_name:
-            told.append("*")
-            is_by_name = True
-        default = repr(one.default)
-        is_plain = one.default is None or isinstance(one.default, str | int | tuple)
-        shown = "" if one.default is one.empty else f"={default if is_plain else '…'}"
-        told.append(f"{'**' if one.kind is one.VAR_KEYWORD else ''}{one.name}{shown}")
-    return ", ".join(told)
-
-
-def _members(kind: type[Enum]) -> Iterator[str]:
-    """Return the members of an enumeration, each with the sentence that stands under it."""
-    for name, sentence in re.findall(r'(\w+) = .*\n +"""(.*?)"""', inspect.getsource(kind)):
-        yield f"- `{kind.__name__}.{name}`: {_markdown(sentence)}"
-
-
-def _sentence_under(name: str, source: str) -> str:
-    """Return the sentence that stands under a constant."""
-    found = re.search(rf'^{name} = .*\n"""(.*?)"""', source, re.MULTILINE)
-    assert found is not None
-    return _markdown(found[1])
+def _parameters(function: Any) -> str:
+    """Format a signature without annotations. Defaults other than literals are elided."""
+    parts, has_star = [], False
+    for parameter in inspect.signature(function).parameters.values():
+        if parameter.kind is parameter.KEYWORD_ONLY and not has_star:
+            parts.append("*")
+            has_star = True
+        is_literal = parameter.default is None or isinstance(parameter.default, str | int | tuple)
+        default = repr(parameter.default) if is_literal else "…"
+        suffix = "" if parameter.default is parameter.empty else f"={default}"
+        parts.append(f"{'**' if parameter.kind is parameter.VAR_KEYWORD else ''}{parameter.name}{suffix}")
+    return ", ".join(parts)
 
 
 def _markdown(docstring: str) -> str:
-    return docstring.replace("``", "`").replace("::\n", ":\n")
+    """Convert a Google-style docstring to Markdown."""
+    sections = re.compile(
+        r"^(Args|Attributes|Returns|Raises|Example):\n((?: {4}.*\n?|\n(?= {4}))+)", re.MULTILINE
+    )
+    return (
+        sections.sub(_section, docstring)
+        .replace("::\n", ":\n")
+        .replace("``", "`")
+        .replace("~~~", "```")
+        .strip()
+    )
+
+
+def _section(match: re.Match[str]) -> str:
+    title, body = match[1], dedent(match[2]).rstrip()
+    if title == "Example":
+        return f"~~~pycon\n{body}\n~~~\n" if body.startswith(">>>") else f"Example: {body}\n"
+    if title == "Returns":
+        return f"**Returns:** {body}\n"
+    items = re.sub(r"^([\w*]+): ", r"- `\1`: ", body, flags=re.MULTILINE).replace("\n    ", "\n  ")
+    return f"**{'Arguments' if title == 'Args' else title}:**\n\n{items}\n"
