@@ -22,7 +22,7 @@ from time import perf_counter, process_time
 from attrs import evolve
 
 from seatrial.checker.check import check
-from seatrial.checker.deepen import SECONDS, deepen
+from seatrial.checker.deepen import DEFAULT_SECONDS, deepen
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
@@ -345,7 +345,7 @@ if __name__ == "__main__":
     total = by_default = by_deepening = 0
     headings = ("bug", "rule", "by default", "deepened", "property", "wider", "steps", "s", "CPU s")
     print(f"| {' | '.join(headings)} |\n|{'---|' * len(headings)}")
-    for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else SECONDS, sys.argv[2:]):
+    for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else DEFAULT_SECONDS, sys.argv[2:]):
         print(f"| {' | '.join(row)} |", flush=True)
         total += 1
         by_default += row[headings.index("by default")] == "yes"

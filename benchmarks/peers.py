@@ -168,7 +168,7 @@ def commands(space: Space, jar: Path | None, *, has_stateright: bool) -> dict[st
     if has_stateright:
         peers["Stateright"] = stateright(space)
         if space == BY_HAND:
-            peers["written by hand"] = [str(BUILD / "release" / "by_hand")]
+            peers["Specialized"] = [str(BUILD / "release" / "by_hand")]
     return {**peers, "seatrial": seatrial(space)}
 
 

@@ -34,7 +34,7 @@ def own_bounds() -> Iterator[tuple[str, ...]]:
     """Yield a row for each mutation test and its unmutated control."""
     controls = Controls(LIMITS)
     for test in zoo_entries():
-        outcome, control = run_mutation_test(test, LIMITS), controls.of(test)
+        outcome, control = run_mutation_test(test, LIMITS), controls.result_for(test)
         steps = "-" if outcome.trace is None else str(len(outcome.trace.actions))
         yield f"`{test.name}`", outcome.verdict, steps, *_size(outcome.report.result), *_size(control)
 

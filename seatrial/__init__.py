@@ -3,13 +3,12 @@
 The public API is `__all__` here and in `seatrial.core`; see ``docs/api.md``.
 """
 
-import sys
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from seatrial.aliases import AliasFinder
+from seatrial import aliases
 
-sys.meta_path.insert(0, AliasFinder())
+aliases.install()
 
 __all__ = [
     "CheckFailed",

@@ -20,6 +20,11 @@ MODULES: dict[str, str] = _TABLE["modules"]
 NAMES: dict[str, dict[str, str]] = _TABLE["names"]
 
 
+def install() -> None:
+    """Put the import hook before all others, which would load a module without its old names."""
+    sys.meta_path[:] = [AliasFinder(), *(hook for hook in sys.meta_path if type(hook).__module__ != __name__)]
+
+
 class AliasFinder:
     """An import hook for the modules in the table."""
 
@@ -62,6 +67,8 @@ class _OldNamesLoader:
 
 
 def _resolve(module: str, name: str) -> Any:
+    if name == "__all__":  # so that ``import *`` provides the old names too
+        return [*(key for key in vars(sys.modules[module]) if not key.startswith("_")), *NAMES[module]]
     if name not in NAMES[module]:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     source, _, new_name = NAMES[module][name].rpartition(":")

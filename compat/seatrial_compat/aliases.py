@@ -94,7 +94,7 @@ MODULES = {
     "model.raft.mutants.offices": "model.raft.mutants.leases",
     "model.raft.mutants.votes": "model.raft.mutants.votes",
     "model.raft.no_op": "model.raft.variants.new_leader",
-    "model.raft.opening": "model.raft.opening",
+    "model.raft.opening": "model.raft.initial_states",
     "model.raft.pre_elections": "model.raft.elections",
     "model.raft.prompt": "model.raft.variants.new_leader",
     "model.raft.quorum": "model.raft.quorum",
@@ -157,6 +157,10 @@ NAMES = {
     "checker.catalogue:claims": "seatrial_compat.running:claims",
     "checker.catalogue:complete": "seatrial.core:Scenario.complete",
     "checker.catalogue:find_claim": "seatrial.article.claims:find_claim",
+    **{
+        f"checker.{module}:Tell": "seatrial.checker.search.verdict:ProgressCallback"
+        for module in ("claims", "compiled.search", "reference", "table", "zoo")
+    },
     "checker.check:check": "seatrial_compat.running:check",
     "checker.simulation:run_simulation": "seatrial_compat.running:run_simulation",
     "checker.stateful:Fuzz": "seatrial_compat.fuzzing:Fuzz",

@@ -31,7 +31,7 @@ class Report(report.Report):
 
 def optional_names(case: Case) -> list[str]:
     """Return the value of `never` that rules out the verdict *vacuous*, which the release did not have."""
-    return [*checking.kinds_of(case), *(prop.name for prop in case.checked if prop is not no_failure)]
+    return [*checking.applicable_kinds(case), *(prop.name for prop in case.checked if prop is not no_failure)]
 
 
 def _current_options(scenario: str, given: Mapping[str, object], options: dict[str, Any]) -> dict[str, Any]:

@@ -118,8 +118,8 @@ def mutation_tests() -> Lines:
     rows = []
     for entry in zoo.zoo_entries():
         trace = json.loads((ROOT / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8"))
-        mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhausted else ""
-        searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhausted else None
+        mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhaustible else ""
+        searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhaustible else None
         steps = f"{len(trace['actions'])}{star}"
         states = f"{searched['states']:,}" if searched else "macro-step search"
         name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
@@ -134,7 +134,7 @@ def simulations() -> Lines:
     """Simulate each safety mutant that random runs can detect, and tabulate the effort."""
     rows = []
     for entry in zoo.zoo_entries():
-        if entry.liveness is not None or not entry.is_exhausted:
+        if entry.liveness is not None or not entry.is_exhaustible:
             continue
         report = zoo.simulate_mutant(entry, Plan(late=None))
         assert report.trace is not None, f"{entry.name} is not found"

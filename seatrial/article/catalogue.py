@@ -10,9 +10,9 @@ def __getattr__(name: str) -> tuple[object, ...]:
     """Return `CLAIMS`, or their `SCENARIOS`, which ``seatrial list`` omits. Both are loaded lazily."""
     if name not in {"CLAIMS", "SCENARIOS"}:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from seatrial.article.claims import CLAIMS, searched  # noqa: PLC0415
+    from seatrial.article.claims import CLAIMS, claim_scenarios  # noqa: PLC0415
 
-    return CLAIMS if name == "CLAIMS" else searched()
+    return CLAIMS if name == "CLAIMS" else claim_scenarios()
 
 
 RENAMED = {

@@ -25,7 +25,7 @@ class Search:
 
     scenario: Scenario
     prop: AnyProperty
-    given: Mapping[str, int | str | None]
+    parameters: Mapping[str, int | str | None]
     should_hold: bool
     protocol: type | None = None
 
@@ -51,7 +51,7 @@ class Count:
     description: str
     bounds: str
     refute: Callable[[type | None], str | None] = field(eq=False)
-    figures: ValueTable | None = field(default=None, eq=False)
+    table: ValueTable | None = field(default=None, eq=False)
     protocols: tuple[type, ...] = ()
 
 
@@ -66,7 +66,7 @@ class Trials:
     description: str
     study: Study
     settings: Mapping[str, Any]
-    number: int
+    trial_count: int
     holds: Callable[[Sequence[Row]], bool] = field(eq=False)
     describe: Callable[[Sequence[Row]], str] = field(eq=False)
 
@@ -104,14 +104,14 @@ class Claim:
         return (*self.as_said, *self.under_condition, *self.as_corrected)
 
 
-Given = Mapping[str, int | str | None]
-NONE: Given = {}
+ParameterValues = Mapping[str, int | str | None]
+NONE: ParameterValues = {}
 
 
 def always(
     scenario: Scenario,
     prop: AnyProperty,
-    parameters: Given = NONE,
+    parameters: ParameterValues = NONE,
     *,
     protocol: type | None = None,
     **overrides: int | str | None,
@@ -127,7 +127,7 @@ never = always
 def some_run(
     scenario: Scenario,
     prop: AnyProperty,
-    parameters: Given = NONE,
+    parameters: ParameterValues = NONE,
     *,
     protocol: type | None = None,
     **overrides: int | str | None,
@@ -136,5 +136,5 @@ def some_run(
     return Search(scenario, prop, _parameters(parameters, overrides), should_hold=False, protocol=protocol)
 
 
-def _parameters(parameters: Given, overrides: Given) -> dict[str, int | str | None]:
+def _parameters(parameters: ParameterValues, overrides: ParameterValues) -> dict[str, int | str | None]:
     return {name.replace("_", "-"): value for name, value in (*parameters.items(), *overrides.items())}

@@ -74,13 +74,15 @@ class ClaimResult:
     mutant: type | None = None
 
     @property
-    def answers(self) -> tuple[EvidenceResult, ...]:
+    def evidence_results(self) -> tuple[EvidenceResult, ...]:
         return (*self.as_said, *self.under_condition, *self.as_corrected)
 
     @property
     def verdict(self) -> ClaimVerdict:
         """The verdict. See `Claim` for the role of each group of evidence."""
-        if any(item.supports_claim is None for item in self.answers) or not _all_support(self.as_corrected):
+        if any(item.supports_claim is None for item in self.evidence_results) or not _all_support(
+            self.as_corrected
+        ):
             return ClaimVerdict.UNSETTLED
         if _all_support(self.as_said):
             return ClaimVerdict.TRUE
@@ -95,7 +97,7 @@ class ClaimResult:
             case ClaimVerdict.TRUE:
                 return self.as_said
             case ClaimVerdict.UNSETTLED:
-                inconclusive = tuple(item for item in self.answers if item.supports_claim is None)
+                inconclusive = tuple(item for item in self.evidence_results if item.supports_claim is None)
                 return inconclusive or tuple(item for item in self.as_corrected if not item.supports_claim)
         return tuple(item for item in self.as_said if not item.supports_claim)
 
@@ -115,7 +117,7 @@ class ClaimResult:
 
     @property
     def interrupted(self) -> bool:
-        return any(item.result is not None and item.result.interrupted for item in self.answers)
+        return any(item.result is not None and item.result.interrupted for item in self.evidence_results)
 
 
 def _all_support(results: Sequence[EvidenceResult]) -> bool:
@@ -144,7 +146,7 @@ class ClaimEvaluator:
             evaluate_group(claim.under_condition),
             evaluate_group(claim.as_corrected),
         )
-        return ClaimResult(claim, *groups, self.mutant if self.concerns(claim.evidence) else None)
+        return ClaimResult(claim, *groups, self.mutant if self.mutant_applies_to(claim.evidence) else None)
 
     def run_evidence(
         self, evidence: Evidence, on_progress: ProgressCallback = ignore_progress
@@ -152,13 +154,13 @@ class ClaimEvaluator:
         """Evaluate one piece of evidence."""
         return evolve(self._run(evidence, on_progress), mutant_skipped=self._skips_mutant(evidence))
 
-    def concerns(self, evidence: Sequence[Evidence]) -> bool:
+    def mutant_applies_to(self, evidence: Sequence[Evidence]) -> bool:
         """Return whether the mutant applies to any of the evidence."""
         return any(self._mutant_for(item) is not None for item in evidence)
 
     def _mutant_for(self, evidence: Evidence) -> type | None:
         """Return the mutant if it subclasses a protocol that the evidence uses."""
-        protocols = rules_of(evidence)
+        protocols = protocols_of(evidence)
         return self.mutant if self.mutant is not None and issubclass(self.mutant, protocols) else None
 
     def _skips_mutant(self, evidence: Evidence) -> bool:
@@ -188,7 +190,7 @@ class ClaimEvaluator:
     def _search(self, search: Search, mutant: type | None, on_progress: ProgressCallback) -> EvidenceResult:
         """Run a search. An incomplete search is inconclusive."""
         scenario, protocol = search.scenario, mutant or search.protocol
-        parameters = scenario.complete(search.given)
+        parameters = scenario.complete(search.parameters)
         key = (scenario.name, tuple(parameters.items()), search.prop.name, protocol)
         if key not in self._cache:
             case = case_of(
@@ -212,10 +214,10 @@ class ClaimEvaluator:
 
     def _trials(self, trials: Trials, mutant: type | None) -> EvidenceResult:
         """Run a study. It is inconclusive if the mutant prevents its trials from running."""
-        key = trials.study.name, tuple(sorted(trials.settings.items())), trials.number
+        key = trials.study.name, tuple(sorted(trials.settings.items())), trials.trial_count
         if key not in self._cache:
             try:
-                result = run_study(trials.study, trials.settings, trials.number, mutant=mutant)
+                result = run_study(trials.study, trials.settings, trials.trial_count, mutant=mutant)
                 self._cache[key] = EvidenceResult(trials, None, study=result, mutant=mutant)
             except WrongUsage as error:
                 if mutant is None:
@@ -238,7 +240,7 @@ def _mutant_name(protocol: type | None, scenario: Scenario) -> str | None:
     return next(names, f"{protocol.__module__}:{protocol.__qualname__}")
 
 
-def rules_of(evidence: Evidence) -> tuple[type, ...]:
+def protocols_of(evidence: Evidence) -> tuple[type, ...]:
     """Return the protocols that a mutant can replace in this evidence."""
     match evidence:
         case Search():

@@ -15,7 +15,7 @@ from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import Trace
 from seatrial.core.text import Text, say
 
-OPEN = "Undecided, because the evidence is incomplete: {}"
+UNDECIDED = "Undecided, because the evidence is incomplete: {}"
 """Replaces a sentence whose evidence is inconclusive."""
 
 
@@ -29,14 +29,14 @@ class AnswerLine:
     yes: str
     no: str
     evidence: tuple[Evidence, ...] = field(validator=min_len(1))
-    filled: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
+    arguments: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
 
 
 def line(
-    yes: str, no: str, *evidence: Evidence, filled: Callable[[], Sequence[object]] = tuple
+    yes: str, no: str, *evidence: Evidence, arguments: Callable[[], Sequence[object]] = tuple
 ) -> AnswerLine:
     """Build an `AnswerLine` from positional evidence."""
-    return AnswerLine(yes, no, evidence, filled)
+    return AnswerLine(yes, no, evidence, arguments)
 
 
 @frozen
@@ -76,19 +76,22 @@ class LineResult:
     """A sentence with the results of its evidence. `holds` is None if they are inconclusive."""
 
     line: AnswerLine
-    answers: tuple[EvidenceResult, ...]
+    evidence_results: tuple[EvidenceResult, ...]
 
     @property
     def holds(self) -> bool | None:
-        outcomes = [item.supports_claim for item in self.answers]
+        outcomes = [item.supports_claim for item in self.evidence_results]
         return False if False in outcomes else None if None in outcomes else True
 
     @property
     def text(self) -> Text:
         """The version of the sentence that the evidence selects."""
         if self.holds is None:
-            return say(OPEN, next(item.message or "" for item in self.answers if item.supports_claim is None))
-        return say(self.line.yes if self.holds else self.line.no, *self.line.filled())
+            return say(
+                UNDECIDED,
+                next(item.message or "" for item in self.evidence_results if item.supports_claim is None),
+            )
+        return say(self.line.yes if self.holds else self.line.no, *self.line.arguments())
 
 
 @frozen
@@ -100,25 +103,25 @@ class AnsweredQuestion:
     more: tuple[LineResult, ...]
 
     @property
-    def answers(self) -> tuple[EvidenceResult, ...]:
+    def evidence_results(self) -> tuple[EvidenceResult, ...]:
         """The result of each distinct piece of evidence."""
-        results = [item for part in (*self.short, *self.more) for item in part.answers]
+        results = [item for part in (*self.short, *self.more) for item in part.evidence_results]
         evidence = [item.evidence for item in results]
         return tuple(item for index, item in enumerate(results) if item.evidence not in evidence[:index])
 
     @property
     def trace(self) -> Trace | None:
         """The first trace in the evidence, which illustrates the answer."""
-        return next((item.trace for item in self.answers if item.trace is not None), None)
+        return next((item.trace for item in self.evidence_results if item.trace is not None), None)
 
     @property
-    def is_open(self) -> bool:
+    def is_inconclusive(self) -> bool:
         """Whether some of the evidence is incomplete."""
-        return any(item.supports_claim is None for item in self.answers)
+        return any(item.supports_claim is None for item in self.evidence_results)
 
     @property
     def interrupted(self) -> bool:
-        return any(item.result is not None and item.result.interrupted for item in self.answers)
+        return any(item.result is not None and item.result.interrupted for item in self.evidence_results)
 
 
 def answer(

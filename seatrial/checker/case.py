@@ -12,10 +12,10 @@ from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.mutation.monitor import RuleMonitor, build_system
 from seatrial.core.catalogue import (
+    find_listed,
     find_mutant,
     find_properties,
     find_scenario,
-    listed,
     reference_name,
     scenario_name,
     scenario_of,
@@ -31,7 +31,13 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
 
-@renamed(watch="rule_monitor", apart="secondary", at_first="without_secondary", tally="rule_calls")
+@renamed(
+    watch="rule_monitor",
+    apart="secondary",
+    at_first="without_secondary",
+    tally="rule_calls",
+    confirming="checking_determinism",
+)
 @frozen
 class Case:
     """A built model and the properties to check on it.
@@ -67,9 +73,9 @@ class Case:
         )
         return evolve(self, checked=tuple(checked))
 
-    def confirming(self) -> AbstractContextManager[None]:
+    def checking_determinism(self) -> AbstractContextManager[None]:
         """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""
-        return nullcontext() if self.rule_monitor is None else self.rule_monitor.confirming()
+        return nullcontext() if self.rule_monitor is None else self.rule_monitor.checking_determinism()
 
     def rule_calls(self) -> RuleCalls | None:
         """Return call statistics for the mutated rule, or None without a mutant."""
@@ -96,7 +102,7 @@ def make_case(
         name = scenario_name(scenario)
         return case_of(find_scenario(name), name, given, mutant, property, count_calls=count_calls)
     found = resolve_scenario(scenario)
-    name = _importable_name(scenario, listed(found.name), found.name)
+    name = _importable_name(scenario, find_listed(found.name), found.name)
     return case_of(found, name, given, mutant, property, count_calls=count_calls)
 
 

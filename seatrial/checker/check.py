@@ -105,7 +105,7 @@ def check(  # noqa: C901  # the phases of a check, in order
     }
     with (
         deadline,
-        case.confirming(),
+        case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
         result = search_case(
@@ -117,7 +117,7 @@ def check(  # noqa: C901  # the phases of a check, in order
         primary_verdict = result.verdict
         result = _add_secondary_violations(case, result, engine, on_progress, budget.memory)
         if checkpoint is not None:
-            checkpoint.end(result.verdict.value)
+            checkpoint.record_verdict(result.verdict.value)
     if (
         case.rule_monitor
         and case.rule_monitor.stopped_by
@@ -165,7 +165,7 @@ def _add_secondary_violations(
     return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stopped_by=rerun.stopped_by)
 
 
-def kinds_of(case: Case) -> list[str]:
+def applicable_kinds(case: Case) -> list[str]:
     """Return the names of the action kinds that apply to this system."""
     return [
         kind.name
@@ -176,7 +176,7 @@ def kinds_of(case: Case) -> list[str]:
 
 def check_never(case: Case, never: Collection[str]) -> None:
     """Raise WrongUsage unless every name in `never` is a witness, a property or an action kind."""
-    known = [*kinds_of(case), *(prop.name for prop in case.checked if prop is not no_failure)]
+    known = [*applicable_kinds(case), *(prop.name for prop in case.checked if prop is not no_failure)]
     known += [prop.name for prop in case.liveness]
     for name in never:
         if name not in known and not any(prop.name in known for prop in case.scenario.named(name)):
@@ -190,7 +190,7 @@ def find_unexercised(
     reached: Container[str],
     evaluated: Container[str],
     taken: Mapping[str, int],
-    uncalled: Collection[str] = (),
+    untriggered: Collection[str] = (),
 ) -> tuple[str, ...]:
     """Return the witnesses, properties and action kinds that were required to occur but did not.
 
@@ -201,8 +201,8 @@ def find_unexercised(
     absent = [
         *(prop.name for prop in properties if prop.is_witness and prop.name not in reached),
         *(prop.name for prop in properties if not prop.is_witness and prop.name not in evaluated),
-        *uncalled,
-        *(kind for kind in kinds_of(case) if not taken.get(kind)),
+        *untriggered,
+        *(kind for kind in applicable_kinds(case) if not taken.get(kind)),
     ]
     exempt = {*never, *case.scenario.not_required(case.parameters)}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
@@ -216,7 +216,7 @@ def _unexercised_in_search(case: Case, result: Result, never: Collection[str]) -
         reached=result.witnesses,
         evaluated=result.evaluated,
         taken=result.taken,
-        uncalled=result.untriggered,
+        untriggered=result.untriggered,
     )
 
 

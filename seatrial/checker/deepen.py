@@ -27,13 +27,13 @@ from seatrial.checker.search.verdict import Limits, Verdict, Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.core.errors import WrongUsage
 
-SECONDS = 60.0
+DEFAULT_SECONDS = 60.0
 """The default time limit. It does not apply to the first search."""
 
-GROWTH = 8.0
+ASSUMED_GROWTH = 8.0
 """Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0."""
 
-RARE = 4.0
+COST_PENALTY = 4.0
 """Cost factor for each added fault after the first, and for a bound that added no states last time."""
 
 LOOKAHEAD = Plan(runs=500, steps=100)
@@ -42,10 +42,10 @@ LOOKAHEAD = Plan(runs=500, steps=100)
 EXHAUSTED = frozenset({Verdict.HOLDS, Verdict.VACUOUS, Verdict.UNDETERMINED})
 
 Values = Mapping[str, int | None]
-Steps = tuple[int, ...]
+Increments = tuple[int, ...]
 """The amount added to each bound. Identifies a state space."""
 
-Found = tuple[Mapping[str, int], Violation]
+LookaheadResult = tuple[Mapping[str, int], Violation]
 """The bounds that a violation needs, and the violation."""
 
 
@@ -56,17 +56,19 @@ def deepen(
 
     If there is none when time runs out or Ctrl-C is pressed, return the most informative report.
     """
-    seconds = limits.seconds or SECONDS
+    seconds = limits.seconds or DEFAULT_SECONDS
     deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
     best, runs = search(given, limits), 0
-    if best.result.verdict not in EXHAUSTED or (frontier := Spaces(best)).smallest() is None:
+    if best.result.verdict not in EXHAUSTED or (frontier := Frontier(best)).smallest() is None:
         return best
     with deadline, suppress(KeyboardInterrupt, LimitReached):
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
             is_power_of_two = len(frontier.sizes).bit_count() == 1
             if is_power_of_two and best.result.engine != REFERENCE:
-                found = run_ahead(best.case, frontier.ahead(runs // LOOKAHEAD.runs), runs, limits.memory)
+                found = run_lookahead(
+                    best.case, frontier.lookahead_values(runs // LOOKAHEAD.runs), runs, limits.memory
+                )
                 increments = increments if found is None else frontier.needed(found[0])
                 runs += LOOKAHEAD.runs
             report = search(frontier.values(increments), limits)
@@ -81,7 +83,7 @@ def deepen(
     return evolve(best, deepened=frontier.summary(increments, runs))
 
 
-class Spaces:
+class Frontier:
     """Tracks the exhausted state spaces and chooses the next bounds to search."""
 
     def __init__(self, first: Report) -> None:
@@ -92,13 +94,13 @@ class Spaces:
             for parameter in self.scenario.parameters
             if parameter.name in names and (value := self.start[parameter.name]) is not None
         }
-        self.sizes: dict[Steps, int] = {}
-        self._growth = [GROWTH if value else GROWTH / 2 for value in self.bounds.values()]
-        self._violation_free: list[Steps] = []
-        self._queue: dict[Steps, None] = {}
+        self.sizes: dict[Increments, int] = {}
+        self._growth = [ASSUMED_GROWTH if value else ASSUMED_GROWTH / 2 for value in self.bounds.values()]
+        self._violation_free: list[Increments] = []
+        self._queue: dict[Increments, None] = {}
         self.add((0,) * len(self.bounds), first)
 
-    def add(self, increments: Steps, report: Report) -> None:
+    def add(self, increments: Increments, report: Report) -> None:
         """Record an exhausted space, and queue a larger one for each bound that was reached or is 0."""
         self.sizes[increments] = states = report.result.states
         self._queue.pop(increments, None)
@@ -117,25 +119,25 @@ class Spaces:
             if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 
-    def smallest(self) -> Steps | None:
+    def smallest(self) -> Increments | None:
         """Return the cheapest queued space, or None if no bound can be raised."""
         return min(filter(self._is_valid, self._queue), key=self._cost, default=None)
 
-    def values(self, increments: Steps) -> Values:
+    def values(self, increments: Increments) -> Values:
         """Return the parameters of a space."""
         wider = zip(self.bounds.items(), increments, strict=True)
         return {**self.start, **{bound.name: value + increment for (bound, value), increment in wider}}
 
-    def ahead(self, turn: int) -> Values:
+    def lookahead_values(self, turn: int) -> Values:
         """Return look-ahead parameters. Bounds grow every two turns, and odd turns enable all faults."""
         increments = tuple(1 + turn // 2 if value else turn % 2 for value in self.bounds.values())
         return self.values(increments if self._is_valid(increments) else (0,) * len(increments))
 
-    def needed(self, needs: Mapping[str, int]) -> Steps:
+    def needed(self, needs: Mapping[str, int]) -> Increments:
         """Return the smallest space whose bounds are at least `needs`."""
         return tuple(max(0, needs.get(bound.name, 0) - value) for bound, value in self.bounds.items())
 
-    def summary(self, following: Steps | None, runs: int) -> Deepening:
+    def summary(self, following: Increments | None, runs: int) -> Deepening:
         """Summarize the largest bounds without a violation, and the next bounds to search."""
         maximal = [
             space
@@ -146,32 +148,32 @@ class Spaces:
         after = None if following is None else self.scenario.display_values(self.values(following))
         return Deepening(clean, after, runs)
 
-    def _cost(self, increments: Steps) -> float:
+    def _cost(self, increments: Increments) -> float:
         """Estimate the size of a space from the growth last measured for each bound."""
         estimates = [
-            self.sizes[before] * growth * (RARE if growth == 1 else 1)
+            self.sizes[before] * growth * (COST_PENALTY if growth == 1 else 1)
             for index, growth in enumerate(self._growth)
             if (before := _adjusted(increments, index, -1)) in self.sizes
         ]
         added_faults = sum(
             increment for value, increment in zip(self.bounds.values(), increments, strict=True) if not value
         )
-        return max(estimates) * RARE ** max(0, added_faults - 1)
+        return max(estimates) * COST_PENALTY ** max(0, added_faults - 1)
 
-    def _is_valid(self, increments: Steps) -> bool:
+    def _is_valid(self, increments: Increments) -> bool:
         with suppress(WrongUsage):
             return bool(self.scenario.complete(self.values(increments)))
         return False
 
 
-def run_ahead(case: Case, wider: Values, seed: int, memory: int | None) -> Found | None:
+def run_lookahead(case: Case, wider: Values, seed: int, memory: int | None) -> LookaheadResult | None:
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
     from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415  # only where it is used
 
     wider_case = Budget(Limits(memory=memory)).call(
         partial(case_of, case.scenario, case.name, wider, case.mutant)
     )
-    with wider_case.confirming():
+    with wider_case.checking_determinism():
         simulation = walk(wider_case.system, case.checked, evolve(LOOKAHEAD, seed=seed), memory=memory)
         if simulation.interrupted:
             raise KeyboardInterrupt
@@ -207,5 +209,5 @@ def _dashed(name: str) -> str:
     return name.replace("_", "-")  # parameter names use hyphens
 
 
-def _adjusted(increments: Steps, index: int, by: int) -> Steps:
+def _adjusted(increments: Increments, index: int, by: int) -> Increments:
     return (*increments[:index], increments[index] + by, *increments[index + 1 :])

@@ -31,7 +31,7 @@ class Confirmation:
         return not self.mismatches
 
     @property
-    def how(self) -> str:
+    def confirmed_by(self) -> str:
         """How the row was confirmed, ``proved`` or ``proved, searched``; or ``mismatch``."""
         if self.mismatches:
             return "mismatch"

@@ -6,7 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 from shutil import rmtree
 
-UNUSED = 30 * 24 * 60 * 60
+MAX_UNUSED_SECONDS = 30 * 24 * 60 * 60
 """How long an unused cache entry is kept, in seconds."""
 
 
@@ -24,12 +24,12 @@ def cache() -> Path:
         return Path(os.devnull, "seatrial")
 
 
-def note_use(entry: Path) -> None:
+def mark_used(entry: Path) -> None:
     """Mark an entry such as ``etcd-v3.7.0`` as used, and delete stale entries with the same prefix."""
     prefix = entry.name.partition("-")[0]
     with suppress(OSError):  # owned by another user
         os.utime(entry)
     for other in entry.parent.glob(f"{prefix}-*"):
         with suppress(OSError):  # another process removed it
-            if other.stat().st_mtime < time.time() - UNUSED:
+            if other.stat().st_mtime < time.time() - MAX_UNUSED_SECONDS:
                 rmtree(other) if other.is_dir() else other.unlink()

@@ -44,7 +44,7 @@ EXAMPLES = "seatrial.examples"
 NO_PROTOCOL = "the scenario declares no protocol class, so set Scenario(protocol=...)"
 
 COMMAND = "a command with a space or a slash"
-"""The key in `real_code` for an implementation that the user supplies as a driver command."""
+"""The key in `real_implementations` for an implementation that the user supplies as a driver command."""
 
 
 class _Named(Protocol):
@@ -135,7 +135,7 @@ def recorded_scenario(name: str) -> Scenario:
 
 def built_in_scenario(name: str) -> Scenario:
     """Return a scenario of seatrial or of an installed plugin, never one from the user's files."""
-    known = listed(name)
+    known = find_listed(name)
     if name in known:
         return known[name]
     if name in examples():
@@ -235,7 +235,7 @@ def current_reference(name: str) -> str:
     return name if is_users_own else f"{MOVED_MODULES[module]}:{attribute}"
 
 
-def listed(name: str) -> Mapping[str, Scenario]:
+def find_listed(name: str) -> Mapping[str, Scenario]:
     """Return ``{name: scenario}`` for a listed scenario, or else ``{}``, importing as little as possible."""
     found = _lookup(name, import_module(BUILT_IN_CATALOGUE))
     return found if found or name in examples() else _lookup(name, *_modules(CATALOGUE_GROUP))
@@ -292,7 +292,7 @@ def _has_property(value: Any, name: str) -> bool:
     return isinstance(value, Scenario) and bool(value.named(name))
 
 
-def real_code() -> Mapping[str, str]:
+def real_implementations() -> Mapping[str, str]:
     """Return, for each real implementation, the ``module:function`` that adapts a scenario to it.
 
     The function takes the scenario and a version or None. For `COMMAND`, it takes the command instead.
@@ -311,7 +311,7 @@ def is_command(suffix: str) -> bool:
 
 def _on_real_code(scenario: str, suffix: str) -> Scenario:
     implementation, _, version = (COMMAND, "", suffix) if is_command(suffix) else suffix.partition("-")
-    known = real_code()
+    known = real_implementations()
     if implementation not in known:
         raise unknown_name("real implementation", implementation, known)
     module, _, function = known[implementation].partition(":")
@@ -322,7 +322,7 @@ def _on_real_code(scenario: str, suffix: str) -> Scenario:
 def find_scenarios(name: str) -> Mapping[str, Scenario]:
     """Return the scenario with this name, or all scenarios in the module with this name."""
     module_name, attribute = split_reference(name)
-    if attribute or "@" in name or name in listed(name):
+    if attribute or "@" in name or name in find_listed(name):
         return {name: find_scenario(name)}
     try:
         members = vars(load_module(module_name, module_name)).items()

@@ -66,7 +66,7 @@ def closest_match(name: str, known: Iterable[str], cutoff: float = 0.5) -> list[
     return get_close_matches(name, list(dict.fromkeys(known)), n=3, cutoff=cutoff)
 
 
-def expected(name: str, known: Iterable[str]) -> str:
+def suggest_name(name: str, known: Iterable[str]) -> str:
     """Suggest a correction for an unknown name (``did you mean free?``), or list the valid names."""
     names = list(map(str, known))
     similar = closest_match(name, names)

@@ -132,7 +132,7 @@ def _catch_errors(system: System, mutant: Mutant | None) -> React:
         except ModelError as error:
             kind, problem = Refusal, f"{error}{_location(error)}"
         except BaseException as error:  # noqa: BLE001  # whatever a model raises is a counterexample
-            problem = raised(error)
+            problem = describe_exception(error)
         return Outcome(kind(f"{process} failed at {type(event).__name__}: {problem}"), passes=Failed())
 
     return safe_react
@@ -177,7 +177,9 @@ def _checked_factory(system: System, kind: ActionKind, repeated: set[ProcessId])
         try:
             action: object = kind.for_message(message)
         except BaseException as error:
-            raise WrongUsage(f"the kind {kind.name} failed at {message}: {raised(error)}") from error
+            raise WrongUsage(
+                f"the kind {kind.name} failed at {message}: {describe_exception(error)}"
+            ) from error
         if action is not None and not isinstance(action, Action):
             raise WrongUsage(f"the kind {kind.name} returned {_short_repr(action)}; return an Action or None")
         if action is not None:
@@ -199,7 +201,9 @@ def _checked_measure(bound: Bound) -> Callable[[Local], int]:
         except WrongUsage:
             raise
         except BaseException as error:
-            raise WrongUsage(f"the bound {bound.name} failed at {local!r}: {raised(error)}") from error
+            raise WrongUsage(
+                f"the bound {bound.name} failed at {local!r}: {describe_exception(error)}"
+            ) from error
         if not isinstance(size, int):
             raise WrongUsage(f"the bound {bound.name} measured {size!r}; return an integer")
         return size
@@ -219,7 +223,7 @@ def _outcome_problem(system: System, outcome: object) -> str | None:
         if not isinstance(message, Message) and not _is_delivered(system, message):
             return f"it sends {_short_repr(message)}; send a Message"
     for value in (outcome.local, *sends):
-        problem = unhashable(value)
+        problem = unhashable_reason(value)
         if problem is not None:
             return problem
     return None
@@ -236,7 +240,7 @@ def _is_delivered(system: System, message: Any) -> bool:
     return False
 
 
-def unhashable(value: object) -> str | None:
+def unhashable_reason(value: object) -> str | None:
     """Return why a value cannot be part of a state; None if it can."""
     try:
         hash(value)
@@ -245,7 +249,7 @@ def unhashable(value: object) -> str | None:
     return None
 
 
-def raised(error: BaseException) -> str:
+def describe_exception(error: BaseException) -> str:
     """Describe an exception on one line, with its location in the model.
 
     Interruptions and MemoryError are raised again instead: they are never a counterexample.

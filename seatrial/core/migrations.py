@@ -22,18 +22,18 @@ MOVED_MODULES = {
 }
 
 
-def shows_object(text: str) -> bool:
+def mentions_instance(text: str) -> bool:
     """Return whether a Python model's trace text shows an instance, whose form depends on the release."""
     return re.search(r"\b(_*[A-Z]\w*|object|iter|reversed)\(|the same as object", text) is not None
 
 
-def in_first_format(value: Json) -> Json:
+def to_format_v1(value: Json) -> Json:
     """Return an encoded action, or a part of one, as the first trace format had it."""
     match value:
         case {"type": "Leadership", "name": name, "holder": holder, "renewals": renewals, "transitions": _}:
             return {"type": "Lease", "name": name, "holder": holder, "renewals": renewals}
         case dict():
-            return {key: in_first_format(item) for key, item in value.items()}
+            return {key: to_format_v1(item) for key, item in value.items()}
         case list():
-            return [in_first_format(item) for item in value]
+            return [to_format_v1(item) for item in value]
     return value

@@ -131,7 +131,7 @@ class NameSet(Parameter):
     def validate(self, value: object, before: Values) -> int:
         """Return the bit mask for comma-separated names, or validate a bit mask."""
         names = self.names(before)
-        expected = f"a comma-separated subset of {', '.join(names)} without repeats, or none"
+        expected = f"a comma-separated subset of {', '.join(names)}, or none"
         if isinstance(value, str):
             chosen = [] if value == "none" else [name.strip() for name in value.split(",")]
             if set(chosen) <= set(names) and len(set(chosen)) == len(chosen):
@@ -149,6 +149,7 @@ class NameSet(Parameter):
         return (value or 0) < (1 << len(self.names(before))) - 1
 
 
+@renamed(whole="total")
 @frozen
 class Split(Parameter):
     """The sizes of the groups into which `total` items are divided, such as ``--split 3+2``.
@@ -156,7 +157,7 @@ class Split(Parameter):
     Stored as a bit mask, in which bit i is set if a new group starts after item i.
     """
 
-    whole: Callable[[Values], int] = lambda _: 1
+    total: Callable[[Values], int] = lambda _: 1
 
     @property
     def metavar(self) -> str:
@@ -168,7 +169,7 @@ class Split(Parameter):
 
     def validate(self, value: object, before: Values) -> int:
         """Return the bit mask for sizes joined by ``+``, or validate a bit mask."""
-        total = self.whole(before)
+        total = self.total(before)
         if isinstance(value, str):
             sizes = [int(size) if size.isdecimal() else 0 for size in value.split("+")]
             if all(sizes) and sum(sizes) == total:
@@ -178,7 +179,7 @@ class Split(Parameter):
         raise self.invalid(value, f"sizes joined by + that add up to {total}, such as {total - 1}+1")
 
     def display_value(self, value: int | None, before: Values) -> str:
-        return "+".join(str(len(part)) for part in split_groups(range(self.whole(before)), value or 0))
+        return "+".join(str(len(part)) for part in split_groups(range(self.total(before)), value or 0))
 
     def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return False: splits are not ordered by size."""

@@ -38,6 +38,8 @@ def _add_aliases(cls: Any, names: Mapping[str, str]) -> None:
             setattr(cls, old, nearest[new])
         elif new not in nearest:
             setattr(cls, new, nearest[old])
+        elif nearest[old] is not nearest[new]:
+            raise TypeError(f"{cls.__name__}.{old} is now called {new}; rename your own {new} to keep both")
 
 
 def _accept_keywords(function: Callable[..., Any], names: Mapping[str, str]) -> Callable[..., Any]:

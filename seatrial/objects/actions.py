@@ -12,7 +12,7 @@ from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import Action, ActionKind, Stutter
 from seatrial.objects.choices import choices_of
-from seatrial.objects.faults import Surroundings, arrival, faults_of, parts_of
+from seatrial.objects.faults import Surroundings, delivery_action, faults_of, parts_of
 from seatrial.objects.limits import field_bounds, network_of
 from seatrial.objects.marks import MAY, TIMEOUT, action_methods, marks_of, mode_of
 from seatrial.objects.reaction import Do, Reactions
@@ -22,7 +22,7 @@ from seatrial.objects.values import Who
 RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
 
 
-def compiled(system: System) -> core.System:
+def compile_system(system: System) -> core.System:
     """Return the core system that is equivalent to a system of objects."""
     has_environment = any(system.faults.values())
     reactions = Reactions(system)
@@ -34,7 +34,7 @@ def compiled(system: System) -> core.System:
             ActionKind(
                 "deliver",
                 "a message arrives",
-                for_message=lambda message: arrival(system, message),
+                for_message=lambda message: delivery_action(system, message),
                 urgent=urgent,
             ),
         )
@@ -143,7 +143,7 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
     """Return a test for whether one of the calls is enabled and has no effect."""
-    involved = (process, *system.shares[process])
+    involved = (process, *system.shared_objects[process])
 
     def project(local: Local) -> Hashable:
         return local if isinstance(local, State) and local.place_ in involved else None
@@ -176,7 +176,9 @@ def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
     text = "".join(starts.values())
 
     def are_alike(group: tuple[str, ...]) -> bool:
-        variants = {(type(system.participants[name]), starts[name], system.shares[name]) for name in group}
+        variants = {
+            (type(system.participants[name]), starts[name], system.shared_objects[name]) for name in group
+        }
         return len(group) > 1 and len(variants) == 1 and not any(dumps(name) in text for name in group)
 
     return tuple(tuple(map(ProcessId, group)) for group in system.groups.values() if are_alike(group))

@@ -28,7 +28,7 @@ class Attempt:
     """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
     """The field and keys of each dict that was frozen after a choice point."""
-    outside: Container[int] = ()
+    external_ids: Container[int] = ()
     """The ids of the objects outside the state that the code can reach."""
     use_shortcuts = True
     reducing: FrameType | None = None
@@ -41,7 +41,7 @@ class Attempt:
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
     model_error: ModelError | None = None
-    swallowed = 0
+    caught_errors = 0
     """How many times the model's handlers have caught a ModelError or the watchdog's interruption."""
 
     def __init__(self) -> None:
@@ -84,7 +84,7 @@ class _Current(threading.local):
 current = _Current()
 
 
-def running() -> Attempt | None:
+def running_attempt() -> Attempt | None:
     """Return the current attempt if the model's code is running in this thread."""
     attempt = current.attempt
     return attempt if attempt is not None and attempt.is_running else None

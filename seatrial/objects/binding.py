@@ -12,7 +12,7 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from attrs import frozen
 
 from seatrial.core.annotations import signature
-from seatrial.core.errors import ModelError, expected
+from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.bytecode import layers
 from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
@@ -179,7 +179,8 @@ class Binder:
             return [Fixed(self._values.get(name, parameter.default))]
         raise ModelError(
             f"{name} is not a process or a scenario parameter "
-            f"({expected(name, [*self._system.groups, *self._values])}); rename it, or annotate it with a "
+            f"({suggest_name(name, [*self._system.groups, *self._values])}); rename it, or annotate it "
+            "with a "
             "process class"
         )
 

@@ -37,7 +37,9 @@ class Borrowed:
     def numbers_in(self, freezer: Freezer) -> tuple[int, ...]:
         """Return the numbers of the borrowed objects in a snapshot."""
         attempt = current.attempt
-        outside = SCOPE.get().copied if attempt is None or attempt.is_setup else attempt.outside
+        outside = (
+            SCOPE.get().external_objects if attempt is None or attempt.is_setup else attempt.external_ids
+        )
         return tuple(
             [freezer.number_of(key) for key in freezer.object_ids() if key in outside or key in self._parts]
         )

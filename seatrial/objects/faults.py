@@ -27,14 +27,14 @@ class Surroundings(Environment):
 
 def parts_of(system: System, name: str, event: Event) -> Parts:
     """Return the parts of an event at a process: read its shared objects, react, write them back."""
-    shared = list(map(ProcessId, system.shares[name]))
+    shared = list(map(ProcessId, system.shared_objects[name]))
     if not shared:
         return ((ProcessId(name), event),)
     rest = [*shared[1:], ProcessId(name), *shared]
     return ((shared[0], With(event)), *[(process, Passed()) for process in rest])
 
 
-def arrival(system: System, message: Message, event: type[Receive] = Receive) -> Action:
+def delivery_action(system: System, message: Message, event: type[Receive] = Receive) -> Action:
     """Return the action that delivers a message. It is disabled while the link is down."""
     parts = parts_of(system, message.destination, event(message))
     if system.has_queues:
@@ -58,7 +58,7 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         return Action("lose", (*missed, *_spend_budget(system, "losses")), message, description=description)
 
     def duplicate(message: Message) -> Action:
-        once = arrival(system, message, ReceiveOnce)
+        once = delivery_action(system, message, ReceiveOnce)
         parts = (*once.parts, *_spend_budget(system, "duplicates"))
         description = f"{once}, and a duplicate stays in flight"
         return evolve(

@@ -27,7 +27,7 @@ def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kin
         return False
     if isinstance(left, Named):  # a process, a reference to it and a view of it are separate objects
         return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
-    constants, external = SCOPE.get().constants, SCOPE.get().copied
+    constants, external = SCOPE.get().constants, SCOPE.get().external_objects
     # Snapshots preserve the identity of singletons and constants, and a bound method never has a stable one.
     if isinstance(left, bool | Enum | MethodType) or id(left) in constants or id(right) in constants:
         return False

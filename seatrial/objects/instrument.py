@@ -21,11 +21,11 @@ from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import ModelError
-from seatrial.objects.attempt import running
+from seatrial.objects.attempt import running_attempt
 from seatrial.objects.identity import is_same
 from seatrial.objects.origin import ORIGINALS, original_code
-from seatrial.objects.purity import checked
-from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, InOrder, Mirror, StandIn, mirror, original
+from seatrial.objects.purity import guard_impure
+from seatrial.objects.sets import ITEM_MUTATORS, MUTATORS, SetMirror, StandIn, StateSet, mirror, original
 from seatrial.objects.shortcuts import REDUCERS, for_generators, for_sets, is_simple_generator
 from seatrial.objects.watchdog import Interrupted
 
@@ -79,7 +79,7 @@ def instrument_class(cls: type) -> None:
     if issubclass(cls, set | frozenset):
         for name in ("__iter__", "pop"):
             if getattr(getattr(cls, name, None), "__objclass__", None) in {set, frozenset}:
-                setattr(cls, name, getattr(InOrder, name))
+                setattr(cls, name, getattr(StateSet, name))
                 _added_methods.append((cls, name))
 
 
@@ -95,10 +95,10 @@ on_finish(_restore)
 
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
-    if attempt := running():
+    if attempt := running_attempt():
         if attempt.reducing:  # a lookup may insert a key
             attempt.abandon_shortcuts()
-        if (factory := checked(value.default_factory)) is not value.default_factory:
+        if (factory := guard_impure(value.default_factory)) is not value.default_factory:
             factory()
     return value
 
@@ -106,14 +106,14 @@ def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
 _ADAPTERS: dict[type, Callable[[Any], Any]] = {
     set: mirror,
     frozenset: mirror,
-    Mirror: mirror,
+    SetMirror: mirror,
     StandIn: StandIn.builtin,
-    BuiltinFunctionType: checked,
-    partial: checked,
+    BuiltinFunctionType: guard_impure,
+    partial: guard_impure,
     defaultdict: _adapt_defaultdict,
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
-_WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, Mirror), partial(mirror, refresh=False))
+_WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, refresh=False))
 """Comparing a mirror with its source before each ``add`` would make filling a set quadratic."""
 
 
@@ -140,16 +140,16 @@ def _builtin_class(value: Any) -> Any:
 
 
 def _is_same(left: object, right: object) -> bool:
-    attempt, left, right = running(), original(left), original(right)
+    attempt, left, right = running_attempt(), original(left), original(right)
     return is_same(left, right) if attempt and not attempt.is_setup else left is right
 
 
 def _note_exception(error: BaseException) -> BaseException:
-    if isinstance(error, ModelError | Interrupted) and (attempt := running()):
+    if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
         if isinstance(error, ModelError):
             attempt.model_error = attempt.model_error or error
-        attempt.swallowed += 1
-        if attempt.swallowed > MAX_SWALLOWED:
+        attempt.caught_errors += 1
+        if attempt.caught_errors > MAX_SWALLOWED:
             raise error
     return error
 
@@ -220,7 +220,7 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
             item,
         ]
     if item.name in {"SET_ADD", "SET_UPDATE"}:  # these would fill a mirror, but not its source
-        fill = _constant(Mirror.add if item.name == "SET_ADD" else Mirror.update)
+        fill = _constant(SetMirror.add if item.name == "SET_ADD" else SetMirror.update)
         return [
             fill,
             Instr("SWAP", 2),
@@ -247,7 +247,9 @@ def _load_global(
     if name in namespace or name not in _PURE_BUILTINS:
         return [load, *_adapt_top(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
-        return [_constant(Mirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load]
+        return [
+            _constant(SetMirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load
+        ]
     if name == "map" and is_called:
         return [_constant(_map)]
     # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.

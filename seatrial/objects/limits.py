@@ -7,7 +7,7 @@ from numbers import Real
 from sys import maxsize
 from typing import Any
 
-from seatrial.core.errors import ModelError, WrongUsage, expected
+from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.network import Network
 from seatrial.core.process import Bound
 from seatrial.objects.system import State, System
@@ -42,14 +42,14 @@ def _target(system: System, name: str) -> tuple[list[str], list[str]]:
         if owner in {process, *(base.__name__ for base in type(instance).__mro__)}
     ]
     if not processes and owner not in system.groups:
-        hint = expected(owner, (*system.groups, "messages", "copies"))
+        hint = suggest_name(owner, (*system.groups, "messages", "copies"))
         raise WrongUsage(f"the limit on {name} names no process, list or class ({hint})")
     if not path:
         raise WrongUsage(f'the limit on {name} names no field; write "{name}.<field>"')
     field = path[0]
     limited = [process for process in processes if field in system.start[process].names_]
     if processes and not limited:
-        hint = expected(field, system.start[processes[0]].names_)
+        hint = suggest_name(field, system.start[processes[0]].names_)
         raise WrongUsage(f"the limit on {name}: {owner} has no {field} ({hint})")
     return limited, path
 
@@ -83,7 +83,7 @@ def _follow(name: str, value: Any, path: Sequence[str]) -> Any:
         try:
             value = getattr(value, attribute)
         except AttributeError:
-            hint = expected(attribute, [known for known in dir(value) if not known.startswith("_")])
+            hint = suggest_name(attribute, [known for known in dir(value) if not known.startswith("_")])
             raise WrongUsage(
                 f"the limit on {name}: {type(value).__name__} has no {attribute} ({hint})"
             ) from None

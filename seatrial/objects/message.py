@@ -24,8 +24,8 @@ from seatrial.objects.process import (
     Participant,
     Shared,
     Unreadable,
+    handler_names,
     is_method,
-    messages_of,
     name_of,
     set_role,
 )
@@ -110,7 +110,7 @@ handler_of: Callable[[type, str], Handler] = per_check(Handler)
 def _remote_only_handlers(cls: type) -> Mapping[str, str]:
     """Return the qualified names of the methods that return nothing and that the class does not call."""
     found = {}
-    for name in messages_of(cls):
+    for name in handler_names(cls):
         method = unwrap(class_attribute(cls, name))
         if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
             continue
@@ -125,7 +125,7 @@ def _remote_only_handlers(cls: type) -> Mapping[str, str]:
     return found
 
 
-only_messages: Callable[[type], Mapping[str, str]] = per_check(_remote_only_handlers)
+remote_only_handlers: Callable[[type], Mapping[str, str]] = per_check(_remote_only_handlers)
 
 
 class Sent:

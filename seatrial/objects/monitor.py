@@ -76,7 +76,7 @@ class Monitor:
             self._external.refresh_caches()
         if attempt.is_setup:
             _cached_results.clear()
-        self._attempt, attempt.outside = attempt, self._external.objects
+        self._attempt, attempt.external_ids = attempt, self._external.objects
         profiler, was_gc_enabled, was_running = sys.getprofile(), gc.isenabled(), attempt.is_running
         try:
             gc.disable()  # unrelated finalizers must not be attributed to the model

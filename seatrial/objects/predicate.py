@@ -6,7 +6,7 @@ from operator import itemgetter
 from typing import Any
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.guard import raised
+from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
@@ -15,7 +15,7 @@ from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.inflight import view_of
 from seatrial.objects.preflight import Preflight
-from seatrial.objects.process import StepDisabled, no_field
+from seatrial.objects.process import StepDisabled, as_model_error
 from seatrial.objects.read_cache import Memo, Read, describe_state, describe_step
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.results import Interpreter
@@ -159,11 +159,13 @@ class Predicate:
 
     def _failure(self, error: BaseException) -> _Result:
         """Turn an exception into a violation. Only safety properties can be violated by a single state."""
-        if isinstance(refusal := no_field(error), ModelError | WrongUsage):
+        if isinstance(refusal := as_model_error(error), ModelError | WrongUsage):
             raise refusal
         if self._when not in {PropertyKind.ALWAYS, PropertyKind.STEP}:
-            raise ModelError(f"it raised {raised(error)}; it must return a result in every reachable state")
-        return False, f"{self._name} raised {raised(error)}"
+            raise ModelError(
+                f"it raised {describe_exception(error)}; it must return a result in every reachable state"
+            )
+        return False, f"{self._name} raised {describe_exception(error)}"
 
     def _message(self, result: _Result, subject: str, describe: Callable[[], str]) -> PropertyResult:
         is_satisfied, message = result

@@ -7,11 +7,11 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from textwrap import dedent
 from typing import Any
 
-from seatrial.core.errors import ModelError, expected
+from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
 from seatrial.objects.origin import is_user_class
 from seatrial.objects.process import Participant
-from seatrial.objects.system import System, process_ids
+from seatrial.objects.system import System, thread_labels
 
 
 class Preflight:
@@ -37,17 +37,17 @@ class Preflight:
             raise ModelError("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
         participants = self._system.participants
         labels = [
-            process_ids(type(participants[name]))
+            thread_labels(type(participants[name]))
             for name in processes
             if "at" in self._system.start[name].names_
         ]
         if labels and all(labels):  # otherwise `at` may be an ordinary field
             known = sorted(
-                {label for process in participants.values() for label in process_ids(type(process))}
+                {label for process in participants.values() for label in thread_labels(type(process))}
             )
             for label in sorted({label for body in self._reachable for label in _labels_tested(body)}):
                 if label not in known:
-                    raise ModelError(f"no thread is ever at {label!r} ({expected(label, known)})")
+                    raise ModelError(f"no thread is ever at {label!r} ({suggest_name(label, known)})")
 
     def scope(self, processes: Sequence[str]) -> tuple[str, ...]:
         """Return these processes and those that the code may read through them, as in ``client.lock.free``.

@@ -11,7 +11,7 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.annotations import class_annotations
-from seatrial.core.errors import ModelError, WrongUsage, expected
+from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.objects.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.fields import (
     UNKNOWN,
@@ -98,7 +98,9 @@ def remote(process: T) -> T:
         raise ModelError("only an action or a handler can send a message; send it from a @will action")
     name = _process_name(process)
     if name not in STEP.references:
-        raise ModelError(f"it sends to {process!r}, an unknown process ({expected(name, STEP.references)})")
+        raise ModelError(
+            f"it sends to {process!r}, an unknown process ({suggest_name(name, STEP.references)})"
+        )
     return STEP.references[name]  # type: ignore[no-any-return]
 
 
@@ -428,11 +430,11 @@ def missing_attribute(error: BaseException) -> str | None:
     """Describe an AttributeError about a process, with the nearest name. Return None for other errors."""
     if not isinstance(error, AttributeError) or not isinstance(error.obj, Participant):
         return None
-    names = [*object.__getattribute__(error.obj, "__dict__"), *messages_of(type(error.obj))]
-    return f"{_process_name(error.obj)} has no {error.name} ({expected(str(error.name), names)})"
+    names = [*object.__getattribute__(error.obj, "__dict__"), *handler_names(type(error.obj))]
+    return f"{_process_name(error.obj)} has no {error.name} ({suggest_name(str(error.name), names)})"
 
 
-def no_field(error: BaseException) -> BaseException:
+def as_model_error(error: BaseException) -> BaseException:
     """Convert an AttributeError about a process to a `ModelError`, and return other errors unchanged."""
     description = missing_attribute(error)
     return error if description is None else ModelError(description)
@@ -499,4 +501,4 @@ def _handler_names(cls: type) -> tuple[str, ...]:
     return tuple(sorted(name for name in names if is_method(class_attribute(cls, name))))
 
 
-messages_of: Callable[[type], tuple[str, ...]] = per_check(_handler_names)
+handler_names: Callable[[type], tuple[str, ...]] = per_check(_handler_names)

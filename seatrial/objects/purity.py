@@ -11,9 +11,9 @@ from typing import Any
 
 from seatrial.core.errors import ModelError
 from seatrial.core.platform import is_idle_poller
-from seatrial.objects.attempt import running
+from seatrial.objects.attempt import running_attempt
 from seatrial.objects.origin import is_internal, is_user_code, user_location
-from seatrial.objects.sets import FrozenInOrder, InOrder, Mirror, has_stable_hash
+from seatrial.objects.sets import FrozenStateSet, SetMirror, StateSet, has_stable_hash
 
 _IMPURE_MODULES = {
     *("time", "posix", "nt", "io", "_io", "_socket", "socket", "select"),
@@ -43,9 +43,9 @@ CHOICE_REMEDY = "make the value a parameter of an action, so that every possibil
 
 PURE_OWNERS = frozenset(
     {
-        InOrder,
-        FrozenInOrder,
-        Mirror,
+        StateSet,
+        FrozenStateSet,
+        SetMirror,
         deque,
         defaultdict,
         list,
@@ -105,7 +105,7 @@ def is_exempt(frame: FrameType) -> bool:
 
 def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> None:
     """Raise ModelError for an impure call, unless the caller is exempt."""
-    attempt = running()
+    attempt = running_attempt()
     if attempt is None or is_exempt(frame):
         return
     for caller in _callers(frame):
@@ -120,10 +120,10 @@ def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> Non
     raise model_error
 
 
-def checked(function: Any) -> Any:
+def guard_impure(function: Any) -> Any:
     """Wrap an impure C function, because the profile hook misses calls from C code such as `map`."""
     target = function.func if type(function) is partial else function
-    attempt = running()
+    attempt = running_attempt()
     if attempt is None or type(target) is not BuiltinFunctionType:
         return function
     if target is hash or target is id:

@@ -11,7 +11,7 @@ from attrs import evolve, frozen
 
 from seatrial.core import faults
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.guard import Failure, Refusal, raised
+from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.fields import class_attribute
@@ -248,7 +248,7 @@ def _describe(error: BaseException) -> str:
         entry = entry.tb_next
     if last is not None:
         last.tb_next = None
-    text, hint = raised(error), missing_attribute(error)
+    text, hint = describe_exception(error), missing_attribute(error)
     return text if hint is None else text.replace(str(error), hint)
 
 

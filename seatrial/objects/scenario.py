@@ -15,21 +15,21 @@ from seatrial.core.catalogue import property_name
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
-from seatrial.core.migrations import shows_object
+from seatrial.core.migrations import mentions_instance
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
-from seatrial.objects.actions import compiled
+from seatrial.objects.actions import compile_system
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.faults import Surroundings
 from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
-from seatrial.objects.message import UNBOUND, Call, handler_of, only_messages
+from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.origin import is_generated, is_user_module, user_location
-from seatrial.objects.process import MUTANT, Process, messages_of
+from seatrial.objects.process import MUTANT, Process, handler_names
 from seatrial.objects.properties import PropertyDefinition, PropertyFunction
 from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.scope import SCOPE, Scope, clear_caches
@@ -276,7 +276,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
 
     def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
         with _locating(source.make):
-            return compiled(source.system(given, mutant, system.scope))
+            return compile_system(source.system(given, mutant, system.scope))
 
     return _Compiled(
         name=source.name,
@@ -309,7 +309,7 @@ class _Compiled(CoreScenario):
                 pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
                 given = {str(name): value for name, value in pairs}
                 cls = self.classes.get(to, Process)
-                if method not in messages_of(cls) or given.keys() - {
+                if method not in handler_names(cls) or given.keys() - {
                     *handler_of(cls, method).signature.parameters,
                     *UNBOUND,
                 }:
@@ -320,7 +320,9 @@ class _Compiled(CoreScenario):
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)
         classes = {type(process) for process in objects.participants.values() if isinstance(process, Process)}
-        handlers = {(cls, name): label for cls in classes for name, label in only_messages(cls).items()}
+        handlers = {
+            (cls, name): label for cls in classes for name, label in remote_only_handlers(cls).items()
+        }
         received = {handlers.get(key) for key in objects.received}
         return sorted(set(handlers.values()) - received)
 
@@ -333,7 +335,7 @@ class _Compiled(CoreScenario):
             system = self.source.system(given, mutant, self.scope)
             if system.has_queues:
                 system.use_sequence_numbers()
-            return compiled(system)
+            return compile_system(system)
 
         for action in actions:
             match action:
@@ -362,7 +364,7 @@ class _Compiled(CoreScenario):
         return evolve(action, parts=tuple((process, convert(event)) for process, event in action.parts))
 
     def is_stable_text(self, text: str) -> bool:
-        return not shows_object(text)
+        return not mentions_instance(text)
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}

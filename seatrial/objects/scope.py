@@ -18,7 +18,7 @@ class Scope:
 
     constants: dict[int, Constant] = Factory(dict)
     """The objects that keep their identity, by id."""
-    copied: dict[int, object] = Factory(dict)
+    external_objects: dict[int, object] = Factory(dict)
     """The other objects outside the state that the model mentions, by id. Snapshots hold copies of them."""
     names: dict[tuple[str, str], object] = Factory(dict)
     """The owner of each constant's module and name."""
@@ -29,7 +29,7 @@ class Scope:
 
     def derive(self) -> "Scope":
         """Return a scope for another build of the same model, in which constants remain constants."""
-        return Scope(dict(self.constants), dict(self.copied))
+        return Scope(dict(self.constants), dict(self.external_objects))
 
 
 SCOPE = ContextVar("scope", default=Scope())  # noqa: B039  # for processes created outside a scenario

@@ -9,7 +9,7 @@ from opcode import opmap
 from types import FrameType
 from typing import Any, Self
 
-from seatrial.objects.attempt import current, in_order, running, sort_key
+from seatrial.objects.attempt import current, in_order, running_attempt, sort_key
 from seatrial.objects.origin import is_process
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("snapshot", "survey", "external")}
@@ -74,7 +74,7 @@ class SetIterator:
             raise RuntimeError(f"{kind} changed size during iteration")
         if self._remaining is None:
             items = members(self._container)
-            if self._size > 1 and (attempt := running()):
+            if self._size > 1 and (attempt := running_attempt()):
                 if self.feeds_loop and attempt.reducing is sys._getframe(1):
                     attempt.skipped_choices += 1
                 else:
@@ -91,7 +91,7 @@ class SetIterator:
 
 def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
     callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
-    if not running() or _INSPECTORS.intersection(callers):
+    if not running_attempt() or _INSPECTORS.intersection(callers):
         return iter(members(container))
     iterator = SetIterator(container, len(container))
     iterator.feeds_loop = caller.f_code.co_code.startswith(_LOOP_STARTS, caller.f_lasti)
@@ -99,11 +99,11 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
 
 
 def _choose_member(container: Any) -> Any:
-    attempt = running()
+    attempt = running_attempt()
     return members(container)[attempt.choose(len(container)) if attempt and len(container) > 1 else 0]
 
 
-class InOrder(set[Any], metaclass=StandIn):
+class StateSet(set[Any], metaclass=StandIn):
     """A set in the state. A snapshot does not record its order, so any order is possible."""
 
     def __iter__(self) -> Iterator[Any]:
@@ -115,34 +115,34 @@ class InOrder(set[Any], metaclass=StandIn):
         return f"{{{', '.join(map(repr, self))}}}" if self else "set()"
 
     def __reduce__(self) -> tuple[Any, ...]:
-        if isinstance(self, Mirror | FrozenMirror):
+        if isinstance(self, SetMirror | FrozenSetMirror):
             return self.source.__reduce__()  # type: ignore[no-any-return]
         return type(self), (members(self),)
 
     def pop(self) -> Any:
         item = set.pop(original(self)) if not self or _has_native_order(self) else _choose_member(self)
-        Mirror.discard(self, item)
+        SetMirror.discard(self, item)
         return item
 
 
-class FrozenInOrder(frozenset[Any], metaclass=StandIn):
+class FrozenStateSet(frozenset[Any], metaclass=StandIn):
     """A frozenset in the state."""
 
-    __iter__ = InOrder.__iter__
-    __reduce__ = InOrder.__reduce__
+    __iter__ = StateSet.__iter__
+    __reduce__ = StateSet.__reduce__
 
     def __repr__(self) -> str:
         return f"frozenset({{{', '.join(map(repr, self))}}})" if self else "frozenset()"
 
 
-class Mirror(InOrder):
+class SetMirror(StateSet):
     """Stands in for a built-in set that the model created or found. Changes are written to both."""
 
     source: Any
     is_from_state = False
 
 
-class FrozenMirror(FrozenInOrder):
+class FrozenSetMirror(FrozenStateSet):
     """Stands in for a built-in frozenset."""
 
     source: Any
@@ -151,12 +151,12 @@ class FrozenMirror(FrozenInOrder):
 
 def original(value: Any) -> Any:
     """Return the source of a mirror, and any other value unchanged."""
-    return value.source if type(value) is Mirror or type(value) is FrozenMirror else value
+    return value.source if type(value) is SetMirror or type(value) is FrozenSetMirror else value
 
 
 def _has_native_order(value: Any) -> bool:
     """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
-    if not isinstance(value, Mirror | FrozenMirror):
+    if not isinstance(value, SetMirror | FrozenSetMirror):
         return False
     return cannot_collide(value.source) if value.is_from_state else all(map(has_stable_hash, value.source))
 
@@ -168,12 +168,12 @@ def cannot_collide(items: Iterable[Any]) -> bool:
 
 def is_from_state(value: Any) -> bool:
     """Return whether a value is a set in the state, or was filled from one and has its unknown order."""
-    return value.is_from_state if type(value) is Mirror else type(value) in _STATE_SETS
+    return value.is_from_state if type(value) is SetMirror else type(value) in _STATE_SETS
 
 
 def mirror(value: Any, *, refresh: bool = True) -> Any:
     """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
-    source, attempt = value.source if type(value) is Mirror else value, current.attempt
+    source, attempt = value.source if type(value) is SetMirror else value, current.attempt
     if attempt is None or not attempt.is_running:
         return source
     if known := attempt.substitutes.get(id(source)):
@@ -181,7 +181,7 @@ def mirror(value: Any, *, refresh: bool = True) -> Any:
         if refresh and result != source:  # library code has changed the source
             set.__init__(result, source)
         return result
-    result = Mirror(source) if type(source) is set else FrozenMirror(source)
+    result = SetMirror(source) if type(source) is set else FrozenSetMirror(source)
     result.source = source
     attempt.substitutes[id(source)] = source, result
     return result
@@ -205,7 +205,7 @@ def _mutator(name: str) -> Callable[..., Any]:
     method = getattr(set, name)
 
     def mutate(self: Any, *args: Any) -> Any:
-        if type(self) is not Mirror:  # called as set.add(other, item)
+        if type(self) is not SetMirror:  # called as set.add(other, item)
             return method(self, *args)
         if name in ITEM_MUTATORS:
             method(self.source, *args)
@@ -220,13 +220,13 @@ def _mutator(name: str) -> Callable[..., Any]:
     return mutate
 
 
-_STATE_SETS = frozenset({InOrder, FrozenInOrder})
+_STATE_SETS = frozenset({StateSet, FrozenStateSet})
 
 for _name in _COMBINERS:
-    setattr(InOrder, _name, _combiner(set, InOrder, _name))
-    setattr(FrozenInOrder, _name, _combiner(frozenset, FrozenInOrder, _name))
+    setattr(StateSet, _name, _combiner(set, StateSet, _name))
+    setattr(FrozenStateSet, _name, _combiner(frozenset, FrozenStateSet, _name))
 for _name in MUTATORS:
-    setattr(Mirror, _name, _mutator(_name))
+    setattr(SetMirror, _name, _mutator(_name))
 
 
 class _View:
@@ -303,7 +303,7 @@ _UNORDERED: dict[type, type] = {
 def canonical(value: Any, field: str = "") -> Any:
     """Return the object to snapshot in place of a set or a dict that is found in a field."""
     kind, attempt = type(value), current.attempt
-    if kind is Mirror:
+    if kind is SetMirror:
         return value.source
     if kind is UnorderedDefaultDict or kind is UnorderedCounter:
         for key in members(value):  # a snapshot reads subclasses in storage order

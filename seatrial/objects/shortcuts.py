@@ -7,8 +7,8 @@ from operator import lt
 from types import CodeType, GeneratorType
 from typing import Any
 
-from seatrial.objects.attempt import running
-from seatrial.objects.sets import FrozenInOrder, InOrder, cannot_collide, is_from_state, members, original
+from seatrial.objects.attempt import running_attempt
+from seatrial.objects.sets import FrozenStateSet, StateSet, cannot_collide, is_from_state, members, original
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 
@@ -50,13 +50,13 @@ def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
-        if len(args) == 1 and isinstance(args[0], InOrder | FrozenInOrder) and "key" not in kwargs:
+        if len(args) == 1 and isinstance(args[0], StateSet | FrozenStateSet) and "key" not in kwargs:
             items = members(args[0])
             if function not in (set, frozenset):
                 return function(items if _ignores_order(function, items) else args[0], **kwargs)
             # A copy of a set in the state inherits its unknown order, unless no two members can collide.
             if is_from_state(args[0]) and not cannot_collide(items):
-                return InOrder(items) if function is set else FrozenInOrder(items)
+                return StateSet(items) if function is set else FrozenStateSet(items)
             return function(original(args[0]), **kwargs)
         return function(*args, **kwargs)
 
@@ -67,7 +67,7 @@ def for_generators(function: Any) -> Callable[..., Any]:
     """Wrap one of `REDUCERS` likewise for a generator expression that passes `is_simple_generator`."""
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
-        attempt = running()
+        attempt = running_attempt()
         is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
         if not (attempt and attempt.use_shortcuts and is_plain):
             return function(generator, *args, **kwargs)

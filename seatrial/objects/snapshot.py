@@ -28,7 +28,14 @@ from seatrial.objects.constants import CopiedToken, code_constant, constant_of, 
 from seatrial.objects.layout import CONTAINERS, SCALARS, Layout, allocate, layout_of, unpack_recipe
 from seatrial.objects.reducers import REDUCERS
 from seatrial.objects.scope import SCOPE
-from seatrial.objects.sets import FrozenInOrder, FrozenMirror, InOrder, Mirror, UnorderedDict, canonical
+from seatrial.objects.sets import (
+    FrozenSetMirror,
+    FrozenStateSet,
+    SetMirror,
+    StateSet,
+    UnorderedDict,
+    canonical,
+)
 from seatrial.objects.survey import ModelSurvey
 from seatrial.objects.values import (
     Again,
@@ -189,7 +196,7 @@ class Freezer:
         return (Unordered if type(value) is UnorderedDict else Dict)(self._pairs(value.items()))
 
     def _set(self, value: Any) -> Any:
-        if type(value) is not InOrder:
+        if type(value) is not StateSet:
             value = canonical(value, self._where)
         if id(value) in self._numbers or id(value) in self._constants:
             return self._known(value)
@@ -405,7 +412,7 @@ class Freezer:
         """Return the attributes to record: ``__dict__`` itself in place of its items, if it has an alias."""
         namespace = object.__getattribute__(value, "__dict__")
         key = id(namespace)
-        has_alias = key in self._numbers or key in self._owners or key in SCOPE.get().copied
+        has_alias = key in self._numbers or key in self._owners or key in SCOPE.get().external_objects
         if type(namespace) is dict and not has_alias:
             self._owners[key] = value
             return attributes
@@ -493,11 +500,11 @@ _BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
     dict: Freezer._dict,
     UnorderedDict: Freezer._dict,
     set: Freezer._set,
-    InOrder: Freezer._set,
+    StateSet: Freezer._set,
     frozenset: Freezer._frozenset,
-    FrozenInOrder: Freezer._frozenset,
-    Mirror: Freezer._set,
-    FrozenMirror: lambda freezer, value: freezer._frozenset(value.source),
+    FrozenStateSet: Freezer._frozenset,
+    SetMirror: Freezer._set,
+    FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source),
     Named: Freezer._process,
     Enum: Freezer._member,
     FunctionType: Freezer._function,
@@ -552,8 +559,8 @@ class Thawer:
         dict.update(value, [(self.thaw(key), self.thaw(item)) for key, item in snapshot.pairs])
         return value
 
-    def _set(self, snapshot: frozenset[Any]) -> InOrder:
-        value = InOrder(self._each(snapshot) if snapshot else ())
+    def _set(self, snapshot: frozenset[Any]) -> StateSet:
+        value = StateSet(self._each(snapshot) if snapshot else ())
         self._objects.append(value)  # its members have no numbers
         return value
 
@@ -564,7 +571,7 @@ class Thawer:
         make, arguments = self.thaw(snapshot.make), self._each(snapshot.arguments)
         if make is getattr and type(snapshot.arguments[0]) is Who and isinstance(arguments[0], str):
             return ".".join(arguments)  # a method of a process that is represented by its name
-        make = InOrder if make is set else FrozenInOrder if make is frozenset else make
+        make = StateSet if make is set else FrozenStateSet if make is frozenset else make
         value: Any = make(*arguments)
         if self._is_message and type(value) is object:
             value = CopiedToken()
@@ -601,7 +608,7 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
     Who: lambda thawer, snapshot: thawer._named(snapshot.name),
     Again: Thawer._alias,
     Tuple: lambda thawer, snapshot: tuple(thawer._each(snapshot.items)),
-    FrozenSet: lambda thawer, snapshot: FrozenInOrder(thawer._each(snapshot.items)),
+    FrozenSet: lambda thawer, snapshot: FrozenStateSet(thawer._each(snapshot.items)),
     tuple: Thawer._list,
     frozenset: Thawer._set,
     Dict: Thawer._dict,

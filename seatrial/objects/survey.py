@@ -125,7 +125,7 @@ class ModelSurvey:
             elif self._is_sentinel(value, reach):
                 instances.append((value, "", self._variables.get(id(value), [name])[0]))
             elif reach is Reach.MENTIONED:
-                SCOPE.get().copied[id(value)] = value
+                SCOPE.get().external_objects[id(value)] = value
         definitions.sort(key=lambda entry: not constants.is_importable(entry[0]))
         constants.register([*definitions, *instances], is_new_model=is_new_model)
 

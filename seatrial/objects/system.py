@@ -10,7 +10,7 @@ import attrs
 from attrs import frozen
 
 from seatrial.core.encoding import format_value
-from seatrial.core.errors import ModelError, WrongUsage, expected
+from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.faults import ENVIRONMENT
 from seatrial.core.process import ProcessId
 from seatrial.core.renamed import renamed
@@ -27,7 +27,7 @@ from seatrial.objects.process import (
     Participant,
     Shared,
     fill_default,
-    messages_of,
+    handler_names,
     mutant_base,
     name_of,
     role_of,
@@ -155,7 +155,7 @@ class System:
         """The processes that each field was filled in with."""
         self._wired = {name: self._fill_fields(name) for name in self.participants}
         """Snapshots of the fields that were filled in and never change. States leave them out."""
-        self.shares = {name: self._shared_by(name) for name in self.participants}
+        self.shared_objects = {name: self._shared_by(name) for name in self.participants}
         """The shared objects that each process can reach."""
         self._aliased_fields = self._find_aliased_fields()
         if crashes:
@@ -199,7 +199,7 @@ class System:
                 options = [*self.faults, "ordered", "merge_messages", "limits"]
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
-                    f"option ({expected(group, options)})"
+                    f"option ({suggest_name(group, options)})"
                 )
             if role_of(process) is not NEW:
                 raise WrongUsage(
@@ -287,7 +287,7 @@ class System:
         # Unless a process sends it, ``restart`` is only the hook that runs after a crash.
         hooks = set() if is_sent else {"restart"}
         return {
-            name: set() if isinstance(process, Shared) else {*messages_of(type(process))} - hooks
+            name: set() if isinstance(process, Shared) else {*handler_names(type(process))} - hooks
             for name, process in self.participants.items()
         }
 
@@ -390,7 +390,7 @@ class System:
             if field not in declared:
                 return ModelError(
                     f"{name} sets {field}, which {type(self.participants[name]).__name__} does not declare "
-                    f"({expected(field, declared)}); give it an initial value in the class or in __init__"
+                    f"({suggest_name(field, declared)}); give it an initial value in the class or in __init__"
                 )
         deleted = next(field for field in declared if field not in values)
         return ModelError(f"{name} deletes {deleted}; assign None instead")
@@ -447,7 +447,7 @@ def _thread_labels(cls: type) -> frozenset[str]:
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 
 
-process_ids: Callable[[type], frozenset[str]] = per_check(_thread_labels)
+thread_labels: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 
 def _view(cls: type, name: str, reads: list[Read] | None) -> Participant:
@@ -464,9 +464,9 @@ def _view(cls: type, name: str, reads: list[Read] | None) -> Participant:
             if isinstance(descriptor, cached_property):
                 return descriptor.func(process)  # caching would change the state
         value = object.__getattribute__(process, attribute)
-        if attribute == "at" and process_ids(cls):
+        if attribute == "at" and thread_labels(cls):
             value = At(value)
-            value.labels_ = process_ids(cls)
+            value.labels_ = thread_labels(cls)
         return value
 
     set_role(view, VIEW, read, lambda attribute, value: object.__setattr__(target(), attribute, value))

@@ -21,7 +21,7 @@ from seatrial.objects.origin import original_code
 from seatrial.objects.survey import ModelSurvey
 from seatrial.objects.threads.loans import Lending, Redeeming, register_shared
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
-from seatrial.objects.threads.syntax import hidden, refusal
+from seatrial.objects.threads.syntax import generated_name, thread_error
 from seatrial.objects.values import Unset
 
 DONE = "done"
@@ -29,7 +29,7 @@ DONE = "done"
 
 UNSET = Unset.UNSET
 
-_POSITION = hidden("position")
+_POSITION = generated_name("position")
 """The number of the current ``yield``, in a thread whose `at` may be a label of a helper."""
 
 _IS_RUNNING = ContextVar("is_running", default=False)
@@ -55,12 +55,14 @@ def make_thread(cls: type) -> None:
     name, *others = threads
     code = threads[name].__code__
     if others:
-        raise refusal(
+        raise thread_error(
             code, f"{cls.__name__} has `yield` in {name} and {others[0]}; use one process per thread"
         )
     taken = set(_attribute_names(cls))
     if "at" in taken:
-        raise refusal(code, f"a thread keeps its position in `at`; rename the attribute {cls.__name__}.at")
+        raise thread_error(
+            code, f"a thread keeps its position in `at`; rename the attribute {cls.__name__}.at"
+        )
     method = getattr(cls, name)
     if _is_step(method):
         if taken.isdisjoint(method.fields):
@@ -115,7 +117,9 @@ def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
         advance, variables = _advance_through_wrapper(method), [CALL]
     else:
         advance, stops, variables = _advance_directly(method)
-    fields = {name: hidden(f"local_{name}") if name in taken or name == "at" else name for name in variables}
+    fields = {
+        name: generated_name(f"local_{name}") if name in taken or name == "at" else name for name in variables
+    }
 
     @wraps(method)
     def step(process: Any) -> Any:
@@ -163,7 +167,7 @@ def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], li
     positions: dict[str, int] = {}
     for position, stop in enumerate(resumable.stops, 1):
         if stop.label == DONE or positions.setdefault(stop.label, position) != position:
-            raise refusal(code, f"the label {stop.label!r} is already in use; choose another", stop.node)
+            raise thread_error(code, f"the label {stop.label!r} is already in use; choose another", stop.node)
 
     def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
         result = resumable.resume(process, saved.pop(_POSITION, 0) or positions[label], saved, closure)

@@ -8,7 +8,7 @@ from typing import Any
 from attrs import field, frozen
 
 from seatrial.core.encoding import Opaque, format_value
-from seatrial.core.errors import ModelError, expected
+from seatrial.core.errors import ModelError, suggest_name
 from seatrial.core.process import ProcessId
 
 BUILT_IN_ATTRIBUTES = frozenset({"__dict__", "__cause__", "__context__", "__suppress_context__"})
@@ -52,7 +52,7 @@ class At(str):
     def __eq__(self, other: object) -> bool:
         if type(other) is str and other not in self.labels_:
             raise ModelError(
-                f"no thread of that class is ever at {other!r} ({expected(other, self.labels_)})"
+                f"no thread of that class is ever at {other!r} ({suggest_name(other, self.labels_)})"
             )
         return str.__eq__(self, other)
 

@@ -10,7 +10,7 @@ from seatrial.core.catalogue import COMMAND
 from seatrial.core.scenario import Scenario
 
 REAL = {"etcd": "seatrial.real.scenarios:on_etcd", COMMAND: "seatrial.real.scenarios:on_command"}
-"""Real implementations by name: see `seatrial.core.catalogue.real_code`."""
+"""Real implementations by name: see `seatrial.core.catalogue.real_implementations`."""
 
 
 def _raft() -> tuple[Scenario, ...]:

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from seatrial.core import platform
-from seatrial.core.cache import cache, note_use
+from seatrial.core.cache import cache, mark_used
 from seatrial.core.errors import WrongUsage
 
 SOURCES = Path(__file__).with_name("go")
@@ -48,7 +48,7 @@ def etcd(version: str | None = None) -> tuple[str, ...]:
             raise WrongUsage(
                 f"cannot cache the driver in {where}; set SEATRIAL_CACHE_DIR to a writable directory"
             ) from error
-    note_use(program)
+    mark_used(program)
     return (str(program),)
 
 

@@ -34,7 +34,7 @@ def as_the_model(server: RealServer) -> PropertyResult:
     )
 
 
-def difference(
+def difference_from_model(
     rules: Raft, before: RealServer, event: Event, after: Server, sends: Iterable[Message]
 ) -> Text | None:
     """Describe how a real server's next state or messages differ from the model's, or return None.

@@ -20,7 +20,7 @@ NODES = (1, 2, 3)
 
 WALKS, STEPS = 40, 60
 
-OFTEN, RARE = ("campaign", "propose", "beat"), ("crash", "restart")
+COMMON_EVENTS, RARE_EVENTS = ("campaign", "propose", "beat"), ("crash", "restart")
 
 
 class ConformanceError(Exception):
@@ -59,7 +59,9 @@ def _record_runs(driver: DriverClient) -> dict[str, Message]:
         states = dict.fromkeys(NODES, "")
         in_flight: list[Message] = []
         for _ in range(STEPS):
-            event: Message = {"do": rng.choice(RARE)} if rng.random() < 0.1 else {"do": rng.choice(OFTEN)}
+            event: Message = (
+                {"do": rng.choice(RARE_EVENTS)} if rng.random() < 0.1 else {"do": rng.choice(COMMON_EVENTS)}
+            )
             node = rng.choice(NODES)
             if in_flight and rng.random() < 0.8:
                 message = rng.choice(in_flight)

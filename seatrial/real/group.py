@@ -20,7 +20,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.real.comparison import difference
+from seatrial.real.comparison import difference_from_model
 from seatrial.real.driver import DriverClient
 from seatrial.real.operations import (
     BUDGETS,
@@ -28,12 +28,20 @@ from seatrial.real.operations import (
     Requests,
     Transfer,
     TransferTimeout,
-    count,
-    kinds_of,
+    number_read,
     observe_commit,
+    operation_kinds,
 )
 from seatrial.real.response import truncate
-from seatrial.real.server import Beat, RealServer, Torn, message_of, number_of, request_of, server_of
+from seatrial.real.server import (
+    Beat,
+    RealServer,
+    Torn,
+    decode_message,
+    decode_server,
+    encode_request,
+    number_of,
+)
 
 CRASH_POINTS = ("before", "while", "after")
 
@@ -60,7 +68,7 @@ def real_group(
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == ENVIRONMENT:
-            return environment.react(local, event) or count(local, event)
+            return environment.react(local, event) or number_read(local, event)
         if isinstance(event, Read):
             read = observe_commit(local, event)
             return apply_event(local, read) if read.at == process else Outcome(local, passes=read)
@@ -75,11 +83,11 @@ def real_group(
             return Outcome(evolve(local, panic=response["panic"]))
         if "not" in response:  # the event is disabled
             return None
-        after = server_of(local, response, event)
+        after = decode_server(local, response, event)
         if isinstance(event, Transfer | TransferTimeout) and after.state_ == local.state_:
             return None  # the transfer is already in progress, or there is none to abort
-        sends = tuple(message_of(wire, after.durable.log) for wire in response.get("sends", ()))
-        mismatch = difference(rules, local, event, after, sends)
+        sends = tuple(decode_message(wire, after.durable.log) for wire in response.get("sends", ()))
+        mismatch = difference_from_model(rules, local, event, after, sends)
         return Outcome(evolve(after, differs_=mismatch or ""), sends)
 
     kinds = [
@@ -89,7 +97,7 @@ def real_group(
         for kind in model.kinds
         if kind.name != "leave"  # the library leaves a joint phase by itself
     ]
-    kinds += kinds_of(
+    kinds += operation_kinds(
         servers, {**operations, "losses": bounds.losses}, check_quorum=settings["checkQuorum"] == 1
     )
     crash_kinds = _mid_step_crashes(kinds) if operations.get("torn") and bounds.crashes else ()
@@ -111,7 +119,7 @@ def _initial_server(server: Server, response: Mapping[str, Any]) -> RealServer:
     if "view" not in response:
         text = truncate(json.dumps(response))
         raise WrongUsage(f"the driver returned {text} for a new node, but must return 'state' and 'view'")
-    return server_of(server, response)
+    return decode_server(server, response)
 
 
 def _build_model(bounds: RaftBounds, protocol: type[Raft]) -> System:
@@ -140,8 +148,8 @@ def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any]
     members = server.members_
     if isinstance(event, ChangeRequest) and isinstance(rules, Membership):
         may_change = rules.is_in_one_phase(members) and rules.may_become(members, event.target)
-        return request_of(event, members) if may_change else None
-    return request_of(event, members)
+        return encode_request(event, members) if may_change else None
+    return encode_request(event, members)
 
 
 def _heartbeat(server: ServerId) -> Action:

@@ -49,14 +49,14 @@ SIGNS = {"v": "+", "r": "-", "l": "~"}
 """Display signs for the library's prefixes: voter, removal and learner."""
 
 
-def value_of(change: str) -> Change:
+def decode_change(change: str) -> Change:
     """Convert the library's ``v4 r3`` to ``+n4 -n3``. ``leave``, which ends joint consensus, is kept."""
     if change == "leave":
         return Change(change)
     return Change(" ".join(f"{SIGNS[part[0]]}n{part[1:]}" for part in change.split()))
 
 
-def change_to(target: Configuration, current: Configuration) -> str:
+def encode_change(target: Configuration, current: Configuration) -> str:
     """Return the change from `current` to `target` in the library's notation."""
     removed = (current.voters | current.learners) - target.voters - target.learners
     steps = {"v": target.voters - current.voters, "l": target.learners - current.learners, "r": removed}
@@ -113,7 +113,7 @@ class Answered:
         return say(template, self.number, self.committed, self.seen)
 
 
-def count(environment: Environment, event: Event) -> Outcome | None:
+def number_read(environment: Environment, event: Event) -> Outcome | None:
     """Assign the next sequence number to a read, in the environment process."""
     if not isinstance(event, Read) or not isinstance(environment, Requests):
         return None
@@ -127,7 +127,7 @@ def observe_commit(server: Server, read: Read) -> Read:
     return evolve(read, committed=max(read.committed, highest))
 
 
-def kinds_of(
+def operation_kinds(
     servers: Sequence[ServerId], parameters: Mapping[str, int], *, check_quorum: bool
 ) -> Iterator[ActionKind]:
     """Yield the action kinds of the operations that have a nonzero budget."""

@@ -59,7 +59,7 @@ def members_changed(server: RealServer) -> PropertyResult:
     return next((say("{} knows of {}", server.id, change) for change in changes), None)
 
 
-TRIALS = ("crashes", "losses", "duplicates", "cuts", "torn", *BUDGETS)
+COVERAGE_PARAMETERS = ("crashes", "losses", "duplicates", "cuts", "torn", *BUDGETS)
 """Fault and operation parameters that the report lists as not tried when they are 0."""
 
 
@@ -73,7 +73,9 @@ class RealScenario(Scenario):
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""
         capacity = parameters["in-flight"]
         over_capacity = [] if capacity is None else [f"more than {capacity} messages at once"]
-        untried = ", ".join(over_capacity + [name for name in TRIALS if parameters.get(name) == 0])
+        untried = ", ".join(
+            over_capacity + [name for name in COVERAGE_PARAMETERS if parameters.get(name) == 0]
+        )
         uncompared = "next indices, when entries are sent, heartbeats" if self.independent_properties else ""
         if uncompared and parameters.get("torn") and parameters["crashes"]:
             uncompared += ", steps in which a server crashes"

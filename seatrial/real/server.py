@@ -52,12 +52,12 @@ from seatrial.real.operations import (
     SnapshotLost,
     Transfer,
     TransferTimeout,
-    change_to,
-    value_of,
+    decode_change,
+    encode_change,
 )
 from seatrial.real.response import Response
 
-NO_NODE = Configuration(frozenset())
+NO_MEMBERS = Configuration(frozenset())
 
 
 @frozen(cache_hash=True)
@@ -76,7 +76,7 @@ class RealServer(Server):
     panic: str = ""
     differs_: str = ""
     state_: str = ""
-    members_: Configuration = NO_NODE
+    members_: Configuration = NO_MEMBERS
     answered: tuple[Answered, ...] = ()
     compacted: int = 0
 
@@ -143,7 +143,7 @@ def name_of(number: int) -> ServerId | None:
     return ServerId(f"n{number}") if number else None
 
 
-PLAIN: Mapping[type, str] = {
+SIMPLE_EVENTS: Mapping[type, str] = {
     ElectionTimeout: "campaign",
     LeaderTimeout: "lease",
     Beat: "beat",
@@ -155,13 +155,13 @@ PLAIN: Mapping[type, str] = {
 """Protocol names of the events that take no arguments."""
 
 
-def request_of(event: Event, members: Configuration) -> Response | None:  # noqa: PLR0911  # one return per event type
+def encode_request(event: Event, members: Configuration) -> Response | None:  # noqa: PLR0911  # one return per event type
     """Encode an event as request fields, or return None if the protocol has no equivalent.
 
     `members` is the node's active configuration.
     """
-    if type(event) in PLAIN:
-        return {"do": PLAIN[type(event)]}
+    if type(event) in SIMPLE_EVENTS:
+        return {"do": SIMPLE_EVENTS[type(event)]}
     match event:
         case ClientRequest(value):
             return {"do": "propose", "value": value}
@@ -172,18 +172,18 @@ def request_of(event: Event, members: Configuration) -> Response | None:  # noqa
         case SnapshotLost(to):
             return {"do": "unsent", "to": number_of(to)}
         case ChangeRequest(target):
-            return {"do": "change", "value": change_to(target, members)}
+            return {"do": "change", "value": encode_change(target, members)}
         case Read(number=number, committed=committed):
             return {"do": "read", "value": f"{number} {committed}"}
         case Receive(RealMessage(wire_=wire)):
             return {"do": "receive", "message": json.loads(wire)}
         case Torn(inner, moment):
-            request = request_of(inner, members)
+            request = encode_request(inner, members)
             return None if request is None else {**request, "crash": moment}
     return None
 
 
-def message_of(wire: Response, log: Log) -> Message:
+def decode_message(wire: Response, log: Log) -> Message:
     """Decode a message. `log` is the sender's log."""
     source, destination = name_of(wire["from"]), name_of(wire["to"])
     assert source is not None
@@ -205,7 +205,7 @@ def _decode_payload(wire: Response, log: Log) -> Payload | TimeoutNow | InstallS
         case "MsgPreVoteResp":
             return PreVoteResponse(term, granted)
         case "MsgApp":
-            return AppendEntries(term, index, log_term, log_of(wire.get("entries", ())), commit)
+            return AppendEntries(term, index, log_term, decode_log(wire.get("entries", ())), commit)
         case "MsgAppResp":
             return AppendEntriesResponse(term, granted, index if granted else 0)
         case "MsgHeartbeat":  # its commit index is capped at the follower's match index
@@ -215,7 +215,7 @@ def _decode_payload(wire: Response, log: Log) -> Payload | TimeoutNow | InstallS
         case "MsgTimeoutNow":
             return TimeoutNow(term)
         case "MsgSnap":
-            return InstallSnapshot(term, log_of(wire["snapshot"]))
+            return InstallSnapshot(term, decode_log(wire["snapshot"]))
     raise ValueError(f"unsupported message type {wire['type']}")
 
 
@@ -229,21 +229,21 @@ def is_forced(message: Message) -> bool:
     return isinstance(message, RealMessage) and '"force":true' in message.wire_
 
 
-def log_of(entries: Iterable[Response]) -> Log:
+def decode_log(entries: Iterable[Response]) -> Log:
     """Decode log entries. An empty value is a leader's no-op."""
     return tuple(
         Entry(
             entry["term"],
-            value_of(entry["change"]) if entry.get("change") else Value(entry["value"]) or NO_OP,
+            decode_change(entry["change"]) if entry.get("change") else Value(entry["value"]) or NO_OP,
         )
         for entry in entries
     )
 
 
-def server_of(before: Server, response: Response, event: Event = None) -> RealServer:
+def decode_server(before: Server, response: Response, event: Event = None) -> RealServer:
     """Decode a node's state after `event` and update its history variables."""
     view = response["view"]
-    log, term = log_of(view["log"]), view["term"]
+    log, term = decode_log(view["log"]), view["term"]
     volatile = _decode_volatile(view) if view["up"] else None
     durable = Durable(term, name_of(view["vote"]), log, 0 if view["up"] else view["commit"])
     history = before.history
@@ -254,7 +254,7 @@ def server_of(before: Server, response: Response, event: Event = None) -> RealSe
         new = _new_commits(history, term, enumerate(log[: volatile.commit_index], start=1))
     elif isinstance(event, Torn):
         # Applied entries count as committed even if nothing was saved. The saved term may be stale, too.
-        applied = log_of(response.get("applied", ()))
+        applied = decode_log(response.get("applied", ()))
         message = event.event.message if isinstance(event.event, Receive) else None
         message_term = getattr(message and message.payload, "term", 0)
         term = max(term, message_term, *(entry.term for entry in applied))

@@ -91,7 +91,7 @@ def test_trials_decide_the_verdict_and_report_the_measurement() -> None:
     )
     for holds, verdict in ((True, ClaimVerdict.TRUE), (False, ClaimVerdict.FALSE)):
         result = ClaimEvaluator().evaluate(
-            make_claim((evolve(trials, number=3, holds=lambda _, holds=holds: holds),))
+            make_claim((evolve(trials, trial_count=3, holds=lambda _, holds=holds: holds),))
         )  # type: ignore[misc]
         assert verdict is result.verdict
         assert (result.message or "").startswith("it won 3 of 3, 100 %")
@@ -110,7 +110,9 @@ def test_searches_are_cached(monkeypatch: pytest.MonkeyPatch) -> None:
     first = evaluator.evaluate(BY_ID["single-master-no-restart"])
     monkeypatch.setattr("seatrial.article.evaluation.search_case", None)
     again = evaluator.evaluate(BY_ID["single-master-no-restart"])
-    assert [answer.trace for answer in first.answers] == [answer.trace for answer in again.answers]
+    assert [answer.trace for answer in first.evidence_results] == [
+        answer.trace for answer in again.evidence_results
+    ]
 
 
 # Verdicts depend on the model
@@ -185,7 +187,7 @@ deep = pytest.mark.deep
 def test_mutants_change_verdicts(name: str, mutant: type, verdict: str) -> None:
     result = ClaimEvaluator(mutant).evaluate(BY_ID[name])
     assert verdict == result.verdict.value
-    for trace in (answer.trace for answer in result.answers if not answer.supports_claim):
+    for trace in (answer.trace for answer in result.evidence_results if not answer.supports_claim):
         if trace is not None and trace.mutant is not None:
             assert replay(trace).finding == trace.finding
 
@@ -291,7 +293,7 @@ def test_correction_refers_to_the_unmutated_model() -> None:
     result = ClaimEvaluator(apiserver.NoAuthoriser).evaluate(BY_ID["apiserver-authorises"])
     assert english.reason(result).startswith("The evidence contradicts it: ")
     for translator, prefix in ((english, "Without the mutant: "), (chinese, "依正確的規則：")):
-        assert translator.correct(result) == prefix + translator(
+        assert translator.correction(result) == prefix + translator(
             result.claim.correction or result.claim.reason
         )
         assert prefix.strip() in claim_page(result, translator).replace("*", "")
@@ -300,7 +302,7 @@ def test_correction_refers_to_the_unmutated_model() -> None:
 def test_evidence_unaffected_by_the_mutant_is_marked() -> None:
     votes_given = some_run(GROUP, raft_properties.nobody_votes_for_another, terms=1, entries=0, requests=0)
     result = ClaimEvaluator(votes.VoteTwice).evaluate(make_claim((votes_given, *stub_evidence(None))))
-    assert [answer.mutant_skipped for answer in result.answers] == [False, True]
+    assert [answer.mutant_skipped for answer in result.evidence_results] == [False, True]
     assert english.evidence(result.as_said[1]).endswith("(mutant not applied)")
 
 

@@ -45,7 +45,7 @@ def results(court: ClaimEvaluator) -> dict[str, ClaimResult]:
 
 
 def evidence_results(results: dict[str, ClaimResult]) -> Iterator[EvidenceResult]:
-    return (answer for result in results.values() for answer in result.answers)
+    return (answer for result in results.values() for answer in result.evidence_results)
 
 
 def test_results_match_manifest(results: dict[str, ClaimResult]) -> None:

@@ -91,7 +91,7 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
             raise KeyboardInterrupt
         return evaluate(evaluator, claim, on_progress)
 
-    monkeypatch.setattr(ClaimEvaluator, "settle", evaluate_first_only)
+    monkeypatch.setattr(ClaimEvaluator, "evaluate", evaluate_first_only)
     monkeypatch.setattr(commands, "CLAIMS", (topologies.EXTERNAL_DOUBLE_COST, topologies.STACKED_THREE))
     result = run("claims", "--format", "json")
     assert (result.code, [claim["id"] for claim in result.json["claims"]]) == (130, ["external-double-cost"])
@@ -102,7 +102,7 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize("width", [80, 100])
 def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Lines fit the terminal in both languages, and none starts with closing punctuation."""
-    monkeypatch.setattr(page, "columns", lambda: width)
+    monkeypatch.setattr(page, "terminal_width", lambda: width)
     result, translator = ClaimEvaluator().evaluate(topologies.EXTERNAL_DOUBLE_COST), Formatter(language)
     output = page.on_screen(page.overview([result], translator) + page.claim_page(result, translator))
     assert width - 20 < max(map(cell_len, output.splitlines())) <= width

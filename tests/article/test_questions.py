@@ -45,23 +45,23 @@ def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuesti
         )
         assert all(
             replay(evidence.trace).finding == evidence.trace.finding
-            for evidence in result.answers
+            for evidence in result.evidence_results
             if evidence.trace
         )
 
 
 def test_every_search_has_its_command(answered: dict[str, AnsweredQuestion]) -> None:
     """Each search comes with a command that reproduces it, including its parameters."""
-    commands = {command_of(result) for result in answered["two-datacentres"].answers}
+    commands = {command_of(result) for result in answered["two-datacentres"].evidence_results}
     assert "seatrial check raft-split --property entry-committed --split 2+3 --clients 2" in commands
-    cases = [item.case for result in answered.values() for item in result.answers if item.case]
+    cases = [item.case for result in answered.values() for item in result.evidence_results if item.case]
     assert all(item.scenario.complete(item.scenario.play_parameters) for item in cases), (
         "`play` must accept it"
     )
     assert all(
         command_of(item)
         for result in answered.values()
-        for item in result.answers
+        for item in result.evidence_results
         if isinstance(item.evidence, Search)
     )
 
@@ -106,10 +106,12 @@ def test_mutant_or_parameters_change_the_answer(question: Question, court: Claim
         searches = (evidence for evidence in statement.evidence if isinstance(evidence, Search))
         statement = evolve(
             statement,
-            evidence=tuple(evolve(evidence, given={**evidence.given, **change}) for evidence in searches),
+            evidence=tuple(
+                evolve(evidence, parameters={**evidence.parameters, **change}) for evidence in searches
+            ),
         )
     (result,) = answer(evolve(question, short=(statement,), more=()), court).short
-    assert (result.holds, result.text) == (False, say(statement.no, *statement.filled()))
+    assert (result.holds, result.text) == (False, say(statement.no, *statement.arguments()))
 
 
 def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, AnsweredQuestion]) -> None:
@@ -122,7 +124,7 @@ def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[st
 
 def test_incomplete_evidence_replaces_the_answer() -> None:
     result = answer(BY_ID["deposed-leader"], ClaimEvaluator(limits=Limits(states=5)))
-    assert result.is_open
+    assert result.is_inconclusive
     assert sentences(result.short, english).startswith("Undecided, because the evidence is incomplete: ")
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from seatrial.article.studies import elections, raft_time
-from seatrial.article.studies.clock import MS, Experiment, Moments, Scheduler, trial_random
+from seatrial.article.studies.clock import MS, Experiment, Scheduler, TimedTrace, trial_random
 from seatrial.core.catalogue import scenarios
 from seatrial.model.raft.mutants.votes import NoLogCheckInVote
 from seatrial.model.raft.rules import Raft
@@ -31,7 +31,7 @@ def experiment(low: int, high: int, **settings: Any) -> Experiment:
     return row
 
 
-def run(row: Experiment, trial: int = 0, seed: int = 0) -> Moments:
+def run(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
     return Scheduler(row).run(trial_random(seed, row, trial))
 
 
@@ -147,7 +147,7 @@ def test_slowest_reply_matches_brute_force(
     outbound: tuple[int, int], inbound: tuple[int, int], count: int
 ) -> None:
     """The tolerance allows for the integer delays."""
-    assert float(raft_time.slowest(outbound, inbound, count)) == pytest.approx(
+    assert float(raft_time.expected_maximum(outbound, inbound, count)) == pytest.approx(
         brute_force_slowest(outbound, inbound, count), abs=1
     )
 
@@ -155,7 +155,7 @@ def test_slowest_reply_matches_brute_force(
 @pytest.mark.parametrize(("mean", "request_", "peers"), [(15, 2.5, 4), (15, 7.5, 2), (100, 1, 6)])
 def test_broadcast_time_is_the_mean_slowest_round_trip(mean: int, request_: float, peers: int) -> None:
     """A single round trip is therefore shorter than the broadcast time (§5.6)."""
-    outbound, inbound = raft_time.spans_of(mean * MS, round(request_ * MS), peers)
-    assert float(raft_time.slowest(outbound, inbound, peers)) == pytest.approx(mean * MS, abs=2)
+    outbound, inbound = raft_time.transit_ranges(mean * MS, round(request_ * MS), peers)
+    assert float(raft_time.expected_maximum(outbound, inbound, peers)) == pytest.approx(mean * MS, abs=2)
     assert sum(outbound) / 2 == request_ * MS
     assert sum(outbound) / 2 + sum(inbound) / 2 < 0.97 * mean * MS

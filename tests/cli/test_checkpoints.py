@@ -214,7 +214,7 @@ def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) 
     args = ("zoo", "--scenario", "kubernetes-topology", "--all")
     expected = run(*args, "--checkpoint", tmp_path / "run")
     assert expected.code == 0
-    monkeypatch.setattr(zoo_command, "hunt", None)  # fails if any mutant is searched again
+    monkeypatch.setattr(zoo_command, "run_mutation_test", None)  # fails if any mutant is searched again
     assert expected.out == run(*args, "--resume", tmp_path / "run").out
 
 

@@ -1254,7 +1254,7 @@ def test_progress_on_a_terminal() -> None:
 
 def test_progress_without_a_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Progress is printed periodically, on separate lines."""
-    monkeypatch.setattr(screen, "NARROW_EVERY", 0.0)
+    monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0.0)
     result = run("check", "raft-election", *REFERENCE)
     assert result.out.startswith("raft-election: HOLDS.")
     lines = result.err.splitlines()

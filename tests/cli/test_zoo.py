@@ -101,7 +101,7 @@ def test_list(run: Run) -> None:
 
 
 def test_list_wraps_on_a_narrow_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(rendered, "columns", lambda: 100)
+    monkeypatch.setattr(rendered, "terminal_width", lambda: 100)
     result = run("zoo", "--scenario", "raft-prevote")
     assert (
         "\n  prevote-raises-term\n      the rule term_while_asking, in raft-prevote; violates" in result.out
@@ -273,11 +273,11 @@ def test_falls_back_to_simulation_at_a_limit() -> None:
 
 def test_falls_back_to_macro_step_search(monkeypatch: pytest.MonkeyPatch) -> None:
     """If the state space is too large, a macro-step search kills the mutant; the control is not exhausted."""
-    monkeypatch.setattr(zoo, "GLIMPSE", 50)
+    monkeypatch.setattr(zoo, "SAMPLE_STATES", 50)
     exhibit = find_entry("vote-twice")
     exhibit = evolve(exhibit, test=evolve(exhibit.test, late=0))
     outcome = run_mutation_test(exhibit)
-    outcome = evolve(outcome, control=Controls().of(exhibit))
+    outcome = evolve(outcome, control=Controls().result_for(exhibit))
     assert (True, "calm search", 0) == (outcome.is_killed, outcome.found_by, exit_code([outcome]))
     assert "50 states; found by a macro-step search" in " ".join(rendered.render_mutant(outcome).split())
     output = rendered.render_zoo([outcome])
@@ -286,7 +286,7 @@ def test_falls_back_to_macro_step_search(monkeypatch: pytest.MonkeyPatch) -> Non
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("name", [exhibit.name for exhibit in zoo_entries() if not exhibit.is_exhausted])
+@pytest.mark.parametrize("name", [exhibit.name for exhibit in zoo_entries() if not exhibit.is_exhaustible])
 def test_deepest_mutants(name: str) -> None:
     """The macro-step search finds the five-server bugs, and reproduces the committed traces."""
     outcome = run_mutation_test(find_entry(name), Limits(seconds=3000))
@@ -304,7 +304,7 @@ def test_interrupt_exits_130_despite_earlier_results() -> None:
 def test_vacuous_control_is_reported() -> None:
     """A control is weak evidence if it misses witnesses that the mutant reaches."""
     outcome = run_mutation_test(find_entry("vote-twice"))
-    control = Controls().of(outcome.entry)
+    control = Controls().result_for(outcome.entry)
     assert evolve(outcome, control=control).unreached == ()
     idle = evolve(outcome, control=evolve(control, witnesses={}))
     assert "leader-elected" in idle.unreached
@@ -323,8 +323,8 @@ def test_a_control_is_searched_once(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(zoo, "search_case", recording_search)
     controls = Controls()
     first, second, other = map(find_entry, ("quorum-half", "vote-twice", "match-index-regress"))
-    assert controls.of(first) is controls.of(second)
-    assert controls.of(other) is not controls.of(first)
+    assert controls.result_for(first) is controls.result_for(second)
+    assert controls.result_for(other) is not controls.result_for(first)
     assert [first.parameters, other.parameters] == searched
 
 
@@ -358,7 +358,7 @@ def test_simulation_matches_documented_figures(name: str) -> None:
 def test_every_safety_mutant_is_documented() -> None:
     """The table omits only the mutants that are too deep for an exhaustive search."""
     assert {
-        exhibit.name for exhibit in zoo_entries() if exhibit.liveness is None and exhibit.is_exhausted
+        exhibit.name for exhibit in zoo_entries() if exhibit.liveness is None and exhibit.is_exhaustible
     } == {*DOCUMENTED}
 
 

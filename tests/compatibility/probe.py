@@ -149,8 +149,7 @@ def describe_import(name, *, recording):
         # Later releases may re-export a name from elsewhere.
         and (not recording or (callable(item) and getattr(item, "__module__", None) == name))
     ]
-    old_names = getattr(sys.modules.get("seatrial.aliases"), "NAMES", {}).get(name, ())
-    return {key: describe_object(getattr(value, key)) for key in (*names, *old_names)}
+    return {key: describe_object(getattr(value, key)) for key in names}
 
 
 def read_lines(path):

@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 from platformdirs import user_cache_path
 
-from seatrial.core.cache import UNUSED, cache, note_use
+from seatrial.core.cache import MAX_UNUSED_SECONDS, cache, mark_used
 
 
 def test_missing_home_directory_behaves_like_an_unwritable_one(monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("HOME", "XDG_CACHE_HOME", "SEATRIAL_CACHE_DIR"):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr("os.getuid", lambda: 54329)
-    note_use(cache() / "kernels-new")
+    mark_used(cache() / "kernels-new")
     with pytest.raises(NotADirectoryError):
         cache().mkdir(parents=True)
 
@@ -37,9 +37,9 @@ def test_stale_entries_are_evicted(tmp_path: Path) -> None:
     (tmp_path / "etcd-directory" / "main.go").touch()
     for name in names:
         (tmp_path / name).touch()
-    long_ago = time.time() - UNUSED - 60
+    long_ago = time.time() - MAX_UNUSED_SECONDS - 60
     for name in (*names[1:], "etcd-directory"):
         os.utime(tmp_path / name, (long_ago, long_ago))
-    note_use(tmp_path / "etcd-used")
+    mark_used(tmp_path / "etcd-used")
     assert {path.name for path in tmp_path.iterdir()} == {"etcd-new", "etcd-used", "kernels-old"}
-    assert (tmp_path / "etcd-used").stat().st_mtime > long_ago + UNUSED
+    assert (tmp_path / "etcd-used").stat().st_mtime > long_ago + MAX_UNUSED_SECONDS

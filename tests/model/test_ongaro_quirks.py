@@ -17,7 +17,7 @@ from seatrial.model.ongaro.events import (
     UpdateTerm,
 )
 from seatrial.model.ongaro.group import REACTIONS, OngaroBounds, ongaro_group
-from seatrial.model.ongaro.state import Server, Volatile, started
+from seatrial.model.ongaro.state import Server, Volatile, initial_volatile
 from seatrial.model.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -142,7 +142,7 @@ def test_step_down_keeps_votes_and_indexes() -> None:
 def test_restart_resets_votes_and_indexes() -> None:
     """A restart preserves the term, the vote and the log."""
     before = server(E2, role=Role.LEADER, voted_for=N1, granted=(N1, N2), matching=1, commit=1)
-    assert after(before, Restart()) == evolve(before, volatile=started(THREE))
+    assert after(before, Restart()) == evolve(before, volatile=initial_volatile(THREE))
 
 
 @pytest.mark.parametrize(

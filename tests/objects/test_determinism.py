@@ -11,7 +11,7 @@ import pytest
 from seatrial import check
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.determinism import evaluate
-from seatrial.objects.sets import InOrder
+from seatrial.objects.sets import StateSet
 
 MODEL = """\
 import contextlib, copy, datetime, enum, itertools, logging, random, re, sys, time, warnings
@@ -303,5 +303,5 @@ def test_guard_works_under_a_profiler(model):
 )
 def test_set_orders_are_enumerated_only_when_observable(function, runs):
     results = []
-    evaluate(lambda call: results.append(call(function, InOrder("abc"))))
+    evaluate(lambda call: results.append(call(function, StateSet("abc"))))
     assert results == [function(set("abc"))] * runs

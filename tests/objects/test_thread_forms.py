@@ -11,13 +11,13 @@ import pytest
 
 from seatrial import Process, Shared, System, check, may, require, scenario, will
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.actions import compiled
+from seatrial.objects.actions import compile_system
 
 
 def final_logs(**processes):
     """Return the log of the process `thread` in each state in which it has returned."""
     system = System(**processes)
-    core = compiled(system)
+    core = compile_system(system)
     states, logs = [core.initial()], set()
     for state in states:
         errors = [local.error for local in state.locals if hasattr(local, "error")]

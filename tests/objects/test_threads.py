@@ -14,7 +14,7 @@ from seatrial import Process, System, check, may, scenario, will
 from seatrial.checker.check import check as search
 from seatrial.core.errors import WrongUsage
 from seatrial.examples import peterson, ticket_lock
-from seatrial.objects.actions import compiled
+from seatrial.objects.actions import compile_system
 from seatrial.objects.scenario import Scenario
 from seatrial.objects.values import Unset
 
@@ -60,7 +60,7 @@ FILE_IDS = count()
 def logs_along_run(process: Process) -> list[list[Any]]:
     """Run a single deterministic process and return its log in each state."""
     system = System(thread=process)
-    core = compiled(system)
+    core = compile_system(system)
     state, logs = core.initial(), []
     while True:
         assert not hasattr(state.locals[0], "error"), state.locals[0]

@@ -23,7 +23,7 @@ from seatrial.examples.lease_lock import Client, Trusting, lease_lock
 from seatrial.examples.two_phase_commit import Forgetful, all_or_nobody, two_phase_commit
 from seatrial.examples.work_queue import work_queue
 from seatrial.objects import watchdog
-from seatrial.objects.message import only_messages
+from seatrial.objects.message import remote_only_handlers
 
 LOCK = "seatrial.examples.lease_lock:lease_lock"
 
@@ -123,7 +123,7 @@ def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]
         def is_served(self) -> bool:
             return bool(self.token)
 
-    assert {"grant": "Client.grant"} == only_messages(WithHelpers)
+    assert {"grant": "Client.grant"} == remote_only_handlers(WithHelpers)
 
 
 class Endless(Client):
@@ -134,7 +134,7 @@ class Endless(Client):
 
 def test_infinite_loop_is_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     """It is reported with its line, because the search's time limit cannot interrupt a step."""
-    monkeypatch.setattr(watchdog, "LONGEST", 0.1)
+    monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 0.1)
     trace = check(lease_lock, mutant=Endless, violates="no-failure").trace
     assert trace is not None
     assert re.match(r"client1 fails in grant: .*it does not end .*\(test_tools.py, line \d+", trace.finding)

@@ -61,7 +61,7 @@ SEARCHES = [
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
 ]
-EXHAUSTED = [entry for entry in zoo_entries() if entry.is_exhausted]
+EXHAUSTED = [entry for entry in zoo_entries() if entry.is_exhaustible]
 """The mutants killed by exhaustive search; tests/cli/test_zoo.py covers the others."""
 
 CUSTOM_PARAMETERS = [entry for entry in EXHAUSTED if entry.parameters != entry.scenario.complete({})]
@@ -98,7 +98,7 @@ def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
 
     For mutants that use the default parameters, the scenario's own search is the control.
     """
-    control = controls.of(entry)
+    control = controls.result_for(entry)
     assert control.verdict is Verdict.HOLDS
     if "changes" in entry.parameters:
         assert "configuration-changed" in control.witnesses

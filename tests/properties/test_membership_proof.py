@@ -45,7 +45,7 @@ def test_initiation_and_commit_before_change() -> None:
 @pytest.mark.parametrize("seed", [1, 2])
 def test_proved(seed: int) -> None:
     """Every proof obligation is discharged, regardless of the solver's seed."""
-    assert () == prove_induction(PROOF, seed=seed).open
+    assert () == prove_induction(PROOF, seed=seed).unproved
 
 
 @pytest.mark.deep
@@ -53,7 +53,9 @@ def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
     changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
     assert [] == [
-        name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
+        name
+        for name, change in changes.items()
+        if not finite_model.is_satisfiable(change.conditions.values())
     ]
 
 

@@ -13,7 +13,7 @@ from seatrial.model.ongaro.events import (
     AdvanceCommitIndex,
 )
 from seatrial.model.ongaro.group import REACTIONS, OngaroBounds, ongaro_group
-from seatrial.model.ongaro.state import Server, started
+from seatrial.model.ongaro.state import Server, initial_volatile
 from seatrial.model.raft.messages import AppendEntries, RequestVote, RequestVoteResponse
 from seatrial.model.raft.state import Durable, Entry, Role, ServerId, Value
 from seatrial.properties.ongaro import safety as ongaro_safety
@@ -39,7 +39,7 @@ EARLY, LATE, OTHER = Entry(2, V1), Entry(3, V1), Entry(2, V2)
 def server(
     name: ServerId = N1, *log: Entry, term: int = 3, role: Role = Role.FOLLOWER, commit: int = 0
 ) -> Server:
-    volatile = evolve(started(THREE), role=role, commit_index=commit)
+    volatile = evolve(initial_volatile(THREE), role=role, commit_index=commit)
     return Server(name, Durable(current_term=term, log=log), volatile)
 
 

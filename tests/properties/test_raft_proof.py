@@ -58,7 +58,9 @@ def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
     changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
     assert [] == [
-        name for name, change in changes.items() if not finite_model.allow(change.conditions.values())
+        name
+        for name, change in changes.items()
+        if not finite_model.is_satisfiable(change.conditions.values())
     ]
 
 
@@ -95,7 +97,7 @@ def test_each_conjunct_is_needed(conjunct: Conjunct) -> None:
     finite_model = SmallStates(weaker)
     dependents = {goal for goal, conjuncts in PROOF.hints.items() if conjunct.name in conjuncts}
     assert any(
-        finite_model.allow([*obligation.assumptions, ~obligation.goal])
+        finite_model.is_satisfiable([*obligation.assumptions, ~obligation.goal])
         for obligation in proof_obligations(weaker, finite_model.state)
         if obligation.name in dependents and obligation.after != FIRST
     ), "everything is proved without it"
@@ -140,7 +142,7 @@ def test_initial_states_match_and_local_facts_are_stable() -> None:
     facts = {(outcome.local, process) for process, outcome in outcomes}
     facts |= {(message, None) for _, outcome in outcomes for message in outcome.sends}
     assert len(facts) > 20, "too few facts for a meaningful test"
-    changed = {conformance.changed_by_others(*item) for item in facts}
+    changed = {conformance.find_interference(*item) for item in facts}
     assert {None} == changed
 
 

@@ -89,7 +89,7 @@ def test_table_is_confirmed(count: int) -> None:
     """Each row is confirmed by both proof and search."""
     table = find_table("topology")
     rows = list(confirm(evolve(table, rows=table.rows[:count])))
-    assert [row.how for row in rows] == ["proved, searched"] * count
+    assert [row.confirmed_by for row in rows] == ["proved, searched"] * count
 
 
 @pytest.mark.parametrize("hosts", range(1, 6))

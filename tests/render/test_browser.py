@@ -21,7 +21,7 @@ from prerequisites import missing
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.teaching.play import LivePage, parse_run_url, play_html
+from seatrial.checker.teaching.play import LivePage, encode_run, play_html
 from seatrial.checker.teaching.server import PageServer
 from seatrial.checker.trace.replay import replay
 
@@ -730,7 +730,7 @@ def test_lesson_question_gives_feedback(tab: Tab) -> None:
 
 def test_try_it_from_here_resumes_in_playground(tab: Tab, directory: Path) -> None:
     replayed = replay(zoo_trace(PLAIN))
-    html = trace_html(zoo_narrative(PLAIN), play=("play.html", parse_run_url(replayed)))
+    html = trace_html(zoo_narrative(PLAIN), play=("play.html", encode_run(replayed)))
     (directory / "resumable.html").write_text(html, encoding="utf-8")
     page = tab.open("resumable", "#step-5")
     page.get_by_role("link", name="Try it from here").click()
@@ -793,7 +793,7 @@ def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
     """A served page can exceed the bounds of a static one, and reports when the server has stopped."""
     live = LivePage(make_case("raft", {}, PLAIN))
     tab = Tab(browser, directory)
-    with PageServer(live.html, live.answer) as server:
+    with PageServer(live.html, live.respond) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         page = tab.page
         page.goto(server.address)

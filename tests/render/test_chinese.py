@@ -197,7 +197,7 @@ def page_messages(narrative: Narrative) -> Iterator[str | None]:
     divergence = narrative.divergence
     yield from (narrative.message, narrative.explanation, narrative.bug, narrative.rule_description)
     yield from (narrative.property_description, narrative.scenario_summary, narrative.returns)
-    yield divergence.why if divergence else None
+    yield divergence.reason if divergence else None
     for moment in (*narrative.moments[1:], *(divergence.moments if divergence else ())):
         yield from (moment.description, moment.kind.replace("-", " "))
         yield from (status.message for status in moment.statuses)

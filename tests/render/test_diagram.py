@@ -392,14 +392,14 @@ def test_layout_of_loop_and_downtime() -> None:
         for number, is_down in enumerate(down)
     )
     diagram = lay_out(
-        DiagramRun((ProcessView("a", "a"), ProcessView("b", "b")), moments, (), loop=2, keeps_all=True)
+        DiagramRun((ProcessView("a", "a"), ProcessView("b", "b")), moments, (), loop=2, shows_idle=True)
     )
     y = [row.y for row in diagram.rows]
     assert y == sorted(set(y))
     assert [False, False, False, True, True] == [row.repeated for row in diagram.rows]
     assert (y[4], y[2]) == diagram.loop, "from the last step back to the loop's start"
     assert [((y[1], y[3]), (y[4], diagram.height)), ()] == [lane.downs for lane in diagram.lanes]
-    restarted = lay_out(DiagramRun((ProcessView("a", "a"),), moments[:4], (), keeps_all=True))
+    restarted = lay_out(DiagramRun((ProcessView("a", "a"),), moments[:4], (), shows_idle=True))
     assert ((y[1], y[3]),) == restarted.lanes[0].downs
     assert None is restarted.loop
 

@@ -124,7 +124,7 @@ def parse_mermaid(text: str) -> list[tuple[str, dict[str, str | None]]]:
         assert 0 <= depth <= 1
         statements.append((kind, groups))
     assert depth == 0
-    assert not declared & mermaid.WORDS
+    assert not declared & mermaid.RESERVED_WORDS
     return statements
 
 

@@ -69,7 +69,7 @@ def test_every_mutant_has_exactly_one_trace() -> None:
 def test_mutant_trace_matches_manifest_and_replays(name: str) -> None:
     trace, exhibit = zoo_trace(name), EXHIBITS[name]
     assert (exhibit.found_as, name, exhibit.test.killed_by) == (trace.scenario, trace.mutant, trace.property)
-    if exhibit.is_exhausted:
+    if exhibit.is_exhaustible:
         assert manifest.read()[manifest.key_of(exhibit.found_as, name)]["trace"] == trace.id
     replayed = replay(trace)
     assert replayed.finding is not None
@@ -230,7 +230,10 @@ def test_course_has_ten_complete_lessons() -> None:
         page = ParsedPage(site[lesson.page])
         answers = [answer["class"] for answer in page.all("details")]
         assert answers.count("right") == 1 < len(answers), lesson.name
-        missing = {link["href"] for link in page.all("a") if link["href"][0] != "#"} - {lesson.to_play, *site}
+        missing = {link["href"] for link in page.all("a") if link["href"][0] != "#"} - {
+            lesson.exercise_page,
+            *site,
+        }
         assert {link for link in missing if link.partition("#")[0] not in site} == set()
         texts = (lesson.title, lesson.text, lesson.task.text, lesson.question.text)
         assert None not in [text.chinese for text in texts]

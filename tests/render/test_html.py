@@ -21,7 +21,7 @@ from postmen import letters_narrative
 
 from seatrial.checker.render.html.bilingual import Bilingual, to_bilingual
 from seatrial.checker.render.html.page import trace_html
-from seatrial.checker.render.html.steps import LONG, elide_common_text
+from seatrial.checker.render.html.steps import MIN_ELIDED_LENGTH, elide_common_text
 from seatrial.checker.render.html.view import Page
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import load, make_trace
@@ -111,7 +111,9 @@ def test_steps_are_readable_without_javascript(name: str) -> None:
             changed = [field.value for field in state.fields if field.changed and not field.is_gone]
             if state.is_raw and state.summary != previous.state(state.process).summary:
                 changed = [state.summary]
-            assert [value for value in changed if value not in parsed.text and len(value) < LONG] == []
+            assert [
+                value for value in changed if value not in parsed.text and len(value) < MIN_ELIDED_LENGTH
+            ] == []
         for flight in map(narrative.flight, moment.sent):
             assert flight.text in parsed.text
         for call in moment.deviations:

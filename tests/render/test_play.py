@@ -19,10 +19,10 @@ from console import ROOT
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.cli.main import main
-from seatrial.checker.cli.play import trace_at
+from seatrial.checker.cli.play import trace_from_link
 from seatrial.checker.render.html.page import read
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.teaching.play import LivePage, build_page_data, cases_of, play_html
+from seatrial.checker.teaching.play import LivePage, build_page_data, play_html, with_correct_variant
 from seatrial.checker.teaching.server import PageServer
 from seatrial.checker.teaching.transition_table import transition_table
 from seatrial.checker.trace.replay import replay
@@ -108,7 +108,7 @@ def test_javascript_engine_matches_model(
     walks, actions, texts = random_walks(page)
     violations = 0
     for variant, walk, model_actions, model in zip(
-        cases_of(case), walks, actions, page["models"], strict=True
+        with_correct_variant(case), walks, actions, page["models"], strict=True
     ):
         table = transition_table(variant.system, variant.scenario.properties)
         assert table is not None
@@ -137,14 +137,14 @@ def test_served_engine_matches_model_beyond_bounds(scenario: str, mutant: str | 
     """A served page fetches the transitions that it lacks from the server."""
     case = make_case(scenario, {}, mutant)
     page = LivePage(case)
-    with PageServer(page.html, page.answer) as server:
+    with PageServer(page.html, page.respond) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         walks, actions, texts = random_walks(page.data(), server.address, steps=100)
         server.shutdown()
     if ":" not in scenario:
         assert [text for text in texts if None in text] == []
     for variant, walk, model_actions, model, table in zip(
-        cases_of(case), walks, actions, page.data()["models"], page.tables, strict=True
+        with_correct_variant(case), walks, actions, page.data()["models"], page.tables, strict=True
     ):
         values = [local for _, local in table.local_numbers], [*table.message_numbers]
         assert_walk_matches_model(variant, walk, (model_actions, model, texts, table.bounds), values)
@@ -277,12 +277,12 @@ def test_ctrl_c_stops_server_with_exit_code_zero(args: str, fragment: str) -> No
 def test_playground_link_converts_to_replayable_trace(tmp_path: Path) -> None:
     """The sixth step elects a second leader. After five steps, only the double vote has happened."""
     case = make_case("raft", {}, "vote-twice")
-    trace = trace_at("file:///page.html#0/0.0.1.4.1.1", case)
+    trace = trace_from_link("file:///page.html#0/0.0.1.4.1.1", case)
     assert (trace.property, trace.finding) == ("election-safety", "n1 and n3 were both elected in term 1")
     assert replay(trace).finding == trace.finding
-    assert trace_at("#0/0.0.1.4.1", case).property == "one-vote-per-term"
+    assert trace_from_link("#0/0.0.1.4.1", case).property == "one-vote-per-term"
     with pytest.raises(WrongUsage, match="Was the page made with --mutant"):
-        trace_at("#0/0", make_case("raft", {}))
+        trace_from_link("#0/0", make_case("raft", {}))
 
 
 @pytest.mark.parametrize(
@@ -296,4 +296,4 @@ def test_playground_link_converts_to_replayable_trace(tmp_path: Path) -> None:
 )
 def test_invalid_playground_link_is_rejected(link: str, message: str) -> None:
     with pytest.raises(WrongUsage, match=f"invalid --run: .*{message}"):
-        trace_at(link, make_case("raft", {}, "vote-twice"))
+        trace_from_link(link, make_case("raft", {}, "vote-twice"))

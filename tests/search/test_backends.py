@@ -81,7 +81,7 @@ def run(capsys, monkeypatch, tmp_path_factory):
 def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
     expected, _ = run(name)
     restart()
-    monkeypatch.setattr(loader, "_machine", fail)
+    monkeypatch.setattr(loader, "_load_object", fail)
     if backend == "python":
         break_numba(monkeypatch)
     actual, (warning,) = run(name)
@@ -97,7 +97,9 @@ def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart,
     expected, _ = run(name)
     restart()
     code = loader._object_code
-    monkeypatch.setattr(loader, "_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args))
+    monkeypatch.setattr(
+        loader, "_object_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args)
+    )
     break_numba(monkeypatch)
     actual, warnings = run(name)
     assert (expected, 1) == (actual, len(warnings))

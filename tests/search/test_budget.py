@@ -198,7 +198,7 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
         monkeypatch.setattr(watch, "_call_mutated", lambda _: hang())
         confirm(watch)
 
-    monkeypatch.setattr(RuleMonitor, "confirm", confirm_slowly)
+    monkeypatch.setattr(RuleMonitor, "check_determinism", confirm_slowly)
     report = check("raft", mutant="match-index-regress", property="election-safety", limits=Limits(seconds=3))
     assert report.verdict == "incomplete"
     assert "holds" not in report.property_statuses().values()

@@ -72,11 +72,11 @@ class InProcessCluster:
 def _small_batches(monkeypatch: pytest.MonkeyPatch) -> None:
     """Distribute from the second level on, in small batches, and rebalance constantly."""
     for module, name, value in (
-        (coordinator, "LARGE", 2),
-        (coordinator, "AT_ONCE", 256),
-        (coordinator, "UNEVEN", 1),
+        (coordinator, "MIN_DISTRIBUTED_LEVEL", 2),
+        (coordinator, "BATCH_SIZE", 256),
+        (coordinator, "MAX_IMBALANCE", 1),
         (node_module, "ROWS", 64),
-        (node_module, "REMEMBERED", 1),
+        (node_module, "RECENT_CAPACITY", 1),
     ):
         monkeypatch.setattr(module, name, value)
 
@@ -131,7 +131,7 @@ def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
             if not remaining:
                 raise Killed
 
-        checkpoint = Checkpoint(tmp_path / "run", {}, resumes=attempt > 0, often=0)
+        checkpoint = Checkpoint(tmp_path / "run", {}, resumes=attempt > 0, min_interval=0)
         try:
             actual = comparable(
                 distributed_search(

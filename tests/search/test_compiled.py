@@ -200,7 +200,7 @@ def test_slow_worker_gets_a_smaller_share(monkeypatch: pytest.MonkeyPatch) -> No
     main_thread = current_thread()
     exploration = compiled.Exploration(system, properties, Limits(), lambda _: None, None, False, 3)  # noqa: FBT003
     assert expected == comparable(exploration.run())
-    *slow, fast = (end - begin for begin, end in exploration.pool.shares(0, 1000))
+    *slow, fast = (end - begin for begin, end in exploration.pool.split_range(0, 1000))
     assert 0 < min(slow) <= max(slow) < fast / 4
 
 
@@ -465,7 +465,7 @@ def _put(visited: Visited, fingerprints: list[int], buckets: list[int], threads:
     for share in (slice(half), slice(half, None)):
         arrays = np.array(fingerprints[share], np.uint64), np.array(buckets[share], np.uint16)
         marks.append((*arrays, np.zeros(len(arrays[0]), np.bool_)))
-    visited.admit(marks, WorkerPool(threads, 1, 0).shares(0, 4096))
+    visited.insert_batches(marks, WorkerPool(threads, 1, 0).split_range(0, 4096))
     return [bool(mark) for *_, fresh in marks for mark in fresh]
 
 

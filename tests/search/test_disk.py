@@ -42,12 +42,12 @@ def search_on_disk(
                 raise exception
 
         system, properties = build_from_catalogue(*case, **parameters)
-        checkpoint = Checkpoint(path, {}, resumes=attempt > 0, often=0)
+        checkpoint = Checkpoint(path, {}, resumes=attempt > 0, min_interval=0)
         try:
             result = compiled.search(
                 system, properties, on_progress=on_progress, store=DiskStore(checkpoint, memory)
             )
-            checkpoint.end(result.verdict.value)
+            checkpoint.record_verdict(result.verdict.value)
             if not result.interrupted:
                 return result
         except Killed:
@@ -67,7 +67,7 @@ def test_matches_in_memory_search_after_two_kills(
     memory: int,
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
-    monkeypatch.setattr(checkpoint, "DEAREST", 0)  # save a checkpoint after every batch
+    monkeypatch.setattr(checkpoint, "INTERVAL_FACTOR", 0)  # save a checkpoint after every batch
     name, mutant, parameters = case
     expected = comparable(compiled.search(*build_from_catalogue(name, mutant, **parameters)))
     actual = search_on_disk(tmp_path / "run", memory, name, mutant, kills=2, **parameters)

@@ -87,7 +87,7 @@ def compiles(kernel: Kernel, *arguments: Any) -> bool:
     """Call a kernel and return whether the call compiled it."""
     calls = []
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(compiler, "compiled", lambda *args: calls.append(1) or REAL_COMPILE(*args))
+        patch.setattr(compiler, "compile_kernel", lambda *args: calls.append(1) or REAL_COMPILE(*args))
         assert kernel(*arguments) == 60 + 7 + 2 * 102
     return bool(calls)
 

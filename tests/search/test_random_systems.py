@@ -41,7 +41,7 @@ def compare_engines(seed: int, mutant: str | None = None) -> Counter[str]:
     """Assert that all engines agree on a scenario, and return a tally of the outcomes."""
     case = make_case(f"random_systems:seed_{seed}", {}, mutant)
     limits = Limits(deadlock=seed % 2 == 0)
-    with case.confirming():
+    with case.checking_determinism():
         expected = Engine(REFERENCE).search(case.system, case.checked, evolve(limits, states=MAX_STATES))
         if expected.stopped_by is not None:
             return Counter(["too large"])
@@ -188,18 +188,18 @@ def drops_states(crew: WorkerPool, visited: Any) -> None:
 
 ACTIONS, ADMIT, FAIR_PARTS, TABLES = (
     System.actions,
-    WorkerPool.admit,
+    WorkerPool.insert_successors,
     liveness_check.find_fair_components,
     walks.Tables,
 )
 INJECTED_BUGS: dict[str, Any] = {
     "seatrial.core.system.System.actions": drops_actions,
-    "seatrial.checker.search.compiled.worker.WorkerPool.admit": drops_states,
+    "seatrial.checker.search.compiled.worker.WorkerPool.insert_successors": drops_states,
     # A subset of the permutations that is not closed under composition.
     "seatrial.checker.search.compiled.symmetry.permutations": lambda group: [*permutations(group)][:3],
     # Actions pruned by a bound lose their fairness obligation.
-    "seatrial.checker.search.liveness.decision.fair_parts": lambda *args, owed, visit: FAIR_PARTS(
-        *args, owed=owed[:0], visit=visit
+    "seatrial.checker.search.liveness.decision.find_fair_components": lambda *args, pruned, visit: FAIR_PARTS(
+        *args, pruned=pruned[:0], visit=visit
     ),
     # Random runs ignore the bounds.
     "seatrial.checker.fuzzing.walks.Tables": lambda system, *args: TABLES(evolve(system, bounds=()), *args),

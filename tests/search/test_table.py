@@ -54,7 +54,7 @@ def test_all_rows_are_confirmed() -> None:
     """Every row is proved, and groups of up to five members are also searched."""
     outcomes = list(confirm(TABLE))
     assert [outcome.mismatches for outcome in outcomes] == [()] * 9
-    assert [outcome.how for outcome in outcomes] == ["proved, searched"] * 5 + ["proved"] * 4
+    assert [outcome.confirmed_by for outcome in outcomes] == ["proved, searched"] * 5 + ["proved"] * 4
     assert TABLE.rows == tuple(outcome.row for outcome in outcomes)
 
 
@@ -86,7 +86,7 @@ def test_overstated_tolerance_is_refuted() -> None:
         "in raft --servers 4 --down 2 --terms 1 --entries 1 --requests 1 "
         "entry-committed should be reachable, but is in none of 7 states"
     )
-    assert (outcome.how, outcome.is_confirmed) == ("mismatch", False)
+    assert (outcome.confirmed_by, outcome.is_confirmed) == ("mismatch", False)
 
 
 def test_understated_tolerance_is_refuted() -> None:
@@ -144,7 +144,7 @@ def test_unknown_parameter_is_rejected() -> None:
 def test_progress_shows_the_row_and_the_state_count(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(screen, "NARROW_EVERY", 0.0)
+    monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0.0)
     small = evolve(TABLE, rows=TABLE.rows[:2])
     monkeypatch.setattr(prove, "find_table", lambda _: small)
     result = run_in_process(capsys, "table", "tolerance")

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from console import CliResult, assert_usage_error, run_in_process
 
+from seatrial import Process, System, may, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.render.text.report import render_report
@@ -97,3 +98,24 @@ def test_simulate_rejects_a_selected_witness(run: Run) -> None:
     """A simulation always counts the runs that reach each witness."""
     result = run("simulate", "raft", "--property", "leader-elected")
     assert_usage_error(result, "leader-elected is a witness, and simulate only counts the runs that reach it")
+
+
+def test_an_exception_is_not_reported_as_reaching_the_witness():
+    class Broken(Process):
+        done = False
+
+        @may
+        def run(self):
+            raise ValueError
+
+    @scenario
+    def broken():
+        return System(broken=Broken())
+
+    @broken.sometimes
+    def finishes(broken: Broken):
+        return broken.done
+
+    text = render_report(check(broken, property="finishes"))
+    assert "VIOLATED: no-failure" in text
+    assert "REACHED" not in text

@@ -60,9 +60,7 @@ def searches() -> Iterator[tuple[str, str | None, str | None]]:
     """
     yield from ((scenario.name, None, None) for scenario in scenarios())
     yield from (
-        (entry.found_as, entry.name, entry.test.killed_by)
-        for entry in zoo_entries()
-        if entry.is_exhausted
+        (entry.found_as, entry.name, entry.test.killed_by) for entry in zoo_entries() if entry.is_exhaustible
     )
 
 

@@ -31,7 +31,7 @@ class Add:
 def count(process: ProcessId, local: Count, event: Event) -> Outcome | None:
     """React as a counter."""
     number = local.number + event.amount
-    return None if event.maximum is not None and number > event.maximum else Outcome(Count(number))
+    return None if event.most is not None and number > event.most else Outcome(Count(number))
 
 
 def counters(

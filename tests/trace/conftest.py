@@ -31,7 +31,7 @@ def run(
 ) -> Callable[..., CliResult]:
     """Run a CLI command in-process, in an empty directory."""
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
-    monkeypatch.setattr(screen, "NARROW_EVERY", 3600)  # no progress lines, even on a slow machine
+    monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 3600)  # no progress lines, even on a slow machine
     monkeypatch.chdir(tmp_path)
     return partial(run_in_process, capsys)
 

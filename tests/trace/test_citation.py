@@ -247,7 +247,7 @@ def test_every_committed_trace_can_be_cited(path: Path) -> None:
     if path.parent.name == "zoo":
         exhibit = next(entry for entry in zoo_entries() if entry.name == path.stem)
         arguments = f"check {exhibit.found_as} --mutant {path.stem} --property {exhibit.test.killed_by}"
-        assert f"seatrial {arguments if exhibit.is_exhausted else f'zoo {path.stem}'}" == citation.command
+        assert f"seatrial {arguments if exhibit.is_exhaustible else f'zoo {path.stem}'}" == citation.command
 
 
 def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None:

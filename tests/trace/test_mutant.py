@@ -136,25 +136,25 @@ def test_deviations_are_recorded_with_named_arguments() -> None:
     assert rules.fits(4)
     assert rules.fits(3)
     assert rules.fits(3, strict=True)
-    assert monitor.taken() == (
+    assert monitor.take_deviations() == (
         Deviation("fits", (("number", "4"),), "True", "False"),
         Deviation("fits", (("number", "3"), ("strict", "True")), "True", "False"),
     )
-    assert monitor.taken() == ()
+    assert monitor.take_deviations() == ()
 
 
 def test_repeated_call_is_recorded_once() -> None:
     monitor, rules = monitored(FitsAll)
     assert rules.fits(4)
     assert rules.fits(number=4)
-    assert len(monitor.taken()) == 1
+    assert len(monitor.take_deviations()) == 1
 
 
 def test_iterators_are_rejected() -> None:
     """An iterator cannot be passed to both rules, and two iterators cannot be compared."""
     monitor, rules = monitored(CountsFirst)
     assert rules.total((1, 2, 3)) == 1
-    assert monitor.taken() == (Deviation("total", (("numbers", "[1, 2, 3]"),), "1", "6"),)
+    assert monitor.take_deviations() == (Deviation("total", (("numbers", "[1, 2, 3]"),), "1", "6"),)
     with pytest.raises(
         WrongUsage, match=r"^total of the mutant mutant was called with an iterator, .*; use a collection"
     ):
@@ -195,7 +195,7 @@ def test_exception_is_attributed_to_an_impure_rule() -> None:
 
     def fails_under(mutant: type) -> None:
         monitor, rules = monitored(mutant)
-        with monitor.confirming():
+        with monitor.checking_determinism():
             rules.fits(4)
             raise KeyError
 
@@ -208,7 +208,7 @@ def test_exception_is_attributed_to_an_impure_rule() -> None:
 def test_record_results_show_only_differing_fields() -> None:
     monitor, rules = monitored(Renames)
     rules.identity(Record(7, "mine"))
-    assert monitor.taken() == (
+    assert monitor.take_deviations() == (
         Deviation("identity", (("record", "number 7, name mine"),), "name other", "name mine"),
     )
 
@@ -217,7 +217,7 @@ def test_exception_in_the_correct_rule_is_a_deviation() -> None:
     """The correct rule may be undefined in states that only the mutant reaches."""
     monitor, rules = monitored(IgnoresDivisor)
     assert rules.share(0) == 12
-    assert monitor.taken() == (
+    assert monitor.take_deviations() == (
         Deviation("share", (("number", "0"),), "12", "none: it fails (ZeroDivisionError)"),
     )
 
@@ -225,7 +225,7 @@ def test_exception_in_the_correct_rule_is_a_deviation() -> None:
 def test_protocol_copies_share_the_monitor() -> None:
     monitor, rules = monitored(FitsAll)
     assert rules.within(0).fits(1)
-    assert monitor.taken() == (Deviation("fits", (("number", "1"),), "True", "False"),)
+    assert monitor.take_deviations() == (Deviation("fits", (("number", "1"),), "True", "False"),)
     assert isinstance(rules, FitsAll)
 
 

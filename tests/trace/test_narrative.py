@@ -82,7 +82,8 @@ def test_divergence_from_the_correct_protocol() -> None:
     assert divergence is not None
     assert (5, 6) == (divergence.at, divergence.stopped_at)
     assert (
-        "the message is not in flight: RequestVoteResponse(term 1, granted) from n1 to n3" == divergence.why
+        "the message is not in flight: RequestVoteResponse(term 1, granted) from n1 to n3"
+        == divergence.reason
     )
     (refused,) = divergence.moments
     assert "follower in term 1, log [], commit 0" != refused.state("n1").summary
@@ -322,7 +323,7 @@ def test_deadlock() -> None:
     assert narrative.divergence is not None
     assert (2, "p2 does not accept Take in its current state") == (
         narrative.divergence.at,
-        narrative.divergence.why,
+        narrative.divergence.reason,
     )
 
 

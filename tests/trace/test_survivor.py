@@ -167,7 +167,7 @@ def call_statistics(name: str, engine: Engine) -> RuleCalls:
     """Return the mutated rule's call statistics for a search of a small Raft cluster."""
     parameters = {"servers": 2, "terms": 2, "in-flight": 2, "crashes": 1, "requests": 1}
     case = make_case("raft", parameters, name, "term-never-goes-back")
-    with case.confirming():
+    with case.checking_determinism():
         result = search_case(case, Limits(), engine)
     statistics = case.rule_calls()
     assert result.violation is None

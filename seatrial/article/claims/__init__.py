@@ -24,7 +24,7 @@ SECTIONS: dict[str, tuple[Claim, ...]] = {title: instances_in((module,), Claim) 
 CLAIMS: tuple[Claim, ...] = tuple(claim for claims in SECTIONS.values() for claim in claims)
 
 
-def searched() -> tuple[Scenario, ...]:
+def claim_scenarios() -> tuple[Scenario, ...]:
     """Return the distinct scenarios that the claims use."""
     evidence = (item for claim in CLAIMS for item in claim.evidence)
     return tuple({item.scenario.name: item.scenario for item in evidence if isinstance(item, Search)}.values())

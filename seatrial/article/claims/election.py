@@ -40,8 +40,8 @@ RANDOM_TIMERS = Claim(
     as_said=(
         trials.crashes(
             "with fixed timeouts staggered by 10 ms, no leader is elected within 10 s",
-            trials.nobody_leads,
-            trials.with_leader,
+            trials.no_leader_elected,
+            trials.describe_leader_counts,
             (150, 150),
             number=25,
             apart=10 * MS,
@@ -52,8 +52,8 @@ RANDOM_TIMERS = Claim(
         some_run(SPLIT_VOTES, liveness.a_leader_is_elected),
         trials.crashes(
             "with equal timeouts no leader is elected within 10 s; with 5 or 50 ms of randomness one always is",
-            trials.randomness_decides,
-            trials.with_leader,
+            trials.needs_randomness,
+            trials.describe_leader_counts,
             (150, 150),
             (150, 155),
             (150, 200),
@@ -166,13 +166,15 @@ FASTEST_TIMER_WINS = Claim(
         "timeouts of 150 to 151 ms and unequal logs, the member with the longest log wins more often."
     ),
     as_said=(
-        trials.crashes("with equal logs, the first member to time out wins most often", trials.first_wins_most, trials.wins, (150, 300), logs_differ=False),
-        trials.crashes("with logs of decreasing length, it also wins most often", trials.first_wins_most, trials.wins, (150, 300)),
+        trials.crashes("with equal logs, the first member to time out wins most often", trials.first_wins_most, trials.describe_wins, (150, 300), logs_differ=False),
+        trials.crashes("with logs of decreasing length, it also wins most often", trials.first_wins_most, trials.describe_wins, (150, 300)),
     ),
     as_corrected=(
-        trials.crashes("it wins more than half of the trials in which its log is sufficiently up to date", trials.wins_where_it_can, trials.wins_of("first_can_win"), (150, 300)),
-        trials.crashes("it wins no trial in which its log is behind", trials.never_wins_behind, trials.wins_of("first_is_behind"), (150, 300)),
-        trials.crashes("with timeouts of 150 to 151 ms, the member with the longest log (n2) wins more often", trials.longest_log_wins_more, trials.wins, (150, 151)),
+        trials.crashes(
+            "it wins more than half of the trials in which its log is sufficiently up to date", trials.wins_when_up_to_date, trials.describe_wins_if("first_can_win"), (150, 300)
+        ),
+        trials.crashes("it wins no trial in which its log is behind", trials.never_wins_behind, trials.describe_wins_if("first_is_behind"), (150, 300)),
+        trials.crashes("with timeouts of 150 to 151 ms, the member with the longest log (n2) wins more often", trials.longest_log_wins_more, trials.describe_wins, (150, 151)),
         always(GROUP, safety.leader_completeness, ONE_ENTRY),
     ),
 )

@@ -7,14 +7,14 @@ import click
 from seatrial.article.evaluation import ClaimEvaluator
 from seatrial.article.question import answer
 from seatrial.article.questions import QUESTIONS, find_question
-from seatrial.article.render.answer import answer_page, answered_json, ask_command, caption, questions_page
+from seatrial.article.render.answer import answer_page, ask_command, caption, question_json, questions_page
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
 from seatrial.checker.cli.options import language_option, report_options
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.cli.screen import format_search_progress, task_progress
 from seatrial.checker.render import TRACE_FORMATS
-from seatrial.checker.render.html.bilingual import OPENS_IN
+from seatrial.checker.render.html.bilingual import HTML_LANGUAGES
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
 from seatrial.core.catalogue import find_protocol
 from seatrial.core.errors import WrongUsage
@@ -51,24 +51,26 @@ def ask(
         return publish({"questions": entries}, lambda _: on_screen(page), form, output)
     questions = (find_question(words, formatter.language),) if words else QUESTIONS
     evaluator = ClaimEvaluator(None if mutant is None else find_protocol(mutant))
-    if mutant is not None and not any(evaluator.concerns(question.evidence) for question in questions):
+    if mutant is not None and not any(
+        evaluator.mutant_applies_to(question.evidence) for question in questions
+    ):
         raise WrongUsage(
             f"{mutant} does not affect the evidence. Choose a mutant of a protocol that it uses."
         )
-    with progress_of(len(questions), format_search_progress) as progress:
+    with task_progress(len(questions), format_search_progress) as progress:
         results = [
             answer(question, evaluator, progress(number, question.id))
             for number, question in enumerate(questions, start=1)
         ]
     if words:
-        report, trace = answered_json(results[0], formatter), results[0].trace
+        report, trace = question_json(results[0], formatter), results[0].trace
         page = answer_page(results[0], formatter)
     else:
-        report, trace = {"questions": [answered_json(result, formatter) for result in results]}, None
+        report, trace = {"questions": [question_json(result, formatter) for result in results]}, None
         page = questions_page(results, formatter)
     # Here --format markdown renders the whole answer, not just its trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    output_format, page_language = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
+    output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")
     if trace is None and output_format in TRACE_FORMATS:
         message = f"this answer has no trace to show as {form}. Use --format text, json or markdown."
         raise WrongUsage(message)
@@ -85,4 +87,6 @@ def ask(
     )
     if any(result.interrupted for result in results):
         return INTERRUPTED
-    return (Verdict.INCOMPLETE if any(result.is_open for result in results) else Verdict.HOLDS).exit_code
+    return (
+        Verdict.INCOMPLETE if any(result.is_inconclusive for result in results) else Verdict.HOLDS
+    ).exit_code

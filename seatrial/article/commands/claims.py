@@ -19,10 +19,10 @@ from seatrial.article.render.plot import draw
 from seatrial.article.render.report import claim_json, claims_json, correction_json
 from seatrial.checker.cli.options import Output, language_option, report_options
 from seatrial.checker.cli.output import publish, write_text
-from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.cli.screen import format_search_progress, task_progress
 from seatrial.checker.cli.streams import print_error
 from seatrial.checker.render import TRACE_FORMATS
-from seatrial.checker.render.html.bilingual import OPENS_IN, Bilingual, Caption
+from seatrial.checker.render.html.bilingual import HTML_LANGUAGES, Bilingual, Caption
 from seatrial.checker.search.verdict import INTERRUPTED
 from seatrial.checker.teaching.gallery import CAPTIONS
 from seatrial.checker.trace.file import serialize
@@ -75,7 +75,7 @@ def claims(  # noqa: PLR0917  # click passes every option by name
         ClaimEvaluator(None if mutant is None else find_protocol(mutant)),
         Formatter(language or "en"),
     )
-    if mutant is not None and not any(evaluator.concerns(claim.evidence) for claim in selected):
+    if mutant is not None and not any(evaluator.mutant_applies_to(claim.evidence) for claim in selected):
         scope = name or "any claim"
         raise WrongUsage(f"{mutant} does not affect {scope}. Choose a mutant of a protocol that it uses.")
     results = _evaluate(selected, evaluator)
@@ -92,7 +92,7 @@ def claims(  # noqa: PLR0917  # click passes every option by name
         report, trace = claims_json(results, formatter), None
     # Here --format markdown renders the claims, not just a trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    output_format, page_language = "text" if form == "markdown" else form, OPENS_IN.get(language or "")
+    output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")
     publish(
         report,
         lambda _: text,
@@ -111,7 +111,7 @@ def _evaluate(selected: Sequence[Claim], evaluator: ClaimEvaluator) -> list[Clai
     """Evaluate claims in order, stopping at an interrupt."""
     results = list[ClaimResult]()
     try:
-        with progress_of(len(selected), format_search_progress) as progress:
+        with task_progress(len(selected), format_search_progress) as progress:
             for number, claim in enumerate(selected, start=1):
                 results.append(evaluator.evaluate(claim, progress(number, claim.id)))
                 if results[-1].interrupted:

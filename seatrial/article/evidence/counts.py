@@ -6,9 +6,9 @@ from itertools import product
 
 from seatrial.article.claim import Count, ValueTable
 from seatrial.article.studies.practice import (
-    DAYS,
+    DAYS_PER_YEAR,
     EXACT_TABLES,
-    LARGEST,
+    MAX_SIZE,
     cheapest,
     downtime,
     exponential_wait,
@@ -21,13 +21,13 @@ UP = Fraction(99, 100)
 """The probability that a host is up. Hosts fail independently."""
 
 
-def figures_of(name: str) -> ValueTable:
+def practice_table(name: str) -> ValueTable:
     """Return a table of ``seatrial practice``."""
     table = EXACT_TABLES[name]
     return ValueTable(table.description, table.columns, lambda _: table.rows(UP))
 
 
-DAY = Fraction(1, DAYS)
+DAY = Fraction(1, DAYS_PER_YEAR)
 """A host-day, in host-years."""
 
 MIN_PRICE, MAX_PRICE = 10 * DAY, Fraction(20)
@@ -74,7 +74,7 @@ BEST_BETWEEN_PRICES = Count(
     ),
     ASSUMPTIONS,
     _three_to_five_between,
-    figures_of("prices"),
+    practice_table("prices"),
 )
 
 
@@ -92,7 +92,7 @@ HOURS_WITHOUT_QUORUM = Count(
     "annual time without a quorum is 88 hours with one node, 2.6 hours with three and 5 minutes with five",
     "exact; each host is up independently with probability 99/100",
     _hours_without_quorum,
-    figures_of("groups"),
+    practice_table("groups"),
 )
 
 NEVER_EVEN = Count(
@@ -100,14 +100,14 @@ NEVER_EVEN = Count(
     "an even number is never cheapest",
     ASSUMPTIONS,
     lambda _: _unexpected_optimum(
-        range(1, LARGEST + 1, 2),
+        range(1, MAX_SIZE + 1, 2),
         (DAY * digit * Fraction(10) ** power for power, digit in product(range(-1, 8), (1, 2, 4, 7))),
     ),
 )
 
 
 def _latency_grows(_: type | None) -> str | None:
-    odd = [exponential_wait(members) for members in range(1, LARGEST + 1, 2)]
+    odd = [exponential_wait(members) for members in range(1, MAX_SIZE + 1, 2)]
     return None if odd == sorted(set(odd)) else say("the mean waits are {}", ", ".join(map(str, odd)))
 
 

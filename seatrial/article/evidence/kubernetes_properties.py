@@ -21,13 +21,13 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.node.runtime import Sandbox, in_order
 from seatrial.model.kubernetes.spec import apiserver_on
-from seatrial.model.kubernetes.store.objects import Address, Part, Pod, Thing
+from seatrial.model.kubernetes.store.objects import Address, Pod, ProcessState, Thing
 from seatrial.model.kubernetes.store.raft_store import APISERVER
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.liveness import BUSY
 from seatrial.properties.kubernetes.store import stores_and_users
 
-Parts = tuple[Part, ...]
+Parts = tuple[ProcessState, ...]
 
 FIRST_ADDRESS, FIRST_UID = Address("w1/1"), 2
 """The initial address and UID of p1 in `kubernetes-addresses` and `kubernetes-one-control-plane`.
@@ -57,7 +57,7 @@ def address_reused(kubelet: Kubelet) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ALL, Part, cites="the article, Pod")
+@sometimes(Shape.ALL, ProcessState, cites="the article, Pod")
 def bound_without_address(parts: Parts) -> PropertyResult:
     """A pod is bound to a node but has no address yet."""
     started = {sandbox.pod for part in parts if isinstance(part, Kubelet) for sandbox in part.sandboxes}
@@ -77,7 +77,7 @@ def _routed_pod(parts: Parts) -> tuple[str, Address] | None:
     return next(pods, None)
 
 
-@sometimes(Shape.ALL, Part, cites="the article, Node")
+@sometimes(Shape.ALL, ProcessState, cites="the article, Node")
 def service_leads_to_pod(parts: Parts) -> PropertyResult:
     """A Service routes to a running pod."""
     pod = _routed_pod(parts)
@@ -87,7 +87,7 @@ def service_leads_to_pod(parts: Parts) -> PropertyResult:
 # The control plane
 
 
-@sometimes(Shape.ALL, Part, cites="the article, apiserver")
+@sometimes(Shape.ALL, ProcessState, cites="the article, apiserver")
 def reached_without_apiserver(parts: Parts) -> PropertyResult:
     """A Service routes to a running pod while no apiserver is up."""
     pod = _routed_pod(parts)
@@ -105,15 +105,15 @@ def every_message_passes_an_apiserver(message: Message) -> PropertyResult:
     return say(template, message.source, message.destination, message.payload)
 
 
-@each_step(Part, cites="the article, etcd")
-def who_starts_again_knows_nothing(before: Part, after: Part) -> PropertyResult:
+@each_step(ProcessState, cites="the article, etcd")
+def who_starts_again_knows_nothing(before: ProcessState, after: ProcessState) -> PropertyResult:
     """Every component except etcd loses its state and workloads when its host crashes."""
     if not _is_down(before) or _is_down(after) or after == _fresh_state(after):
         return None
     return say("{} retained state across a crash", after.id)
 
 
-def _is_down(part: Part) -> bool:
+def _is_down(part: ProcessState) -> bool:
     """Return whether the process is a crashed apiserver, control-plane component or kubelet."""
     match part:
         case Apiserver():
@@ -123,7 +123,7 @@ def _is_down(part: Part) -> bool:
     return False
 
 
-def _fresh_state(part: Part) -> Part:
+def _fresh_state(part: ProcessState) -> ProcessState:
     match part:
         case Component():
             return Component(part.id, part.role, part.elects, part.newest_first, session=part.session)
@@ -147,7 +147,7 @@ def _running_stored_pod(parts: Parts) -> tuple[Kubelet, Sandbox] | None:
     )
 
 
-@sometimes(Shape.ALL, Part, cites="the article, etcd")
+@sometimes(Shape.ALL, ProcessState, cites="the article, etcd")
 def runs_again(parts: Parts) -> PropertyResult:
     """A non-static pod runs after everything except etcd has crashed and restarted."""
     restarted, running = all_but_etcd_restarted(parts), _running_stored_pod(parts)
@@ -157,7 +157,7 @@ def runs_again(parts: Parts) -> PropertyResult:
     return say("{}, and {} runs on {}", restarted, sandbox.pod, kubelet.node)
 
 
-@leads_to(Part, all_but_etcd_restarted, fairness=BUSY, cites="the article, etcd")
+@leads_to(ProcessState, all_but_etcd_restarted, fairness=BUSY, cites="the article, etcd")
 def what_the_store_has_runs_again(parts: Parts) -> GoalResult:
     """After everything except etcd has crashed and restarted, the stored pod runs again."""
     return None if _running_stored_pod(parts) is not None else say("no pod runs that the store has")
@@ -241,7 +241,7 @@ def a_dead_host_takes_one(parts: tuple[Any, ...]) -> PropertyResult:
 # Replication
 
 
-@always(Shape.ALL, Part, cites="the article, replication 4")
+@always(Shape.ALL, ProcessState, cites="the article, replication 4")
 def what_a_dead_leader_left_is_void(parts: Parts) -> PropertyResult:
     """A write left uncommitted by a crashed leader and abandoned by its client is never committed."""
     for store, user in stores_and_users(parts):

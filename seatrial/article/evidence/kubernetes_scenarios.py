@@ -20,7 +20,7 @@ from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.topology import external, single, stacked
 from seatrial.properties.kubernetes import reachability, scenarios, store
 from seatrial.properties.kubernetes import store_scenarios as stores
-from seatrial.properties.kubernetes.clusters import W1, A, B, shape_of
+from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
 
@@ -115,7 +115,7 @@ NODE = scenario_of(
 
 def _hosts(values: Values, protocol: type[Kubernetes]) -> System:
     """Build a control plane in which any host can fail."""
-    topology = shape_of(values)
+    topology = topology_of(values)
     return cluster(
         Spec(topology=topology, mortal=topology.hosts, budgets=Budgets(deaths=values["deaths"])), protocol
     )

@@ -12,8 +12,8 @@ from seatrial.core.property import Property, properties_in
 from seatrial.core.system import System
 from seatrial.model.raft.events import Crash
 from seatrial.model.raft.group import raft_group
+from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants.disks import AckBeforeFsync
-from seatrial.model.raft.opening import with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.timing import Timing
@@ -25,8 +25,8 @@ from seatrial.properties.raft.parameters import (
     Build,
     make_bounds,
     raft_builder,
-    validate_opening,
     validate_prevote,
+    validate_setup,
     with_defaults,
 )
 from seatrial.properties.raft.pre_vote import leader_unseated
@@ -110,7 +110,7 @@ TIMELY_PREVOTE = evolve(
     ),
     build=rejoin_builder(PreVote),
     protocol=PreVote,
-    check_parameters=validate_opening(rejoin_builder(PreVote), validate_prevote),
+    check_parameters=validate_setup(rejoin_builder(PreVote), validate_prevote),
 )
 
 

@@ -25,17 +25,17 @@ def crashes(
     return Trials(description, elections.STUDY, {"timeouts": ranges, **settings}, number, holds, describe)
 
 
-def nobody_leads(rows: Rows) -> bool:
+def no_leader_elected(rows: Rows) -> bool:
     return all(row["without_leader"] == row["trials"] for row in rows)
 
 
-def randomness_decides(rows: Rows) -> bool:
+def needs_randomness(rows: Rows) -> bool:
     """Return whether the first row, with fixed timeouts, never elects a leader and the others always do."""
     fixed, *randomized = rows
-    return nobody_leads([fixed]) and not any(row["without_leader"] for row in randomized)
+    return no_leader_elected([fixed]) and not any(row["without_leader"] for row in randomized)
 
 
-def with_leader(rows: Rows) -> str:
+def describe_leader_counts(rows: Rows) -> str:
     """Describe how many trials of each row elected a leader."""
     counts = [(row["trials"] - row["without_leader"], row["trials"], row["timeouts"]) for row in rows]
     return say(
@@ -58,7 +58,7 @@ def longest_log_wins_more(rows: Rows) -> bool:
     return all(row["others_win"].get("n2", 0) > _first_wins(row) for row in rows)
 
 
-def wins_where_it_can(rows: Rows) -> bool:
+def wins_when_up_to_date(rows: Rows) -> bool:
     return all(2 * row["first_can_win_and_wins"] > row["first_can_win"] for row in rows)
 
 
@@ -70,13 +70,13 @@ def _format_share(wins: int, total: int) -> str:
     return say("it won {} of {}, {} %", wins, total, f"{100 * wins / max(total, 1):.0f}")
 
 
-def wins(rows: Rows) -> str:
+def describe_wins(rows: Rows) -> str:
     """Describe how often the first server to time out won, and how often each other server did."""
     (row,) = rows
     others = (say("{} won {} without timing out first", *count) for count in row["others_win"].items())
     return joined("; ", (_format_share(_first_wins(row), row["trials"]), *others))
 
 
-def wins_of(condition: str) -> Callable[[Rows], str]:
+def describe_wins_if(condition: str) -> Callable[[Rows], str]:
     """Return a formatter for the first server's wins in the trials that the column `condition` counts."""
     return lambda rows: _format_share(rows[0][f"{condition}_and_wins"], rows[0][condition])

@@ -95,7 +95,7 @@ SECOND_MEMBER = Question(
             "Do not stop at two members: two tolerate {} failures, and three tolerate {}.",
             "Under these rules a third member does not help: two tolerate {} failures, and three tolerate {}.",
             some_run(PROGRESS, committed, servers=3, down=1),
-            filled=lambda: (tolerated(2), tolerated(3)),
+            arguments=lambda: (tolerated(2), tolerated(3)),
         ),
         line(
             "If the second member cannot start, it cannot be removed either, because the removal must be committed.",
@@ -116,7 +116,7 @@ DEAD_MEMBER = Question(
             "Adding one would make four members with a quorum of {}, and only two are up until the new one starts.",
             "It has no reason to refuse: four members have a quorum of {}, and two are enough.",
             never(REPLACED_ONE, changed, target="n1,n2,n3,n4", dead="n3,n4"),
-            filled=lambda: (majority(4),),
+            arguments=lambda: (majority(4),),
         ),
         line(
             "Remove the dead one first, and then add the new one.",

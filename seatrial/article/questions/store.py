@@ -5,7 +5,7 @@ from itertools import count
 from attrs import evolve
 
 from seatrial.article.claim import always, never, some_run
-from seatrial.article.evidence.counts import figures_of
+from seatrial.article.evidence.counts import practice_table
 from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.topology import external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
@@ -166,14 +166,14 @@ TWO_FAILURES = Question(
             "Under these rules, {} apiservers and {} members, or {} hosts that run both, do not tolerate every pair of failures.",
             topology.external_costs_half_as_much_again,
             *(always(TOPOLOGY, kubernetes.the_pod_runs, control_planes=3, members=5, dead=dead) for dead in ("cp1,cp2", "cp1,db1", "db1,db2")),
-            filled=_sizes_for_two_failures,
+            arguments=_sizes_for_two_failures,
         ),
         line(
             "A fourth member does not help: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             "A fourth member tolerates one more failure: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             never(TOPOLOGY, reachability.pod_runs, control_planes=3, members=4, dead="db1,db2"),
-            filled=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
+            arguments=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
         ),
     ),
-    tables=(evolve(figures_of("placements"), title=PLACEMENTS),),
+    tables=(evolve(practice_table("placements"), title=PLACEMENTS),),
 )

@@ -6,8 +6,8 @@ from seatrial.article.claim import Search
 from seatrial.article.evaluation import EvidenceResult
 from seatrial.article.question import AnsweredQuestion, LineResult
 from seatrial.article.render.formatter import Formatter
-from seatrial.article.render.page import run_lines, table_lines
-from seatrial.article.render.report import answer_json
+from seatrial.article.render.page import table_lines, trace_lines
+from seatrial.article.render.report import evidence_json
 from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.checker.trace.citation import options_of, search_command
 from seatrial.core.encoding import Json
@@ -57,7 +57,7 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     if question.limitations:
         yield formatter("Not in the model: {}", question.limitations) + "\n"
     yield formatter("{}:", "Evidence") + "\n"
-    for item in result.answers:
+    for item in result.evidence_results:
         command = command_of(item)
         text = formatter("{} ({})", _outcome(item, formatter), f"*{formatter.evidence(item)}*")
         yield f"- {text}\\\n  `{command}`" if command else f"- {text}"
@@ -65,14 +65,14 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     for table in question.tables:
         yield from table_lines(table, None, formatter)
     if result.trace is not None:
-        yield from run_lines(result.trace, formatter) if is_long else ()
+        yield from trace_lines(result.trace, formatter) if is_long else ()
         yield (
             formatter(
                 "To view the trace: {}", f"`{ask_command(question.id, formatter)} --format html -o run.html`"
             )
             + "\n"
         )
-    for item in result.answers:
+    for item in result.evidence_results:
         if item.trace is not None and item.trace is result.trace:
             yield formatter("To explore it interactively: {}", f"`{play_command(item)}`") + "\n"
     for text, urls in (("Official documentation: {}", question.pages), ("Asked in {}", question.sources)):
@@ -83,8 +83,8 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
 def _outcome(item: EvidenceResult, formatter: Formatter) -> str:
     """Format a result, preceded by the description of the evidence's own mutant if it has one."""
     if not isinstance(item.evidence, Search) or item.evidence.protocol is None:
-        return formatter.found(item)
-    return formatter("Assumption: {} {}", description_of(item.evidence.protocol), formatter.found(item))
+        return formatter.outcome(item)
+    return formatter("Assumption: {} {}", description_of(item.evidence.protocol), formatter.outcome(item))
 
 
 def short_answer(result: AnsweredQuestion, formatter: Formatter) -> str:
@@ -136,16 +136,17 @@ def play_command(item: EvidenceResult) -> str:
     )
 
 
-def answered_json(result: AnsweredQuestion, formatter: Formatter) -> Json:
+def question_json(result: AnsweredQuestion, formatter: Formatter) -> Json:
     """Return a question with its answer and trace as a JSON object."""
     return {
         "id": result.question.id,
         "question": formatter(result.question.question),
-        "verdict": "unsettled" if result.is_open else "answered",
+        "verdict": "unsettled" if result.is_inconclusive else "answered",
         "answer": short_answer(result, formatter),
         "more": sentences(result.more, formatter),
         "evidence": [
-            {**answer_json(item, formatter), "command": command_of(item)} for item in result.answers
+            {**evidence_json(item, formatter), "command": command_of(item)}
+            for item in result.evidence_results
         ],
         "trace": result.trace and result.trace.as_json(),
     }

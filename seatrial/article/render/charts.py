@@ -6,7 +6,7 @@ from fractions import Fraction
 from seatrial.article.render.plot import Axis, Chart, Curve, Panel, fitted_panel
 from seatrial.article.studies import practice
 from seatrial.article.studies.clock import MS
-from seatrial.article.studies.study import Measured, Row, StudyResult
+from seatrial.article.studies.study import ExperimentResult, Row, StudyResult
 from seatrial.core.text import say
 
 PANELS = {
@@ -32,7 +32,7 @@ def election_chart(result: StudyResult) -> Chart:
     return Chart("Time without a leader after a crash", panels)
 
 
-def _distribution(row: Measured) -> Curve:
+def _distribution(row: ExperimentResult) -> Curve:
     times = sorted(trial.downtime / MS for trial in row.observed if trial.downtime is not None)
     points = [(times[0] if times else 0.0, 0.0)]
     points += [(time, 100 * count / len(row.observed)) for count, time in enumerate(times, start=1)]
@@ -67,7 +67,7 @@ def _cost_chart(up: Fraction) -> Chart:
     curves = [
         _curve(
             say("cluster size: {}", size),
-            ((price, practice.cost(size, Fraction(price, practice.DAYS), up)) for price in days),
+            ((price, practice.cost(size, Fraction(price, practice.DAYS_PER_YEAR), up)) for price in days),
         )
         for size in (1, 3, 5, 7)
     ]

@@ -71,7 +71,7 @@ class Formatter:
             return self("{}.", GENERIC_REASONS[verdict])
         return self("{}: {}.", GENERIC_REASONS[verdict], message)
 
-    def correct(self, result: ClaimResult) -> str | None:
+    def correction(self, result: ClaimResult) -> str | None:
         """Return the claim's correction, if any. With a mutant, describe the unmutated protocol."""
         claim = result.claim
         if result.mutant is not None:
@@ -95,7 +95,7 @@ class Formatter:
             text = self("{}, {} UNSETTLED: {}", text, len(unsettled), self.listed(unsettled))
         return self("{}.", text)
 
-    def found(self, item: EvidenceResult) -> str:
+    def outcome(self, item: EvidenceResult) -> str:
         """Describe a result: the statement that was established, or the counterexample."""
         evidence, message = item.evidence, item.message or ""
         if isinstance(evidence, Search):
@@ -134,9 +134,10 @@ class Formatter:
         assert item.case is not None, "a search has a case"
         assert item.result is not None, "a search has a result"
         scenario, values = item.case.name, item.case.scenario.display_values(item.case.parameters)
-        if search.given:
+        if search.parameters:
             parameters = (
-                self("{} {}", name, "none" if values[name] is None else values[name]) for name in search.given
+                self("{} {}", name, "none" if values[name] is None else values[name])
+                for name in search.parameters
             )
             scenario = self("{} ({})", scenario, self.listed(parameters))
         if item.trace is None:

@@ -9,7 +9,7 @@ from seatrial.article.claim import Count, ValueTable
 from seatrial.article.claims import SECTIONS
 from seatrial.article.evaluation import ClaimResult
 from seatrial.article.render.formatter import GROUPS, MARKS, Formatter
-from seatrial.checker.render.text.lines import HAN, WIDTH, columns, render_rich, wrap_chinese
+from seatrial.checker.render.text.lines import HAN, WIDTH, render_rich, terminal_width, wrap_chinese
 from seatrial.checker.trace.file import Trace
 
 LABEL = re.compile("^([^:：]+)([:：])")
@@ -61,7 +61,7 @@ def claim_page(result: ClaimResult, formatter: Formatter) -> str:
 
 def on_screen(page: str) -> str:
     """Render Markdown for a terminal."""
-    width = min(columns() or WIDTH, WIDTH)
+    width = min(terminal_width() or WIDTH, WIDTH)
     return "\n".join(
         render_rich(Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
     )
@@ -85,7 +85,7 @@ def _claim_lines(result: ClaimResult, formatter: Formatter) -> Iterator[str]:
     yield f"> {formatter(claim.statement)}\n"
     # Keep the full stop outside the asterisks: Markdown ignores ** between punctuation and Chinese text.
     yield formatter("**{}**. {}", f"{verdict[0].upper()}{verdict[1:]}", formatter.reason(result)) + "\n"
-    correction = formatter.correct(result)
+    correction = formatter.correction(result)
     if correction:
         yield LABEL.sub(r"**\1**\2", correction) + "\n"
     groups = result.as_said, result.under_condition, result.as_corrected
@@ -93,17 +93,17 @@ def _claim_lines(result: ClaimResult, formatter: Formatter) -> Iterator[str]:
         if group:
             yield formatter("{}:", title) + "\n"
             for item in group:
-                text = formatter("{} ({})", formatter.found(item), f"*{formatter.evidence(item)}*")
+                text = formatter("{} ({})", formatter.outcome(item), f"*{formatter.evidence(item)}*")
                 yield f"- {MARKS[item.supports_claim]} {text}"
             yield ""
-    for item in result.answers:
-        if isinstance(item.evidence, Count) and item.evidence.figures is not None:
-            yield from table_lines(item.evidence.figures, item.mutant, formatter)
+    for item in result.evidence_results:
+        if isinstance(item.evidence, Count) and item.evidence.table is not None:
+            yield from table_lines(item.evidence.table, item.mutant, formatter)
     if result.trace is not None:
-        yield from run_lines(result.trace, formatter)
+        yield from trace_lines(result.trace, formatter)
 
 
-def run_lines(trace: Trace, formatter: Formatter) -> Iterator[str]:
+def trace_lines(trace: Trace, formatter: Formatter) -> Iterator[str]:
     """Yield a trace as a numbered Markdown list."""
     steps = formatter.steps(len(trace.steps)) if trace.steps else formatter("0 steps (the initial state)")
     yield formatter("Trace {}, {}: {}.", trace.id, steps, trace.finding) + "\n"

@@ -18,9 +18,9 @@ def claims_json(results: Sequence[ClaimResult], formatter: Formatter) -> Json:
                 "verdict": result.verdict.value,
                 "reason": formatter.reason(result),
                 "evidence": {
-                    "as_said": [answer_json(item, formatter) for item in result.as_said],
-                    "under_condition": [answer_json(item, formatter) for item in result.under_condition],
-                    "as_corrected": [answer_json(item, formatter) for item in result.as_corrected],
+                    "as_said": [evidence_json(item, formatter) for item in result.as_said],
+                    "under_condition": [evidence_json(item, formatter) for item in result.under_condition],
+                    "as_corrected": [evidence_json(item, formatter) for item in result.as_corrected],
                 },
             }
             for result in results
@@ -63,13 +63,13 @@ def correction_json(result: ClaimResult) -> Json:
     return {"correct_holds": holds, "correct_by": rules}
 
 
-def answer_json(item: EvidenceResult, formatter: Formatter) -> Json:
+def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
     """Return the result of one piece of evidence as a JSON object."""
     subject = item.evidence.prop if isinstance(item.evidence, Search) else item.evidence
     common: dict[str, Json] = {
         "asked": formatter(subject.description),
         "finding": item.message and formatter(item.message),
-        "found": formatter.found(item),
+        "found": formatter.outcome(item),
         "speaks": {True: "for", False: "against", None: "open"}[item.supports_claim],
         "unmoved": item.mutant_skipped,
     }
@@ -94,7 +94,7 @@ def answer_json(item: EvidenceResult, formatter: Formatter) -> Json:
         case Trials():
             study = {
                 "study": evidence.study.name,
-                "trials": evidence.number,
+                "trials": evidence.trial_count,
                 "seed": 0,
                 "mutant": mutant_path,
             }

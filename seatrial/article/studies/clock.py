@@ -29,7 +29,7 @@ Span: TypeAlias = tuple[int, int]
 
 
 @frozen
-class Due:
+class ScheduledAction:
     """An action to run after the random delay `wait`, counted from the step that scheduled it.
 
     An action with a `name` replaces the pending action of that name, like resetting a timer; with no `wait`
@@ -44,10 +44,10 @@ class Due:
     failure_rate: float = 0
 
 
-Clock: TypeAlias = Callable[[ProcessId, Local, Event, Outcome], Iterable[Due]]
+Clock: TypeAlias = Callable[[ProcessId, Local, Event, Outcome], Iterable[ScheduledAction]]
 """Returns the actions to schedule after a process in a given local state handles an event."""
 
-Moments: TypeAlias = Sequence[tuple[int, Action, GlobalState]]
+TimedTrace: TypeAlias = Sequence[tuple[int, Action, GlobalState]]
 """The (time, action, resulting global state) of each step of a trial."""
 
 
@@ -62,10 +62,10 @@ class Experiment:
     name: str
     system: System
     clock: Clock = field(eq=False)
-    opening: tuple[Due, ...]
+    initial_schedule: tuple[ScheduledAction, ...]
     is_over: Callable[[GlobalState], bool] = field(eq=False)
     until: int
-    observe: Callable[[Moments], Any] = field(eq=False)
+    observe: Callable[[TimedTrace], Any] = field(eq=False)
     trials: int | None = None
     metadata: Mapping[str, Any] = field(factory=dict)
 
@@ -77,16 +77,16 @@ class Scheduler:
         self.experiment = experiment
         self._system = experiment.system
         self._indices = {process: index for index, process in enumerate(self._system.processes)}
-        self._cache: dict[Any, tuple[Local, tuple[Due, ...]]] = {}
+        self._cache: dict[Any, tuple[Local, tuple[ScheduledAction, ...]]] = {}
 
-    def run(self, rng: Random) -> Moments:
+    def run(self, rng: Random) -> TimedTrace:
         """Run one trial, drawing delays and failures from `rng`."""
-        queue: list[tuple[int, int, Due]] = []  # due time, sequence number, entry
+        queue: list[tuple[int, int, ScheduledAction]] = []  # due time, sequence number, entry
         timers: dict[Hashable, int] = {}
         numbers = count()
         trace: list[tuple[int, Action, GlobalState]] = []
         state, now, random = self._system.initial(), 0, rng.random
-        scheduled: Iterable[Due] = self.experiment.opening
+        scheduled: Iterable[ScheduledAction] = self.experiment.initial_schedule
         while True:
             for entry in scheduled:
                 number = next(numbers)
@@ -114,7 +114,7 @@ class Scheduler:
                     return trace
 
     def _execute(
-        self, state: GlobalState, scheduled: Due, *, fails: bool
+        self, state: GlobalState, scheduled: ScheduledAction, *, fails: bool
     ) -> tuple[Action, GlobalState] | None:
         """Return the action or its fallback with the successor state, or None if neither is enabled."""
         for action in (scheduled.fallback,) if fails else (scheduled.action, scheduled.fallback):
@@ -127,7 +127,7 @@ class Scheduler:
                 return action, successor
         return None
 
-    def _schedule_after(self, state: GlobalState, action: Action) -> Iterable[Due]:
+    def _schedule_after(self, state: GlobalState, action: Action) -> Iterable[ScheduledAction]:
         """Yield the actions that the clock schedules in response to an action."""
         local_states = list(state.locals)
         for process, event in action.parts:

@@ -12,18 +12,24 @@ from typing import Any
 
 from attrs import frozen
 
-from seatrial.article.studies.clock import MS, SECOND, Due, Experiment, Moments, Span
+from seatrial.article.studies.clock import MS, SECOND, Experiment, ScheduledAction, Span, TimedTrace
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.raft_time import THIRD, RaftClock, around, slowest, spans_of
+from seatrial.article.studies.raft_time import (
+    DEFAULT_VARIATION,
+    RaftClock,
+    around,
+    expected_maximum,
+    transit_ranges,
+)
 from seatrial.article.studies.study import Row, Study
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.events import Crash, ElectionTimeout
 from seatrial.model.raft.state import Server, ServerId
 
-CAP = 10 * SECOND
+TIME_LIMIT = 10 * SECOND
 """A trial ends after this long without a leader. The paper's non-random elections took longer."""
 
-FEW = 100
+FIXED_TIMEOUT_TRIALS = 100
 """The number of trials for timeouts without randomness, as in the paper."""
 
 PANELS = {
@@ -32,7 +38,7 @@ PANELS = {
 }
 """Timeout ranges in ms for the upper and lower panels of Figure 16. The last is in both."""
 
-PAPER = tuple(dict.fromkeys((*PANELS["randomness"][:-1], *PANELS["scale"])))
+PAPER_TIMEOUTS = tuple(dict.fromkeys((*PANELS["randomness"][:-1], *PANELS["scale"])))
 """The distinct timeout ranges of both panels."""
 
 
@@ -66,7 +72,7 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     """
     group = led_group(settings["servers"], protocol, logs_differ=settings["logs_differ"])
     broadcast, request = settings["broadcast"], settings["request"]
-    if slowest(around(request, settings["vary"]), (0, 0), len(group.followers)) > broadcast:
+    if expected_maximum(around(request, settings["vary"]), (0, 0), len(group.followers)) > broadcast:
         raise ValueError(
             f"invalid --request: {request / MS:g}. All requests must arrive within --broadcast "
             f"({broadcast / MS:g} ms). Lower --request or raise --broadcast."
@@ -77,20 +83,20 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) -> Experiment:
     low, high = timeouts
     apart, peers = settings["apart"], settings["servers"] - 1
-    request, response = spans_of(settings["broadcast"], settings["request"], peers, settings["vary"])
+    request, response = transit_ranges(settings["broadcast"], settings["request"], peers, settings["vary"])
     clock = RaftClock(group.system, timeouts, request, response, apart=apart)
     crash = clock.action(group.leader, Crash())
-    heartbeats = tuple(clock.beat(group.leader, peer, (0, 0)) for peer in group.followers)
+    heartbeats = tuple(clock.schedule_heartbeat(group.leader, peer, (0, 0)) for peer in group.followers)
     label = f"{low / MS:g}-{high / MS:g}" + (f" + {apart / MS:g}" if apart else "")
     return Experiment(
         name=f"{label} ms",
         system=group.system,
         clock=clock,
-        opening=(*heartbeats, Due(crash, (1, max(1, low // 2)))),
+        initial_schedule=(*heartbeats, ScheduledAction(crash, (1, max(1, low // 2)))),
         is_over=_has_new_leader,
-        until=CAP + low // 2,
+        until=TIME_LIMIT + low // 2,
         observe=lambda trace: observe(group, trace),
-        trials=FEW if low == high and not apart else None,
+        trials=FIXED_TIMEOUT_TRIALS if low == high and not apart else None,
         metadata={
             "timeouts": label,
             "panels": tuple(
@@ -100,7 +106,7 @@ def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) ->
     )
 
 
-def observe(group: LedGroup, trace: Moments) -> ElectionTrial:
+def observe(group: LedGroup, trace: TimedTrace) -> ElectionTrial:
     """Extract a trial's measurements from its trace."""
     crash_time, first, first_can_win = 0, None, False
     by_term: dict[int, list[ServerId]] = {}
@@ -117,7 +123,7 @@ def observe(group: LedGroup, trace: Moments) -> ElectionTrial:
     winner = next((local for local in last.locals if isinstance(local, Server) and local.leads()), None)
     winning_term = None if winner is None else winner.durable.current_term
     return ElectionTrial(
-        downtime=None if winner is None or end_time - crash_time > CAP else end_time - crash_time,
+        downtime=None if winner is None or end_time - crash_time > TIME_LIMIT else end_time - crash_time,
         first=first,
         first_can_win=first_can_win,
         winner=None if winner is None else winner.id,
@@ -128,7 +134,7 @@ def observe(group: LedGroup, trace: Moments) -> ElectionTrial:
 
 def summary(experiment: Experiment, trials: Sequence[ElectionTrial]) -> Row:
     """Summarize the trials of one row. Times above the limit are None."""
-    downtimes = sorted(CAP + 1 if trial.downtime is None else trial.downtime for trial in trials)
+    downtimes = sorted(TIME_LIMIT + 1 if trial.downtime is None else trial.downtime for trial in trials)
     leaderless = sum(trial.downtime is None for trial in trials)
     eligible = [trial for trial in trials if trial.first is not None and trial.first_can_win]
     behind = [trial for trial in trials if trial.first is not None and not trial.first_can_win]
@@ -157,7 +163,7 @@ def summary(experiment: Experiment, trials: Sequence[ElectionTrial]) -> Row:
 def quantile(downtimes: Sequence[int], share: Fraction) -> float | None:
     """Return a quantile of the sorted downtimes in ms, or None if it is above the limit."""
     value = downtimes[max(ceil(share * len(downtimes)), 1) - 1]
-    return value / MS if value <= CAP else None
+    return value / MS if value <= TIME_LIMIT else None
 
 
 def _has_new_leader(state: GlobalState) -> bool:
@@ -168,7 +174,7 @@ def _has_new_leader(state: GlobalState) -> bool:
 
 def _time(name: str) -> Callable[[Row], str]:
     """Return a cell formatter for a time."""
-    return lambda row: f"> {CAP / MS:,.0f}" if row[name] is None else f"{row[name]:,.0f}"
+    return lambda row: f"> {TIME_LIMIT / MS:,.0f}" if row[name] is None else f"{row[name]:,.0f}"
 
 
 def _ratio(name: str, total: str) -> Callable[[Row], str]:
@@ -181,11 +187,11 @@ STUDY = Study(
     description="Time without a leader after the leader crashes (§9.3, Figure 16).",
     defaults={
         "servers": 5,
-        "timeouts": tuple((low * MS, high * MS) for low, high in PAPER),
+        "timeouts": tuple((low * MS, high * MS) for low, high in PAPER_TIMEOUTS),
         "apart": 0,
         "broadcast": 15 * MS,
         "request": 15 * MS // 6,
-        "vary": THIRD,
+        "vary": DEFAULT_VARIATION,
         "logs_differ": True,
     },
     assumptions=(

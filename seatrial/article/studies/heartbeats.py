@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.article.studies.clock import MS, Due, Experiment, Moments
+from seatrial.article.studies.clock import MS, Experiment, ScheduledAction, TimedTrace
 from seatrial.article.studies.led_group import LedGroup, led_group
 from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
@@ -72,19 +72,25 @@ class FaultExperiments:
 
     def _random_losses(self, fault: str, rate: Fraction) -> Experiment:
         wait = (self.interval, self.interval)
-        beats = [self.clock.beat(self.group.leader, peer, wait) for peer in self.group.followers]
+        beats = [
+            self.clock.schedule_heartbeat(self.group.leader, peer, wait) for peer in self.group.followers
+        ]
         no_timeout = self._never_expires(rate) ** len(self.group.followers)
         experiment = self._experiment(fault, beats, ROUNDS * self.interval, 1 - no_timeout)
         return evolve(experiment, clock=evolve(self.clock, heartbeat=self.interval, loss_rate=rate))
 
     def _one_follower(self, fault: str, *, delay: int = 0, lost: int = 0) -> Experiment:
         victim, *others = self.group.followers
-        schedule = list[Due]()
+        schedule = list[ScheduledAction]()
         for number in range(1, lost + 2):
             time = number * self.interval
             schedule += [*(self._send(peer, time) for peer in others), self._send(victim, time + delay)]
             if number <= lost:
-                schedule.append(Due(self.clock.about("lose", self._heartbeat(victim)), (time + 1, time + 1)))
+                schedule.append(
+                    ScheduledAction(
+                        self.clock.message_action("lose", self._heartbeat(victim)), (time + 1, time + 1)
+                    )
+                )
         gap = (lost + 1) * self.interval + delay
         return self._experiment(fault, schedule, gap, self._expires_within(gap))
 
@@ -108,10 +114,12 @@ class FaultExperiments:
             survives.append(rate**rounds * outlasts[rounds] + after_reset)
         return survives[ROUNDS]
 
-    def _experiment(self, fault: str, schedule: Iterable[Due], duration: int, exact: Fraction) -> Experiment:
+    def _experiment(
+        self, fault: str, schedule: Iterable[ScheduledAction], duration: int, exact: Fraction
+    ) -> Experiment:
         (low, high), transit = self.clock.timeouts, self.clock.request[0]
         timers = (  # as if a heartbeat had been sent at time 0
-            Due(
+            ScheduledAction(
                 self.clock.action(peer, ElectionTimeout()),
                 (low + transit, high + transit),
                 ("election", peer),
@@ -122,7 +130,7 @@ class FaultExperiments:
             name=f"every {self.interval / MS:g} ms, {fault}",
             system=self.group.system,
             clock=self.clock,
-            opening=(*timers, *schedule),
+            initial_schedule=(*timers, *schedule),
             is_over=_has_candidate,
             until=duration + transit,
             observe=_timed_out,
@@ -134,8 +142,8 @@ class FaultExperiments:
             },
         )
 
-    def _send(self, peer: ServerId, time: int) -> Due:
-        return Due(self.clock.action(self.group.leader, SendHeartbeat(peer)), (time, time))
+    def _send(self, peer: ServerId, time: int) -> ScheduledAction:
+        return ScheduledAction(self.clock.action(self.group.leader, SendHeartbeat(peer)), (time, time))
 
     def _heartbeat(self, peer: ServerId) -> Message:
         system, leader = self.group.system, self.group.leader
@@ -144,7 +152,7 @@ class FaultExperiments:
         return reaction[0].sends[0]
 
 
-def _timed_out(trace: Moments) -> bool:
+def _timed_out(trace: TimedTrace) -> bool:
     """Return whether an election timer expired. The last part of an action is the server's event."""
     return any(isinstance(action.parts[-1][1], ElectionTimeout) for _, action, _ in trace)
 

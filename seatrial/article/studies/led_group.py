@@ -12,8 +12,8 @@ from seatrial.core.process import Event
 from seatrial.core.system import GlobalState, System
 from seatrial.core.text import say
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
-from seatrial.model.raft.group import RaftBounds, group_under, servers_of
-from seatrial.model.raft.opening import with_leader
+from seatrial.model.raft.group import RaftBounds, group_from_rules, servers_of
+from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server, ServerId
 
@@ -79,7 +79,7 @@ def led_group(servers: int, protocol: type, *, logs_differ: bool) -> LedGroup:
     )
     rules: Raft = protocol(servers_of(bounds), bounds.batch)
     leader = rules.servers[0]
-    system = _elect(group_under(rules, bounds), leader)
+    system = _elect(group_from_rules(rules, bounds), leader)
     state = system.initial()
     for number in range(1, entries + 1):
         state = _apply(system, state, ClientRequest, leader)

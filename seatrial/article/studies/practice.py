@@ -16,10 +16,10 @@ from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.lemmas.availability import available
 
-LARGEST = 9
+MAX_SIZE = 9
 """The largest size in the tables."""
 
-DAYS, YEAR = 365, 365 * 24
+DAYS_PER_YEAR, HOURS_PER_YEAR = 365, 365 * 24
 """Days and hours per year."""
 
 
@@ -33,12 +33,12 @@ def availability(topology: Topology, up: Fraction) -> Fraction:
 
 def downtime(topology: Topology, up: Fraction) -> Fraction:
     """Return the expected control-plane downtime in hours per year."""
-    return YEAR * (1 - availability(topology, up))
+    return HOURS_PER_YEAR * (1 - availability(topology, up))
 
 
 def groups(up: Fraction) -> tuple[Row, ...]:
     """Return each size's fault tolerance, downtime, and gain over the best smaller size."""
-    down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, LARGEST + 1)}
+    down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, MAX_SIZE + 1)}
     rows = []
     for hosts, hours in down.items():
         smaller = min(range(1, hosts), key=lambda size: down[size], default=None)
@@ -85,7 +85,7 @@ def cost(hosts: int, price: Fraction, up: Fraction) -> Fraction:
 
 def cheapest(price: Fraction, up: Fraction) -> int:
     """Return the cheapest size, preferring the smaller in a tie."""
-    return min(range(1, LARGEST + 1), key=lambda hosts: (cost(hosts, price, up), hosts))
+    return min(range(1, MAX_SIZE + 1), key=lambda hosts: (cost(hosts, price, up), hosts))
 
 
 def prices(up: Fraction) -> tuple[Row, ...]:
@@ -93,12 +93,12 @@ def prices(up: Fraction) -> tuple[Row, ...]:
 
     `cost` is linear in the price, so this is the lower envelope of one line per size.
     """
-    down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, LARGEST + 1)}
+    down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, MAX_SIZE + 1)}
     rows, size, price = [], 1, Fraction(0)
     while True:
         crossovers = {
             larger: (larger - size) / (down[size] - down[larger])
-            for larger in range(size + 1, LARGEST + 1)
+            for larger in range(size + 1, MAX_SIZE + 1)
             if down[larger] < down[size]
         }
         upper = min(crossovers.values(), default=None)
@@ -120,7 +120,7 @@ def waits(up: Fraction) -> tuple[Row, ...]:  # `up` is unused: every table takes
             "exponential": exponential_wait(members),
             "uniform": uniform_wait(members),
         }
-        for members in range(1, LARGEST + 1)
+        for members in range(1, MAX_SIZE + 1)
     )
 
 
@@ -159,7 +159,9 @@ def format_price(years: Fraction) -> str:
     """Format a price in host-years, or in host-days if it is less than one host-year."""
     if years >= 1:
         return say("{} host-years", _format_number(years))
-    return say("{} host-day" if DAYS * years == 1 else "{} host-days", _format_number(DAYS * years))
+    return say(
+        "{} host-day" if DAYS_PER_YEAR * years == 1 else "{} host-days", _format_number(DAYS_PER_YEAR * years)
+    )
 
 
 def _column(name: str) -> Callable[[Row], str]:

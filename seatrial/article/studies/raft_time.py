@@ -9,14 +9,14 @@ from math import comb
 
 from attrs import field, frozen
 
-from seatrial.article.studies.clock import Due, Span
+from seatrial.article.studies.clock import ScheduledAction, Span
 from seatrial.core.process import Event, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, System
 from seatrial.model.raft.events import Crash, ElectionTimeout, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntries, RequestVote, RequestVoteResponse
 from seatrial.model.raft.state import Role, Server, ServerId
 
-THIRD = (1, 3)
+DEFAULT_VARIATION = (1, 3)
 """The default variation of a transit time around its mean, as numerator and denominator."""
 
 
@@ -49,35 +49,39 @@ class RaftClock:
         """Index the non-message actions by their last event, which is the server's."""
         return {action.parts[-1]: action for kind in self.system.kinds for action in kind.static}
 
-    def __call__(self, process: ProcessId, before: object, event: Event, outcome: Outcome) -> Iterator[Due]:
+    def __call__(
+        self, process: ProcessId, before: object, event: Event, outcome: Outcome
+    ) -> Iterator[ScheduledAction]:
         """Yield the actions to schedule after a server handles an event."""
         if not isinstance(before, Server):
             return
         server: Server = outcome.local
-        yield from map(self.transit, outcome.sends)
+        yield from map(self.schedule_delivery, outcome.sends)
         yield from self._election_timer(server, before, event, outcome)
         if self.heartbeat is not None and isinstance(event, SendHeartbeat):
-            yield self.beat(server.id, event.peer, (self.heartbeat, self.heartbeat))
+            yield self.schedule_heartbeat(server.id, event.peer, (self.heartbeat, self.heartbeat))
 
-    def transit(self, message: Message) -> Due:
+    def schedule_delivery(self, message: Message) -> ScheduledAction:
         """Schedule the delivery of a message. It is lost if the receiver is down."""
         is_request = isinstance(message.payload, RequestVote | AppendEntries)
-        return Due(
-            self.about("deliver", message),
+        return ScheduledAction(
+            self.message_action("deliver", message),
             self.request if is_request else self.response,
-            fallback=self.about("lose", message),
+            fallback=self.message_action("lose", message),
             failure_rate=float(self.loss_rate),
         )
 
-    def beat(self, leader: ServerId, peer: ServerId, wait: Span) -> Due:
+    def schedule_heartbeat(self, leader: ServerId, peer: ServerId, wait: Span) -> ScheduledAction:
         """Schedule a heartbeat from the leader to a peer."""
-        return Due(self.action(leader, SendHeartbeat(peer)), wait, name=("heartbeat", leader, peer))
+        return ScheduledAction(
+            self.action(leader, SendHeartbeat(peer)), wait, name=("heartbeat", leader, peer)
+        )
 
     def action(self, process: ProcessId, event: Event) -> Action:
         """Return the action in which a process handles an event."""
         return self._static[process, event]
 
-    def about(self, kind: str, message: Message) -> Action:
+    def message_action(self, kind: str, message: Message) -> Action:
         """Return the action of the given kind, such as "deliver" or "lose", for a message."""
         make_action = next(candidate.for_message for candidate in self.system.kinds if candidate.name == kind)
         action = make_action and make_action(message)
@@ -86,12 +90,12 @@ class RaftClock:
 
     def _election_timer(
         self, server: Server, before: Server, event: Event, outcome: Outcome
-    ) -> Iterator[Due]:
+    ) -> Iterator[ScheduledAction]:
         timeout = self.action(server.id, ElectionTimeout())
         if isinstance(event, Crash) or (server.leads() and not before.leads()):
-            yield Due(timeout, None, name=("election", server.id))
-        elif sets_timer(server, before, event, outcome):
-            yield Due(timeout, self.timeouts_of(server.id), name=("election", server.id))
+            yield ScheduledAction(timeout, None, name=("election", server.id))
+        elif resets_election_timer(server, before, event, outcome):
+            yield ScheduledAction(timeout, self.timeouts_of(server.id), name=("election", server.id))
 
     def timeouts_of(self, server: ServerId) -> Span:
         """Return a server's election timeout range."""
@@ -99,7 +103,7 @@ class RaftClock:
         return self.timeouts[0] + offset, self.timeouts[1] + offset
 
 
-def sets_timer(server: Server, before: Server, event: Event, outcome: Outcome) -> bool:
+def resets_election_timer(server: Server, before: Server, event: Event, outcome: Outcome) -> bool:
     """Return whether an event resets a server's election timer (Figure 2).
 
     It does when the server starts an election, hears from the current leader, grants a vote or steps down.
@@ -117,7 +121,9 @@ def sets_timer(server: Server, before: Server, event: Event, outcome: Outcome) -
     return any(isinstance(response, RequestVoteResponse) and response.vote_granted for response in responses)
 
 
-def spans_of(broadcast: int, request: int, peers: int, vary: tuple[int, int] = THIRD) -> tuple[Span, Span]:
+def transit_ranges(
+    broadcast: int, request: int, peers: int, vary: tuple[int, int] = DEFAULT_VARIATION
+) -> tuple[Span, Span]:
     """Return the request and response time ranges, each within the fraction `vary` of its mean.
 
     `broadcast` is the mean time until *all* peers respond to parallel requests (§5.6). The mean response time
@@ -126,20 +132,20 @@ def spans_of(broadcast: int, request: int, peers: int, vary: tuple[int, int] = T
     request_range, low, high = around(request, vary), 0, broadcast
     while low < high:
         response = (low + high + 1) // 2
-        if slowest(request_range, around(response, vary), peers) <= broadcast:
+        if expected_maximum(request_range, around(response, vary), peers) <= broadcast:
             low = response
         else:
             high = response - 1
     return request_range, around(low, vary)
 
 
-def around(mean: int, vary: tuple[int, int] = THIRD) -> Span:
+def around(mean: int, vary: tuple[int, int] = DEFAULT_VARIATION) -> Span:
     """Return the range within the fraction `vary` of a mean."""
     deviation = mean * vary[0] // vary[1]
     return mean - deviation, mean + deviation
 
 
-def slowest(first: Span, second: Span, n: int) -> Fraction:
+def expected_maximum(first: Span, second: Span, n: int) -> Fraction:
     """Return the exact expected maximum of n sums of two uniformly distributed times.
 
     This is the integral of 1 - Fⁿ, where F is the CDF of one sum: quadratic, then linear, then quadratic.

@@ -47,7 +47,7 @@ class Study:
 
 
 @frozen
-class Measured:
+class ExperimentResult:
     """An experiment's observations in trial order, and their summary."""
 
     experiment: Experiment
@@ -63,7 +63,7 @@ class StudyResult:
     settings: Mapping[str, Any]
     trials: int
     seed: int
-    rows: tuple[Measured, ...]
+    rows: tuple[ExperimentResult, ...]
     mutant: type | None = None
 
     @property
@@ -105,7 +105,7 @@ def run_study(
     try:
         experiments = study.rows(settings, mutant or Raft)
         counts = [min(trials, experiment.trials or trials) for experiment in experiments]
-        start, done, steps, rows = monotonic(), 0, 0, list[Measured]()
+        start, done, steps, rows = monotonic(), 0, 0, list[ExperimentResult]()
         for experiment, count in zip(experiments, counts, strict=True):
             scheduler, observations = Scheduler(experiment), list[Any]()
             for trial in range(count):
@@ -113,7 +113,9 @@ def run_study(
                 observations.append(experiment.observe(trace))
                 done, steps = done + 1, steps + len(trace)
                 on_progress(Progress(done, steps, 0, sum(counts), monotonic() - start))
-            rows.append(Measured(experiment, tuple(observations), study.summary(experiment, observations)))
+            rows.append(
+                ExperimentResult(experiment, tuple(observations), study.summary(experiment, observations))
+            )
     except ValueError as error:
         raise WrongUsage(str(error)) from error
     return StudyResult(study, settings, trials, seed, tuple(rows), mutant)

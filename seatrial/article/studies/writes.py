@@ -6,7 +6,7 @@ from math import comb, sqrt
 from statistics import fmean, pstdev
 from typing import Any
 
-from seatrial.article.studies.clock import MS, SECOND, Due, Experiment, Span
+from seatrial.article.studies.clock import MS, SECOND, Experiment, ScheduledAction, Span
 from seatrial.article.studies.led_group import led_group
 from seatrial.article.studies.raft_time import RaftClock
 from seatrial.article.studies.study import Row, Study
@@ -29,7 +29,9 @@ def _experiment(servers: int, round_trip: Span, protocol: type) -> Experiment:
         name=f"{servers} servers",
         system=group.system,
         clock=clock,
-        opening=tuple(Due(clock.action(group.leader, event), (0, 0)) for event in events),
+        initial_schedule=tuple(
+            ScheduledAction(clock.action(group.leader, event), (0, 0)) for event in events
+        ),
         is_over=lambda state: bool(state.locals[0].volatile.commit_index),
         until=round_trip[1],
         observe=lambda trace: trace[-1][0],  # the time of the last step

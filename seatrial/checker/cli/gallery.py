@@ -9,7 +9,6 @@ from seatrial.checker.cli.output import write_text
 from seatrial.checker.cli.screen import print_result, progress_line
 from seatrial.checker.cli.streams import print_error
 from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
-from seatrial.checker.render.text.lines import counted
 from seatrial.checker.teaching.course import load_course
 from seatrial.checker.teaching.gallery import (
     INDEX,
@@ -21,6 +20,7 @@ from seatrial.checker.teaching.gallery import (
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.core.errors import WrongUsage
+from seatrial.core.plural import plural
 
 ZOO = "zoo"
 """Subdirectory for the counterexamples of mutation tests."""
@@ -58,12 +58,13 @@ def gallery(
         pages, play_urls = build_play_pages(traces, on_progress, drivers) if play else ({}, {})
         site = pages | build_gallery(traces, play_urls, drivers)
         site |= {
-            lesson.to_play: exercise_html(lesson, on_progress) for lesson in load_course(traces, drivers)
+            lesson.exercise_page: exercise_html(lesson, on_progress)
+            for lesson in load_course(traces, drivers)
         }
     directory.mkdir(exist_ok=True)
     for name, page in site.items():
         write_text(directory / name, f"{page}\n")
-    print_result(f"{counted(count, 'trace')}: {directory / INDEX}")
+    print_result(f"{plural(count, 'trace')}: {directory / INDEX}")
     return 0
 
 

@@ -16,7 +16,7 @@ from seatrial.checker.cli.screen import print_result
 from seatrial.core.catalogue import examples
 from seatrial.core.errors import WrongUsage, unknown_name
 
-TEST = '''"""Check that {name} is correct, and that each mutant violates its target property."""
+TEST_TEMPLATE = '''"""Check that {name} is correct, and that each mutant violates its target property."""
 
 import pytest
 from {name} import MUTANTS, {name}
@@ -60,7 +60,7 @@ def new(name: str, like: str) -> int:
         Path(f"{name}.py"): re.sub(
             rf"^(def |@|){example_name}\b", rf"\1{name}", getsource(module), flags=re.MULTILINE
         ),
-        Path(f"test_{name}.py"): TEST.format(name=name),
+        Path(f"test_{name}.py"): TEST_TEMPLATE.format(name=name),
     }
     for file in files:
         if file.exists():

@@ -14,7 +14,7 @@ from seatrial.checker.cli.errors import mentioning_mutant
 from seatrial.checker.cli.options import Output, ScenarioCommand, language_option, mutant_option
 from seatrial.checker.cli.output import write_text
 from seatrial.checker.cli.screen import print_result, progress_line
-from seatrial.checker.render.html.bilingual import OPENS_IN
+from seatrial.checker.render.html.bilingual import HTML_LANGUAGES
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.teaching.play import LivePage, play_html
@@ -46,18 +46,20 @@ def play(  # noqa: PLR0917  # click passes every option by name
     SCENARIO is a built-in name or my_module:scenario. By default a local server computes each step, without
     bounds, until you press Ctrl-C. With -o, the bounded model is written to one HTML file that works offline.
     """
-    html_language = OPENS_IN.get(language or "")
+    html_language = HTML_LANGUAGES.get(language or "")
     if not given and mutant is None:
         given = find_scenario(scenario).play_parameters
     with mentioning_mutant(scenario, mutant):
         case = make_case(scenario, given, mutant)
         if run is None and output is None:
-            with case.confirming():
+            with case.checking_determinism():
                 serve(LivePage(case), language=html_language)
             return 0
         with progress_line() as on_progress:
             document = (
-                play_html(case, html_language, on_progress) if run is None else serialize(trace_at(run, case))
+                play_html(case, html_language, on_progress)
+                if run is None
+                else serialize(trace_from_link(run, case))
             )
     if output is None:
         print_result(document.rstrip(), is_document=True)
@@ -69,7 +71,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
 
 def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
     """Open a page in the browser and serve it until Ctrl-C. `run` is the URL fragment."""
-    with PageServer(lambda: page.html(language), page.answer) as server:
+    with PageServer(lambda: page.html(language), page.respond) as server:
         serving = Thread(target=server.serve_forever, daemon=True)
         serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
@@ -81,7 +83,7 @@ def serve(page: LivePage, run: str = "", language: str | None = None) -> None:
         server.shutdown()
 
 
-def trace_at(link: str, case: Case) -> Trace:
+def trace_from_link(link: str, case: Case) -> Trace:
     """Convert a play page's link into a trace.
 
     Raises WrongUsage if the run is impossible, or does not end in a violation or witness.

@@ -7,7 +7,7 @@ import click
 
 from seatrial.checker.cli.options import FORMATS, PROBABILITY, report_options, trace_drivers, trace_modules
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import format_search_progress, progress_of
+from seatrial.checker.cli.screen import format_search_progress, task_progress
 from seatrial.checker.proof.induction import ObligationResult, prove_induction
 from seatrial.checker.proof.lemmas import ProofOutcome
 from seatrial.checker.proof.lemmas import prove as run_proof
@@ -83,7 +83,7 @@ def prove(
             else analyze_mutant(induction, str(mutant))
         )
         publish(analysis_json(analysis), lambda _: render_analysis(analysis), form, output)
-        return exit_code(is_wrong=analysis.deviation is not None, is_open=True)
+        return exit_code(has_violation=analysis.deviation is not None, has_undecided=True)
     goals = (*lemmas(), *inductions()) if name is None else (find_lemma(name),)
     proofs = [run_proof(goal) for goal in goals if isinstance(goal, Lemma)]
     results = [prove_induction(goal) for goal in goals if isinstance(goal, Induction)]
@@ -92,10 +92,12 @@ def prove(
     report = {**proofs_json(proofs), "inductions": list(map(induction_json, results))}
     publish(report, lambda _: text, form, output)
     return exit_code(
-        is_wrong=any(not proof.as_expected and proof.outcome is not ProofOutcome.UNKNOWN for proof in proofs)
-        or any(ObligationResult.REFUTED in result.left for result in results),
-        is_open=any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
-        or any(ObligationResult.UNKNOWN in result.left for result in results),
+        has_violation=any(
+            not proof.as_expected and proof.outcome is not ProofOutcome.UNKNOWN for proof in proofs
+        )
+        or any(ObligationResult.REFUTED in result.unproved_results for result in results),
+        has_undecided=any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
+        or any(ObligationResult.UNKNOWN in result.unproved_results for result in results),
     )
 
 
@@ -115,12 +117,12 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     Some rows are also confirmed by a search, which can take a minute or more.
     """
     table = find_table(name)
-    with progress_of(len(table.rows), format_search_progress) as on_row:
+    with task_progress(len(table.rows), format_search_progress) as on_row:
         rows = list(confirm(table, on_row=on_row))
     publish(table_json(table, rows), lambda _: render_table(table, rows), form, output)
     return exit_code(
-        is_wrong=any(len(row.mismatches) > row.undecided for row in rows),
-        is_open=any(row.undecided for row in rows),
+        has_violation=any(len(row.mismatches) > row.undecided for row in rows),
+        has_undecided=any(row.undecided for row in rows),
     )
 
 

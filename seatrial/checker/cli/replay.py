@@ -13,7 +13,7 @@ from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict
 from seatrial.checker.trace.citation import make_citation
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import Narrative
-from seatrial.checker.trace.replay import Replay, holds, replay, replay_on
+from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on
 from seatrial.core.encoding import Json
 from seatrial.core.plural import plural
 
@@ -58,7 +58,7 @@ def replay_command(
 def _exit_code(replayed: Replay) -> int:
     reproduced = replayed.finding is not None
     if replayed.is_witness:
-        return exit_code(is_wrong=not reproduced, is_open=False)
+        return exit_code(has_violation=not reproduced, has_undecided=False)
     if not reproduced:
         return 0
     if replayed.undetermined:
@@ -71,10 +71,10 @@ def _exit_code(replayed: Replay) -> int:
 def _play(replayed: Replay) -> int:
     """Serve the interactive page, positioned at the end of the trace, until Ctrl-C."""
     from seatrial.checker.cli.play import serve  # noqa: PLC0415  # it loads the compiled engine
-    from seatrial.checker.teaching.play import LivePage, parse_run_url  # noqa: PLC0415
+    from seatrial.checker.teaching.play import LivePage, encode_run  # noqa: PLC0415
 
     case = make_case(replayed.trace.scenario, replayed.trace.parameters, replayed.trace.mutant)
-    serve(LivePage(case), f"#0/{parse_run_url(replayed)}")
+    serve(LivePage(case), f"#0/{encode_run(replayed)}")
     return 0
 
 
@@ -84,7 +84,9 @@ def _replay_on_real_code(replayed: Replay, name: str, form: str | None, output: 
     if rejected_step is not None:
         outcome = f"differs: step {rejected_step} is not possible there ({replayed.run[rejected_step - 1]})"
     else:
-        outcome = f"does the same, and {message or holds(replayed.trace.property, replayed.kind)}"
+        outcome = (
+            f"does the same, and {message or describe_no_violation(replayed.trace.property, replayed.kind)}"
+        )
     report: Json = {"id": replayed.trace.id, "scenario": name, "refused": rejected_step, "finding": message}
     publish(report, lambda _: f"{replayed.trace.id}: {name} {outcome}.", form, output)
     return 0 if message is None else Verdict.VIOLATED.exit_code
@@ -111,7 +113,7 @@ def _describe(replayed: Replay) -> str:
 def _stale_reason(replayed: Replay) -> str:
     if replayed.why_gone is not None:
         return replayed.why_gone
-    return holds(replayed.trace.property, replayed.kind)
+    return describe_no_violation(replayed.trace.property, replayed.kind)
 
 
 @click.command()

@@ -100,7 +100,7 @@ TaskProgress = Callable[[int, str], Callable[[Progress], None]]
 
 
 @contextmanager
-def progress_of(total: int, formatter: Callable[[Progress], str]) -> Iterator[TaskProgress]:
+def task_progress(total: int, formatter: Callable[[Progress], str]) -> Iterator[TaskProgress]:
     """Show progress over several tasks. Yields a function from a task's number and name to its callback."""
     label = ""
     with progress_line(lambda progress: f"{label}: {formatter(progress)}") as on_progress:

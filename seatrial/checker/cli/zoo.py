@@ -12,7 +12,7 @@ from seatrial.checker.cli.checkpoint import checkpoint_options
 from seatrial.checker.cli.help import GroupedCommand
 from seatrial.checker.cli.options import MEMORY, RUNS, SECONDS, SEED, report_options
 from seatrial.checker.cli.output import publish
-from seatrial.checker.cli.screen import format_search_progress, format_simulation_progress, progress_of
+from seatrial.checker.cli.screen import format_search_progress, format_simulation_progress, task_progress
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.mutation.checkpoint import ZooCheckpoint
 from seatrial.checker.mutation.zoo import (
@@ -34,7 +34,7 @@ from seatrial.checker.render.text.simulation import (
     simulations_json,
 )
 from seatrial.checker.render.text.zoo import (
-    explained_json,
+    mutant_json,
     render_mutant,
     render_simulated_mutant,
     render_zoo,
@@ -131,14 +131,14 @@ def _search(
 ) -> int:
     controls, results = Controls(limits), list[MutationResult]()
     checkpoint = None if directory is None else ZooCheckpoint(directory, entries)
-    with progress_of(len(entries), format_search_progress) as progress:
+    with task_progress(len(entries), format_search_progress) as progress:
         for number, entry in enumerate(entries, start=1):
-            name = entry.name if entry.is_exhausted else f"{entry.name}, which may take minutes"
+            name = entry.name if entry.is_exhaustible else f"{entry.name}, which may take minutes"
             stored = None if checkpoint is None else checkpoint.restore(entry, controls)
             result = stored or run_mutation_test(entry, limits, progress(number, name))
             if with_controls and not result.interrupted:
                 on_progress = progress(number, f"{entry.name}, control")
-                result = evolve(result, control=controls.of(entry, on_progress))
+                result = evolve(result, control=controls.result_for(entry, on_progress))
             results.append(result)
             if result.interrupted:
                 break
@@ -148,7 +148,7 @@ def _search(
         publish(zoo_json(results), lambda _: render_zoo(results), form, output)
     else:
         first = results[0]
-        publish(explained_json(first), partial(render_mutant, first), form, output, first.trace)
+        publish(mutant_json(first), partial(render_mutant, first), form, output, first.trace)
     return exit_code(results)
 
 
@@ -168,7 +168,7 @@ def _simulate(
             f"{mutant} violates the liveness property {skipped[0].test.killed_by}, which finite runs cannot "
             "show; remove --by simulation"
         )
-    with progress_of(len(entries), format_simulation_progress) as progress:
+    with task_progress(len(entries), format_simulation_progress) as progress:
         for number, entry in enumerate(entries, start=1):
             if entry not in skipped:
                 report = simulate_mutant(entry, plan, progress(number, entry.name), memory)
@@ -185,4 +185,6 @@ def _simulate(
         publish(simulation_json(entry, report), render, form, output, report.trace)
     if any(report.simulation.interrupted for _, report in results):
         return INTERRUPTED
-    return combined_exit_code(is_wrong=False, is_open=any(report.trace is None for _, report in results))
+    return combined_exit_code(
+        has_violation=False, has_undecided=any(report.trace is None for _, report in results)
+    )

@@ -15,7 +15,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.stateful import run_state_machine_as_test
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.check import check_never, confirm_vacuity, find_unexercised, kinds_of
+from seatrial.checker.check import applicable_kinds, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.state_machine import Run, Violated, make_state_machine
 from seatrial.checker.render.text.trace import render_trace
@@ -133,7 +133,7 @@ def _run(fuzz: type[Fuzz], case: Case) -> None:
         phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
     )
     try:
-        with case.confirming():
+        with case.checking_determinism():
             run_state_machine_as_test(machine, settings=settings)
             _assert_not_vacuous(case, runs, machine.inspector.evaluated, fuzz.never)
     except (Violated, BaseExceptionGroup) as failure:
@@ -166,7 +166,7 @@ def _statistics(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapp
     """Return run counts and coverage as JSON values, for the pytest plugin."""
     witnesses = {prop.name for prop in case.checked if prop.is_witness}
     reached, taken = _reached(runs), set(_taken(runs))
-    expected = set(kinds_of(case)) - {*never, *case.scenario.not_required(case.parameters)}
+    expected = set(applicable_kinds(case)) - {*never, *case.scenario.not_required(case.parameters)}
     return {
         "scenario": case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}",
         "runs": len(runs),

@@ -10,8 +10,16 @@ from typing import Any
 
 import pytest
 
+from seatrial import aliases
+
 PROPERTY = "seatrial-fuzzed"
 """The key of the statistics in test reports and JUnit files."""
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests() -> None:
+    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
+    aliases.install()
 
 
 @pytest.hookimpl(tryfirst=True)

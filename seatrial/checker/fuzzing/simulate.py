@@ -197,7 +197,7 @@ def simulate(
     }
     with (
         deadline,
-        case.confirming(),
+        case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
         simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
@@ -218,7 +218,7 @@ def simulate(
             violation, shortened = _shorten(case, found, memory)
             trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
         if checkpoint is not None:
-            checkpoint.end("incomplete" if trace is None else "violated")
+            checkpoint.record_verdict("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:
         assert_replays(trace)
     return SimulationReport(

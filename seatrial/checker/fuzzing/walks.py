@@ -46,7 +46,7 @@ from seatrial.checker.search.compiled.limits import check_witnesses
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.inspection import Inspector, Observations
-from seatrial.checker.search.records import SimulationMark
+from seatrial.checker.search.records import SimulationRecord
 from seatrial.checker.search.resources import defer_sigint
 from seatrial.checker.search.source import source_digest
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, ignore_progress
@@ -127,18 +127,18 @@ class _Walker:
         self.weights: Array = np.array(weights, np.float64).reshape(-1, 3)
         self.runs_before, self.reached_before, self.seconds_before = 0, dict.fromkeys(self.bit, 0), 0.0
         self.source = "" if checkpoint is None else source_digest(checkpoint.options.values())
-        self.baseline: SimulationMark | None = None
+        self.baseline: SimulationRecord | None = None
         """Runs saved by a different version of the source. Repeating them must give the same counts."""
-        if checkpoint is not None and checkpoint.mark is not None:
+        if checkpoint is not None and checkpoint.resume_point is not None:
             self._resume(checkpoint)
 
     def _resume(self, checkpoint: Checkpoint) -> None:
-        record = checkpoint.parse(checkpoint.mark, SimulationMark)
+        record = checkpoint.parse(checkpoint.resume_point, SimulationRecord)
         if not self._is_current(record):
             self.baseline, runs = record, record["runs"]
             checkpoint.announce_repeat(record["seconds"])
             checkpoint.begin_rebuild()
-            record = checkpoint.mark and checkpoint.parse(checkpoint.mark, SimulationMark)
+            record = checkpoint.resume_point and checkpoint.parse(checkpoint.resume_point, SimulationRecord)
             if not record or not self._is_current(record) or record["runs"] >= runs:
                 return
         self.state[RUN] = self.runs_before = record["runs"]
@@ -146,7 +146,7 @@ class _Walker:
         self.reached_before, self.seconds_before = record["reached"], record["seconds"]
         self.inspector.evaluated.update(record["asked"])
 
-    def _is_current(self, record: SimulationMark) -> bool:
+    def _is_current(self, record: SimulationRecord) -> bool:
         stored = record.get("source"), len(record["kinds"]), record["reached"].keys()
         return stored == (self.source, len(self.kinds), self.bit.keys())
 

@@ -11,7 +11,7 @@ from numba.core import cgutils
 from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, infer_global
 from numba.extending import infer_getattr, intrinsic, lower_builtin, lower_getattr, models, register_model
 
-from seatrial.checker.jit.primitives import LINE
+from seatrial.checker.jit.primitives import WORDS_PER_LINE
 
 INT, WORD, ADDRESS = ir.IntType(32), ir.IntType(64), ir.IntType(8).as_pointer()
 
@@ -145,12 +145,12 @@ def prefetch(typing: Any, array: Any, index: Any) -> Any:
 @intrinsic
 def equal_in_line(typing: Any, array: Any, index: Any, key: Any) -> Any:
     def generate(context: Any, builder: Any, signature: Any, values: Any) -> Any:
-        line = ir.VectorType(WORD, LINE)
+        line = ir.VectorType(WORD, WORDS_PER_LINE)
         pointer = builder.bitcast(_address(context, builder, signature, values), line.as_pointer())
         first = builder.insert_element(line(None), values[2], INT(0))
-        keys = builder.shuffle_vector(first, first, ir.VectorType(INT, LINE)(None))
+        keys = builder.shuffle_vector(first, first, ir.VectorType(INT, WORDS_PER_LINE)(None))
         equal = builder.icmp_unsigned("==", builder.load(pointer, align=8), keys)
-        bits = builder.bitcast(equal, ir.IntType(LINE))
+        bits = builder.bitcast(equal, ir.IntType(WORDS_PER_LINE))
         return builder.zext(bits if sys.byteorder == "little" else builder.bitreverse(bits), WORD)
 
     return types.uint64(array, types.int64, types.uint64), generate

@@ -22,7 +22,7 @@ import numpy as np
 from seatrial import checker
 from seatrial.core.atomic import write_atomically
 from seatrial.core.cache import cache as user_cache_directory
-from seatrial.core.cache import note_use
+from seatrial.core.cache import mark_used
 
 LOG = getLogger("seatrial")
 
@@ -126,7 +126,7 @@ def _cache_directories() -> tuple[Path, ...]:
     directories = tuple(
         parent / f"kernels-{key}" for parent in (user_cache_directory(), HERE / "__pycache__")
     )
-    note_use(directories[0])
+    mark_used(directories[0])
     return directories
 
 

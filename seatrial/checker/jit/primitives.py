@@ -7,14 +7,14 @@ from typing import Any
 
 import numpy as np
 
-LINE = 8
+WORDS_PER_LINE = 8
 """The number of 64-bit words in a cache line."""
 
 
 def equal_in_line(array, index, key) -> Any:
     """Return a mask in which bit ``i`` is set if ``array[index + i] == key``, within one cache line."""
     bits = 0
-    for offset in range(LINE):
+    for offset in range(WORDS_PER_LINE):
         if array[index + offset] == key:
             bits |= 1 << offset
     return np.uint64(bits)

@@ -77,7 +77,7 @@ class ZooCheckpoint:
             checkpoint.announce_repeat(sum({counts["seconds"] for counts in searches if counts}))
 
     def _read(self) -> Json:
-        stored = self._checkpoint.mark or {"source": self._source, "hunts": []}
+        stored = self._checkpoint.resume_point or {"source": self._source, "hunts": []}
         if isinstance(stored, str):
             try:
                 stored = {"source": "", "hunts": read_results(stored)}

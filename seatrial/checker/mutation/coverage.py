@@ -42,7 +42,7 @@ class RuleCoverage:
         """Name the rules that were not called so far."""
         return tuple(name for name, count in self.called().items() if not count)
 
-    def note(self, name: str, rule: Callable[..., Any]) -> Callable[..., Any]:
+    def record_lookup(self, name: str, rule: Callable[..., Any]) -> Callable[..., Any]:
         """Record the lookup of a rule, and return the function to call."""
         calls = self._calls[name]
         if not self.counts:
@@ -66,7 +66,7 @@ class _Lookup:
     def __get__(self, instance: Any, owner: type) -> Callable[..., Any]:
         receiver = owner if instance is None else instance
         rule = getattr(super(self._coverage.protocol, receiver), self._name)
-        return self._coverage.note(self._name, rule)
+        return self._coverage.record_lookup(self._name, rule)
 
 
 def build_with_coverage(

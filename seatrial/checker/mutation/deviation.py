@@ -97,7 +97,7 @@ def return_type(method: Any, owner: type) -> Any:
         return Any
 
 
-def mismatch(value: Any, expected: Any) -> str | None:
+def find_type_error(value: Any, expected: Any) -> str | None:
     """Describe a type error in a value or one of its fields, or return None."""
     # Imported lazily, because only mutants need it.
     from typeguard import CollectionCheckStrategy, ForwardRefPolicy, TypeCheckError, check_type  # noqa: PLC0415
@@ -119,7 +119,7 @@ def mismatch(value: Any, expected: Any) -> str | None:
         type_name = re.sub(r"\b(\w+\.)+", "", inspect.formatannotation(expected))  # without modules
         return f"{truncate(repr(value))} (expected {type_name})"
     for name, field_type in _field_types(value):
-        error = mismatch(getattr(value, name), field_type)
+        error = find_type_error(getattr(value, name), field_type)
         if error is not None:
             return f"a {type(value).__name__} with {name} {error}"
     return None

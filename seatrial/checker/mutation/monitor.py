@@ -17,15 +17,15 @@ from attrs import frozen
 from seatrial.checker.mutation.deviation import (
     Deviation,
     RuleCalls,
+    find_type_error,
     format_difference,
     format_fields,
     format_result,
-    mismatch,
     return_type,
 )
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import guarded, raised
+from seatrial.core.guard import describe_exception, guarded
 from seatrial.core.rule import Mutant, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -43,13 +43,13 @@ class RuleCall:
     """The arguments of a call to a rule. `rules` is the protocol instance."""
 
     rules: Any
-    given: tuple[Any, ...]
-    named: Mapping[str, Any]
+    args: tuple[Any, ...]
+    kwargs: Mapping[str, Any]
 
     @property
     def key(self) -> object:
         """A hashable value that is equal for equal calls."""
-        key = (self.rules, self.given, tuple(sorted(self.named.items())))
+        key = (self.rules, self.args, tuple(sorted(self.kwargs.items())))
         try:
             hash(key)
         except TypeError:  # an argument is unhashable
@@ -57,7 +57,7 @@ class RuleCall:
         return key
 
     def __str__(self) -> str:
-        return ", ".join(map(repr, (*self.given, *self.named.values())))
+        return ", ".join(map(repr, (*self.args, *self.kwargs.values())))
 
 
 @frozen
@@ -90,7 +90,7 @@ class RuleMonitor:
         self._return_type = return_type(self._correct_method, self._owner)
         self.protocol = self._make_subclass()
 
-    def taken(self) -> tuple[Deviation, ...]:
+    def take_deviations(self) -> tuple[Deviation, ...]:
         """Return the distinct deviations since the previous call."""
         deviations = tuple(
             dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()])
@@ -124,7 +124,7 @@ class RuleMonitor:
             self._in_call = False
 
     @contextmanager
-    def confirming(self) -> Iterator[None]:
+    def checking_determinism(self) -> Iterator[None]:
         """Check determinism after a block, even if it fails: nondeterminism may have caused the failure."""
         try:
             yield
@@ -164,7 +164,7 @@ class RuleMonitor:
     def _compare(self, call: RuleCall) -> _Comparison:
         """Call both versions of the rule. Raises WrongUsage if the mutated one is invalid."""
         before = str(call)
-        if any(isinstance(argument, Iterator) for argument in (*call.given, *call.named.values())):
+        if any(isinstance(argument, Iterator) for argument in (*call.args, *call.kwargs.values())):
             raise WrongUsage(f"{self._name} was called with an iterator, {before}; {ITERATOR_REMEDY}")
         try:
             mutated = self._call_mutated(call)
@@ -188,20 +188,20 @@ class RuleMonitor:
             correct = self._call_correct(call)
         except Exception as error:  # noqa: BLE001  # the correct protocol may never reach this state
             failure = f"none: it fails ({type(error).__name__})"
-        if failure is not None or mismatch(correct, self._return_type) is None:
-            self._check_type(call, mismatch(mutated, self._return_type))
+        if failure is not None or find_type_error(correct, self._return_type) is None:
+            self._check_type(call, find_type_error(mutated, self._return_type))
         if isinstance(correct, bool):
-            self._check_type(call, mismatch(mutated, bool))
+            self._check_type(call, find_type_error(mutated, bool))
         return _Comparison(call, mutated, correct, failure, failure is not None or bool(mutated != correct))
 
     def _call_correct(self, call: RuleCall) -> Any:
         rule = getattr(super(self._mutant.protocol, call.rules), self._mutant.rule)
-        return rule(*call.given, **call.named)
+        return rule(*call.args, **call.kwargs)
 
     def _call_mutated(self, call: RuleCall) -> Any:
         try:
             rule = getattr(super(self.protocol, call.rules), self._mutant.rule)
-            return rule(*call.given, **call.named)
+            return rule(*call.args, **call.kwargs)
         except SystemExit as error:
             raise WrongUsage(f"{self._name} raised SystemExit; remove the call to exit") from error
 
@@ -235,7 +235,7 @@ class RuleMonitor:
     def _arguments(self, call: RuleCall) -> Iterator[tuple[str, str]]:
         """Yield the name and formatted value of each argument except ``self``."""
         signature = inspect.signature(self._correct_method)
-        bound = signature.bind(call.rules, *call.given, **call.named)
+        bound = signature.bind(call.rules, *call.args, **call.kwargs)
         (_, *arguments) = bound.arguments.items()
         for name, value in arguments:
             yield name, format_result(value).removeprefix(f"{name} ")  # not "node node w1"
@@ -259,7 +259,7 @@ def build_system(
     except WrongUsage:
         raise
     except Exception as error:
-        raise WrongUsage(f"{scenario.name} cannot be built: {raised(error)}") from error
+        raise WrongUsage(f"{scenario.name} cannot be built: {describe_exception(error)}") from error
     if not isinstance(system, System):
         raise WrongUsage(f"build of {scenario.name} returned {system!r}; it must return a System")
     return guarded(system, mutant), monitor

@@ -42,7 +42,7 @@ SAMPLE_STATES = 10_000
 """The state limit for spaces that are known to be too large to exhaust."""
 
 
-@renamed(hunt="test")
+@renamed(hunt="test", is_exhausted="is_exhaustible")
 @frozen
 class ZooEntry:
     """A mutation test and its scenario. `found_as` is the name that the scenario was looked up by."""
@@ -61,13 +61,13 @@ class ZooEntry:
         return self.scenario.complete(self.test.parameters)
 
     @property
-    def is_exhausted(self) -> bool:
+    def is_exhaustible(self) -> bool:
         """Whether a search can visit all states of the correct protocol."""
         return self.test.late is None
 
     def limits(self, given: Limits) -> Limits:
         """Return the limits for breadth-first search, lowered if the space cannot be exhausted."""
-        return given if self.is_exhausted else evolve(given, states=SAMPLE_STATES)
+        return given if self.is_exhaustible else evolve(given, states=SAMPLE_STATES)
 
     @property
     def liveness(self) -> LivenessProperty | None:
@@ -231,7 +231,7 @@ def simulate_mutant(
     return simulate(
         entry.found_as,
         {},
-        plan if entry.is_exhausted else evolve(plan, runs=0, late=entry.test.late),
+        plan if entry.is_exhaustible else evolve(plan, runs=0, late=entry.test.late),
         mutant=entry.name,
         property=entry.test.killed_by,
         on_progress=on_progress,
@@ -246,7 +246,7 @@ class Controls:
         self.limits = limits
         self.known: dict[object, Result] = {}
 
-    def of(self, entry: ZooEntry, on_progress: ProgressCallback = ignore_progress) -> Result:
+    def result_for(self, entry: ZooEntry, on_progress: ProgressCallback = ignore_progress) -> Result:
         """Check the unmutated protocol's safety properties, and the mutant's liveness target if any."""
         liveness = () if entry.liveness is None else (entry.liveness,)
         key = entry.control_key
@@ -269,10 +269,12 @@ def exit_code(results: Iterable[MutationResult]) -> int:
         return INTERRUPTED
     controls = {result.control.verdict for result in results if result.control is not None}
     return combined_exit_code(
-        is_wrong=Verdict.VIOLATED in controls or any(result.verdict == "survived" for result in results),
-        is_open=any(
+        has_violation=Verdict.VIOLATED in controls or any(result.verdict == "survived" for result in results),
+        has_undecided=any(
             not result.is_killed
-            or (result.entry.is_exhausted and result.control and result.control.verdict is not Verdict.HOLDS)
+            or (
+                result.entry.is_exhaustible and result.control and result.control.verdict is not Verdict.HOLDS
+            )
             for result in results
         ),
     )

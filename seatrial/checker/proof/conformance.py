@@ -22,7 +22,7 @@ from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Rec
 from seatrial.core.system import Action, PartResult, System
 from seatrial.core.text import Text, say
 
-READING = "reading"
+REFINEMENT_HINT = "reading"
 """The hint that lists the invariant conjuncts needed for refinement checks."""
 
 
@@ -40,7 +40,7 @@ class Nonconformance:
     arguments: Mapping[str, object] = {}
 
     @property
-    def named(self) -> Mapping[str, object]:
+    def display_arguments(self) -> Mapping[str, object]:
         """The step's arguments, with the parameter name in place of each unspecified one."""
         return {name: self.arguments.get(name, name) for name in self.step.parameters} if self.step else {}
 
@@ -55,11 +55,13 @@ class Nonconformance:
                 self.reaction.process,
                 self.condition,
             )
-        action, condition = (say(template, **self.named) for template in (self.step.template, self.condition))
+        action, condition = (
+            say(template, **self.display_arguments) for template in (self.step.template, self.condition)
+        )
         return say("in the proof, {} only if {}", action, condition)
 
     def __str__(self) -> str:
-        return self.condition.format(**self.named) if self.step else self.condition
+        return self.condition.format(**self.display_arguments) if self.step else self.condition
 
 
 class Conformance:
@@ -75,22 +77,22 @@ class Conformance:
         self._solver = z3.Solver()
         self._solver.set("rlimit", round(seconds * RESOURCES_PER_SECOND))
         self._solver.add(
-            *state.orders(),
+            *state.order_axioms(),
             *state.domain_axioms(domains),
             *(axiom.holds(state) for axiom in induction.axioms),
             *self._abstraction.domain_constraints(state, domains).values(),
             *(
                 conjunct.holds(state)
                 for conjunct in induction.invariant
-                if conjunct.name in hints.get(READING, (conjunct.name,))
+                if conjunct.name in hints.get(REFINEMENT_HINT, (conjunct.name,))
             ),
         )
 
     def check_initial_state(self, local: Local) -> str | None:
         """Return a constraint of `local` that is not proved for the initial abstract state, if any."""
-        return self._first_unproved(self._abstraction.constraints(self._state.first(), local))
+        return self._first_unproved(self._abstraction.constraints(self._state.initial_state(), local))
 
-    def changed_by_others(self, subject: Local | Message, process: ProcessId | None = None) -> str | None:
+    def find_interference(self, subject: Local | Message, process: ProcessId | None = None) -> str | None:
         """Return a constraint of `subject` that another process's step can invalidate, if any.
 
         By convention, a step's first parameter is the process that takes it.

@@ -40,7 +40,7 @@ def counterexample_without(
 
     weakened, finder = evolve(step, transition=transition), SmallStates(induction)
     for conjunct in induction.invariant:
-        result = finder.before(weakened, conjunct, condition)
+        result = finder.find_violation(weakened, conjunct, condition)
         if result is not None:
             facts, arguments = result
             lines = induction.abstraction.format_state(facts) if induction.abstraction else ()
@@ -72,11 +72,11 @@ class SmallStates:
         self._solver.pop()
         return bool(result == z3.sat)
 
-    def allow(self, formulas: Iterable[Proposition]) -> bool:
+    def is_satisfiable(self, formulas: Iterable[Proposition]) -> bool:
         """Return whether the formulas over `state` are satisfiable together with the invariant."""
         return self._is_consistent(*self.state.unique_values(), *formulas)
 
-    def before(
+    def find_violation(
         self, step: AbstractStep, conjunct: Conjunct, condition: str
     ) -> tuple[Facts, Mapping[str, object]] | None:
         """Return a minimal state and arguments with which `step` violates `conjunct`, if any.
@@ -138,7 +138,7 @@ class SmallStates:
 
     def _minimal_atoms(self) -> Iterator[Atom]:
         """Yield a minimal set of true atoms, trying to falsify the last relations first."""
-        undecided = list(self.state.facts())[::-1]
+        undecided = list(self.state.atoms())[::-1]
         self._solver.check()
         while undecided:
             model = self._solver.model()

@@ -162,7 +162,7 @@ class FiniteState(SymbolicState):
             yield some(guards)
             yield from (~(a & b) for index, a in enumerate(guards) for b in guards[:index])
 
-    def facts(self) -> Iterator[Atom]:
+    def atoms(self) -> Iterator[Atom]:
         """Yield every ground atom."""
         for name, signature in self.signatures.items():
             for indices in product(*(range(len(self.domain(letter))) for letter in signature)):
@@ -194,7 +194,7 @@ class FiniteState(SymbolicState):
         names = code.co_varnames[: code.co_argcount]
         return (body(*terms) for terms in product(*map(self.domain, names)))
 
-    def orders(self) -> list[Formula]:
+    def order_axioms(self) -> list[Formula]:
         return []
 
 

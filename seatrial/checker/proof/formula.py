@@ -78,7 +78,7 @@ class SymbolicState:
         changed.__dict__.update(self.__dict__, _symbols={**self._symbols, **updates})
         return changed
 
-    def first(self) -> Self:
+    def initial_state(self) -> Self:
         """Return the initial state. Relations without an initial definition are empty."""
         empty = {name: lambda *_: self.false for name in self._induction.relations}
         return self.after({**empty, **self._induction.initial(self)})
@@ -93,7 +93,7 @@ class SymbolicState:
         names = [_term(z3.FreshConst(self.sort(name), name)) for name in inspect.signature(body).parameters]
         return quantifier(names, body(*names))
 
-    def orders(self) -> list[Formula]:
+    def order_axioms(self) -> list[Formula]:
         """Return axioms that each ordered sort is totally ordered, with its constants as the minimum."""
         return [axiom for sort in self._induction.ordered for axiom in self._order(sort)]
 

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 import z3
 
-from seatrial.checker.proof.conformance import READING
+from seatrial.checker.proof.conformance import REFINEMENT_HINT
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import FIRST, Obligation, hints_path, load_hints, proof_obligations
 from seatrial.core.catalogue import find_induction, inductions
@@ -34,7 +34,7 @@ def compute_hints(induction: Induction) -> dict[str, tuple[str, ...]]:
         if obligation.after != FIRST:
             cores.setdefault(obligation.name, set()).update(_minimize(hinted, obligation, formulas))
     # The refinement hint belongs to no obligation, so it is carried over.
-    preserved = {name: used for name, used in load_hints(induction).items() if name == READING}
+    preserved = {name: used for name, used in load_hints(induction).items() if name == REFINEMENT_HINT}
     return preserved | {
         name: tuple(conjunct.name for conjunct in conjuncts if conjunct.name in used)
         for name, used in cores.items()

@@ -47,7 +47,7 @@ class ObligationResult(Enum):
     UNKNOWN = "unknown"
 
 
-@renamed(questions="obligations")
+@renamed(questions="obligations", open="unproved", left="unproved_results")
 @frozen
 class InductionResult:
     """The result of an inductive proof: the number of obligations, and those left unproved."""
@@ -55,12 +55,12 @@ class InductionResult:
     induction: Induction
     obligations: int
     seconds: float
-    open: tuple[tuple[Obligation, ObligationResult], ...] = ()
+    unproved: tuple[tuple[Obligation, ObligationResult], ...] = ()
 
     @property
-    def left(self) -> frozenset[ObligationResult]:
+    def unproved_results(self) -> frozenset[ObligationResult]:
         """The distinct results of the unproved obligations. Empty if the proof succeeded."""
-        return frozenset(result for _, result in self.open)
+        return frozenset(result for _, result in self.unproved)
 
 
 def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> InductionResult:
@@ -98,8 +98,8 @@ def proof_obligations(
     def using(goal: str, available: tuple[Conjunct, ...]) -> tuple[Conjunct, ...]:
         return tuple(conjunct for conjunct in available if goal not in hints or conjunct.name in hints[goal])
 
-    axioms = (*state.orders(), *(axiom.holds(state) for axiom in induction.axioms))
-    initial, assumed = state.first(), induction.invariant
+    axioms = (*state.order_axioms(), *(axiom.holds(state) for axiom in induction.axioms))
+    initial, assumed = state.initial_state(), induction.invariant
     for conjunct in induction.invariant:
         yield Obligation(FIRST, conjunct.name, axioms, (), conjunct.holds(initial))
     for conjunct in induction.conclusions:

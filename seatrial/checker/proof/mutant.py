@@ -68,7 +68,7 @@ class MutantAnalysis:
 def analyze_mutant(induction: Induction, name: str) -> MutantAnalysis:
     """Compare a built-in mutant or ``my_module:Class`` with the proof of its protocol."""
     entry = {candidate.name: candidate for candidate in zoo_entries(induction.scenario)}.get(name)
-    if entry is None or entry.is_exhausted:
+    if entry is None or entry.is_exhaustible:
         report = check(induction.scenario, mutant=name)
         if report.result.interrupted:
             raise KeyboardInterrupt

@@ -71,7 +71,7 @@ def _correct_run(narrative: Narrative) -> Iterator[str]:
             yield f"    {before} -> {node} [label={label}, style=dashed, color=blue, fontcolor=blue];"
         before = node
     if divergence.stopped_at is not None and before is not None:
-        label = f"step {divergence.stopped_at} cannot be taken: {divergence.why}"
+        label = f"step {divergence.stopped_at} cannot be taken: {divergence.reason}"
         yield f"    stopped [label={quoted(label)}, shape=plaintext, fontcolor=blue];"
         yield f"    {before} -> stopped [style=dotted, color=blue, arrowhead=none];"
 

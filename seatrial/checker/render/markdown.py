@@ -6,7 +6,7 @@ from typing import Any
 
 from seatrial.checker.render import phrases
 from seatrial.checker.render.mermaid import trace_mermaid
-from seatrial.checker.render.text.lines import pairs
+from seatrial.checker.render.text.lines import format_pairs
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
@@ -24,7 +24,7 @@ def _lines(narrative: Narrative, replayed: Replay) -> Iterator[str]:
         yield f"- {escaped(phrases.sentence(text))}"
     yield f"- Scenario `{narrative.scenario}`: {escaped(narrative.scenario_summary)}"
     if narrative.parameters:
-        yield f"- Parameters: {escaped(pairs(narrative.parameters))}."
+        yield f"- Parameters: {escaped(format_pairs(narrative.parameters))}."
     yield f"- To reproduce it: {code(narrative.command)}"
     yield ""
     yield from fenced(trace_mermaid(narrative), "mermaid")

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from seatrial.checker.render import phrases
 from seatrial.checker.trace.narrative import Flight, Moment, Narrative
 
-WORDS = {
+RESERVED_WORDS = {
     *("activate", "actor", "alt", "and", "as", "autonumber", "box", "break", "create", "critical"),
     *("deactivate", "destroy", "else", "end", "left", "link", "links", "loop", "note", "off", "opt"),
     *("option", "over", "par", "participant", "properties", "rect", "right", "sequencediagram", "title"),
@@ -113,7 +113,7 @@ def _ids(narrative: Narrative) -> dict[str, str]:
 
 def _is_plain(process: str) -> bool:
     return re.fullmatch(r"[A-Za-z_]\w*", process) is not None and not (
-        process.lower() in WORDS or re.fullmatch(r"p\d+", process)
+        process.lower() in RESERVED_WORDS or re.fullmatch(r"p\d+", process)
     )
 
 

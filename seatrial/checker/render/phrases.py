@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, PropertyStatus
-from seatrial.checker.trace.replay import holds, shows
+from seatrial.checker.trace.replay import describe_no_violation, describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.core.text import Text, say
 
@@ -48,7 +48,7 @@ def describe_divergence(narrative: Narrative) -> str | None:
     if divergence is None:
         return None
     if not divergence.moments:
-        return f"the correct protocol cannot take step {divergence.at}: {divergence.why}"
+        return f"the correct protocol cannot take step {divergence.at}: {divergence.reason}"
     where = f"at step {divergence.at}" if divergence.at else "in the initial state"
     return f"the correct protocol diverges {where}"
 
@@ -59,7 +59,7 @@ def describe_correct_run(narrative: Narrative) -> str | None:
     if divergence is None or not divergence.moments:
         return None
     if divergence.stopped_at is not None:
-        return f"it cannot take step {divergence.stopped_at}: {divergence.why}"
+        return f"it cannot take step {divergence.stopped_at}: {divergence.reason}"
     last = divergence.at + len(divergence.moments) - 1
     text = "this is the last step" if divergence.at == last else "it takes the remaining steps, too"
     status = divergence.moments[-1].status_of(narrative.property)
@@ -115,7 +115,9 @@ def describe_property(
 ) -> str:
     """Describe the property and its source, with the outcome if the trace still reproduces it."""
     outcome = (
-        shows(name, kind, loop) if reproduces else f"it is about {'a ' if name == DEADLOCK else ''}{name}"
+        describe_outcome(name, kind, loop)
+        if reproduces
+        else f"it is about {'a ' if name == DEADLOCK else ''}{name}"
     )
     return f"{outcome}: “{description}”{cited(cites)}" if description else outcome
 
@@ -135,7 +137,7 @@ def stale_notice(narrative: Narrative) -> str | None:
 
 def current_outcome(name: str, kind: PropertyKind | None, reason: str | None) -> str:
     """Describe the outcome on the current model, for a trace that no longer reproduces."""
-    return say("With the current model, {}.", holds(name, kind) if reason is None else reason)
+    return say("With the current model, {}.", describe_no_violation(name, kind) if reason is None else reason)
 
 
 def sentence(text: str) -> str:

@@ -3,7 +3,7 @@
 from pprint import pformat
 
 from seatrial.checker.render.phrases import current_outcome, trace_message
-from seatrial.checker.trace.replay import Replay, shows
+from seatrial.checker.trace.replay import Replay, describe_outcome
 from seatrial.checker.trace.trust import driver_of, modules_of
 from seatrial.core.modules import as_typed
 from seatrial.core.plural import plural
@@ -35,7 +35,7 @@ def trace_pytest(replayed: Replay) -> str:
     trace, reproduces = replayed.trace, replayed.finding is not None
     notice = "" if reproduces else f" {current_outcome(trace.property, replayed.kind, replayed.why_gone)}"
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
-    outcome = f" {shows(trace.property, replayed.kind, trace.loop)}" if reproduces else ","
+    outcome = f" {describe_outcome(trace.property, replayed.kind, trace.loop)}" if reproduces else ","
     once_fixed = "Once this no longer occurs" if trace.mutant is None else "Once the mutant is corrected"
     # A replay regenerates the step descriptions.
     content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}

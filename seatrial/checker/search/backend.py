@@ -20,7 +20,7 @@ from seatrial.checker.search.budget import memory_limit
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled.kernels import can_share_cache, is_cached
 from seatrial.checker.search.compiled.search import search
-from seatrial.checker.search.compiled.store.disk import ALL, DiskStore
+from seatrial.checker.search.compiled.store.disk import UNLIMITED_MEMORY, DiskStore
 from seatrial.checker.search.compiled.symmetry import SLOW_RENAMINGS, group_size
 from seatrial.checker.search.distributed.coordinator import Coordinator
 from seatrial.checker.search.distributed.node import Problem
@@ -107,7 +107,7 @@ class CompiledBackend:
         if self.checkpoint is None:
             return None, limits
         if self.cluster is not None:
-            return DiskStore(self.checkpoint, ALL), limits
+            return DiskStore(self.checkpoint, UNLIMITED_MEMORY), limits
         # The store must spill well before the limit at which the search would stop.
         memory = min(memory_limit(limits.memory), usable_memory() * 3 // 4)
         return DiskStore(self.checkpoint, memory), evolve(limits, memory=None)

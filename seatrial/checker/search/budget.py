@@ -18,7 +18,7 @@ from typing import NamedTuple, TypeVar
 from seatrial.checker.clock import clock
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
-from seatrial.core.guard import Interruption, raised
+from seatrial.core.guard import Interruption, describe_exception
 from seatrial.core.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
 T = TypeVar("T")
@@ -144,7 +144,9 @@ class Budget:
             result = call_with_watchdog(function, lambda: self._should_interrupt(thread), LimitReached)
             raise_if_interrupted()
         except SystemExit as error:  # outside steps and invariants, where it is a violation
-            raise WrongUsage(f"the model raised {raised(error)}; remove the call to exit") from error
+            raise WrongUsage(
+                f"the model raised {describe_exception(error)}; remove the call to exit"
+            ) from error
         except (Exception, LimitReached) as error:
             if not self.interrupted_by and not isinstance(error, MemoryError):
                 raise

@@ -85,7 +85,7 @@ class CheckpointPart:
     """
 
     def __init__(self, path: Path, resume_point: Any = None) -> None:
-        self.path, self.mark, self._exit_stack = path, resume_point, ExitStack()
+        self.path, self.resume_point, self._exit_stack = path, resume_point, ExitStack()
         with self.writing():
             path.mkdir(exist_ok=True)
 
@@ -125,7 +125,7 @@ class CheckpointPart:
     def write(self, resume_point: Any, progress: Mapping[str, Json], started: float | None = None) -> None:  # noqa: ARG002  # for Checkpoint
         """Set the resume point. The data that it refers to must already be flushed."""
         sync_directory(self.path)
-        self.mark = resume_point
+        self.resume_point = resume_point
 
 
 class Checkpoint(CheckpointPart):
@@ -136,7 +136,7 @@ class Checkpoint(CheckpointPart):
     """
 
     def __init__(
-        self, path: Path, options: Mapping[str, Json], *, resumes: bool, often: float = MIN_INTERVAL
+        self, path: Path, options: Mapping[str, Json], *, resumes: bool, min_interval: float = MIN_INTERVAL
     ) -> None:
         if resumes and not any(os.path.lexists(path / name) for name in (HEADER_FILE, LOCK)):
             raise WrongUsage(f"invalid --resume: {path} has no checkpoint. Start one with --checkpoint.")
@@ -146,7 +146,7 @@ class Checkpoint(CheckpointPart):
         """The stored progress at the time the directory was opened."""
         self.options = dict(options)
         self._version = self._written_by = version()
-        self._min_interval, self._due = often, monotonic() + often
+        self._min_interval, self._due = min_interval, monotonic() + min_interval
         self._generation, self._is_rebuilding, self._is_cleaned_up = 0, False, False
         try:
             with self.writing():
@@ -177,7 +177,11 @@ class Checkpoint(CheckpointPart):
             return
         header = read_header(self.root)
         self._compare_options(header["of"])
-        self.mark, self.progress, self.format = header["mark"], header["told"], header.get("format", 1)
+        self.resume_point, self.progress, self.format = (
+            header["mark"],
+            header["told"],
+            header.get("format", 1),
+        )
         self._written_by = str(header["of"].get(VERSION))
         self._select(header.get("generation", 0))
 
@@ -226,7 +230,7 @@ class Checkpoint(CheckpointPart):
                 self._delete_other_generations()
         self._due = monotonic() + max(self._min_interval, INTERVAL_FACTOR * (monotonic() - started))
 
-    def end(self, verdict: str) -> None:
+    def record_verdict(self, verdict: str) -> None:
         """Record the verdict for ``seatrial status``, unless the run ended before its rebuild did."""
         if not self._is_rebuilding:
             header = read_header(self.root)  # the resume point in memory may have been mutated since
@@ -250,13 +254,13 @@ class Checkpoint(CheckpointPart):
         self._is_rebuilding = True
         if (self.path / HEADER_FILE).exists():
             header = read_header(self.path)
-            self.mark, self.format = header["mark"], header.get("format", 1)
+            self.resume_point, self.format = header["mark"], header.get("format", 1)
         else:
             self.restart_rebuild()
 
     def restart_rebuild(self) -> None:
         """Empty the generation that is being rebuilt."""
-        self.mark, self.format = None, FORMAT
+        self.resume_point, self.format = None, FORMAT
         with self.writing():
             _delete(self.path)
             self.path.mkdir()

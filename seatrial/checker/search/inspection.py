@@ -11,7 +11,7 @@ from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.guard import Refusal, raised
+from seatrial.core.guard import Refusal, describe_exception
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Local, Message
 from seatrial.core.property import Property, PropertyKind, Shape
@@ -142,7 +142,10 @@ class Inspector:
                 raise WrongUsage(f"{prop.name}: {error}") from error
             except BaseException as error:  # noqa: BLE001  # whatever a property raises is a counterexample
                 observations.append(
-                    Observation(evolve(prop, kind=PropertyKind.ALWAYS), f"{prop.name} raised {raised(error)}")
+                    Observation(
+                        evolve(prop, kind=PropertyKind.ALWAYS),
+                        f"{prop.name} raised {describe_exception(error)}",
+                    )
                 )
                 continue
             if result is not None and not isinstance(result, str):

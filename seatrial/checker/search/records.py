@@ -37,7 +37,7 @@ class Header(TypedDict):
     mark: Json
 
 
-class LevelMark(TypedDict):
+class LevelRecord(TypedDict):
     """The rows of one level: their file, and the offset and width of each block."""
 
     name: str
@@ -46,16 +46,16 @@ class LevelMark(TypedDict):
     blocks: list[tuple[Count, Count]]
 
 
-class StoreMark(TypedDict):
+class StoreRecord(TypedDict):
     """The data files of a search or a cluster node. ``logs`` has the length and checksum of each."""
 
     logs: dict[str, tuple[Count, int]]
     starts: list[Count]
-    levels: list[LevelMark]
+    levels: list[LevelRecord]
     search: Json
 
 
-class SearchMark(TypedDict):
+class SearchRecord(TypedDict):
     """The counters of a search.
 
     ``counts`` holds transitions, depth, bounds, orbits and the first deadlocked row. ``taken`` counts
@@ -72,10 +72,10 @@ class SearchMark(TypedDict):
     seconds: float
     witnesses: dict[str, str]
     asked: list[str]
-    shared: NotRequired[tuple[Count, list[list[Count]], list[list[Count]], list[StoreMark], Count] | None]
+    shared: NotRequired[tuple[Count, list[list[Count]], list[list[Count]], list[StoreRecord], Count] | None]
 
 
-class SimulationMark(TypedDict):
+class SimulationRecord(TypedDict):
     """The counters of a simulation."""
 
     source: NotRequired[str]

@@ -34,11 +34,11 @@ class Verdict(Enum):
         return {"holds": 0, "deadlock": 11, "violated": 12, "vacuous": 14}.get(self.value, 20)
 
 
-def exit_code(*, is_wrong: bool, is_open: bool) -> int:
+def exit_code(*, has_violation: bool, has_undecided: bool) -> int:
     """Return the exit code for several results. A violation takes precedence over an undecided result."""
-    if is_wrong:
+    if has_violation:
         return Verdict.VIOLATED.exit_code
-    return (Verdict.INCOMPLETE if is_open else Verdict.HOLDS).exit_code
+    return (Verdict.INCOMPLETE if has_undecided else Verdict.HOLDS).exit_code
 
 
 @frozen

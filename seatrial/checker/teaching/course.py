@@ -85,7 +85,7 @@ class Lesson:
         return f"lesson-{self.name}.html"
 
     @property
-    def to_play(self) -> str:
+    def exercise_page(self) -> str:
         """File name of the exercise page."""
         return f"lesson-{self.name}-play.html"
 

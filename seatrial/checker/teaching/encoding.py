@@ -30,7 +30,7 @@ class StringTable:
             self._texts.append(text)
         return self._numbers.setdefault(text, len(self._numbers))
 
-    def in_both(self, first: int = 0) -> list[list[str | None]]:
+    def bilingual(self, first: int = 0) -> list[list[str | None]]:
         """Return ``[english, chinese]`` from index `first` on. Chinese is omitted if it is the same."""
         texts = map(to_bilingual, self._texts[first:])
         return [
@@ -63,7 +63,7 @@ class TableEncoder:
         static = [action for actions, _ in case.system.action_table for action in actions]
         self._labels = _labels(static, self._locate_action)
 
-    def model(
+    def encode_model(
         self,
         initial_ids: Sequence[int],
         properties: Sequence[Property],
@@ -113,7 +113,7 @@ class TableEncoder:
         targets = (test.killed_by for test in self._case.scenario.mutation_tests if test.mutant is mutant)
         return {"bug": self._texts(mutant.description), "violates": next(targets, None)}
 
-    def grown(self, delta: TableDelta, message_numbers: Mapping[Message, int]) -> dict[str, Json]:
+    def encode_delta(self, delta: TableDelta, message_numbers: Mapping[Message, int]) -> dict[str, Json]:
         """Encode the new entries of a table."""
         return {
             "figures": [self._encode_local(index, local) for index, local in delta.locals],

@@ -25,11 +25,11 @@ from seatrial.checker.render.html.page import render, trace_html
 from seatrial.checker.render.html.view import Page
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.teaching.course import Lesson, load_course, match_pictures, quiz_answer
-from seatrial.checker.teaching.play import Goal, parse_run_url, play_html
+from seatrial.checker.teaching.play import Goal, encode_run, play_html
 from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
-from seatrial.checker.trace.replay import holds, replay, shows
+from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
 from seatrial.core.catalogue import find_mutant, recorded_scenario
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.files import read_text
@@ -39,7 +39,7 @@ INDEX = "index.html"
 CAPTIONS = "captions.json"
 """Optional file that maps relative trace paths to the captions shown above them."""
 
-BUG, TEXT, CLAIM, RUN = SOURCES = (
+REAL_BUG, DOCUMENTED_BUG, CLAIM, CORRECT_RUN = SOURCES = (
     "a bug found in real software",
     "a bug that a paper or manual warns about",
     "a claim",
@@ -75,7 +75,7 @@ class GalleryEntry:
         return quote(self.page)
 
     @property
-    def about(self) -> str | Bilingual:
+    def description(self) -> str | Bilingual:
         """The claim, or else the description of the mutant or scenario."""
         if self.claim is not None:
             return self.claim.statement
@@ -85,9 +85,9 @@ class GalleryEntry:
     def source(self) -> str:
         """The trace's origin, one of `SOURCES`."""
         if self.narrative.mutant is None:
-            return RUN if self.claim is None else CLAIM
+            return CORRECT_RUN if self.claim is None else CLAIM
         cites_issue = re.search(r"#\d", self.narrative.bug_cites)
-        return BUG if cites_issue else TEXT
+        return REAL_BUG if cites_issue else DOCUMENTED_BUG
 
     @property
     def is_wide(self) -> bool:
@@ -285,11 +285,12 @@ def _load_entry(
     trace = replayed.trace
     if replayed.finding is None:
         raise WrongUsage(
-            f"{path}: {trace.id} no longer reproduces: {holds(trace.property, replayed.kind)}. Remove it, or "
-            f"replace it with a trace that {shows(trace.property, replayed.kind, trace.loop)}."
+            f"{path}: {trace.id} no longer reproduces: "
+            f"{describe_no_violation(trace.property, replayed.kind)}. Remove it, or "
+            f"replace it with a trace that {describe_outcome(trace.property, replayed.kind, trace.loop)}."
         )
     caption = captions.get(path.relative_to(traces).as_posix())
-    play = (play_urls[trace.id], parse_run_url(replayed)) if trace.id in play_urls else None
+    play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
     return GalleryEntry(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
 
 

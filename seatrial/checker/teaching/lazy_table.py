@@ -160,7 +160,7 @@ class LazyTable:
             self._locals.append(local)
             self._delta.locals.append((index, local))
             for table in self._property_tables:
-                table.put(local)
+                table.classify(local)
         return self.local_numbers[index, local]
 
     def number_message(self, message: Message) -> int:

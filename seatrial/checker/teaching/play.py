@@ -45,7 +45,7 @@ class Goal:
     property: str
     text: Bilingual
     title: Bilingual
-    back: str
+    lesson_url: str
 
 
 def play_html(
@@ -64,7 +64,7 @@ def play_html(
         names = [prop["name"] for prop in data["models"][0]["properties"]]
         if goal.property not in names:
             raise unknown_name("property or witness", goal.property, names, owner=case.name)
-        data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.back}
+        data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.lesson_url}
         data["texts"].append([goal.text.english, goal.text.chinese])
     page = _page(case, data, language, goal)
     if len(page) > MAX_BYTES:
@@ -99,7 +99,7 @@ def build_page_data(
 ) -> dict[str, Any]:
     """Return a static page's data. ``growths`` holds ``[model index, table entries]`` pairs."""
     texts = StringTable()
-    cases = cases_of(case)
+    cases = with_correct_variant(case)
     tables = [_build_table(variant, on_progress, max_states) for variant in cases]
     models, deltas = [], []
     for number, (variant, table) in enumerate(zip(cases, tables, strict=True)):
@@ -114,28 +114,30 @@ def build_page_data(
             table.local_ids[index, local] for index, local in enumerate(variant.system.initial_locals)
         ]
         properties = [item.prop for item in property_tables]
-        models.append(encoder.model(initial_ids, properties, table.bounds, passes=table.forwards_events))
-        encoded = encoder.grown(_as_delta(table, property_tables), table.message_numbers)
+        models.append(
+            encoder.encode_model(initial_ids, properties, table.bounds, passes=table.forwards_events)
+        )
+        encoded = encoder.encode_delta(_as_delta(table, property_tables), table.message_numbers)
         if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
             encoded["correct"] = {
                 "locals": [tables[1].local_ids.get(item, -1) for item in table.local_ids],
                 "messages": [tables[1].message_numbers.get(item, -1) for item in table.messages],
             }
         deltas.append([number, encoded])
-    return {"models": models, "growths": deltas, "texts": texts.in_both()}
+    return {"models": models, "growths": deltas, "texts": texts.bilingual()}
 
 
-def parse_run_url(replayed: Replay) -> str:
+def encode_run(replayed: Replay) -> str:
     """Encode a run for a URL fragment, as each step's index among the enabled actions."""
     enabled = (
         [action for action, *_ in replayed.system.actions(state)]
-        for state in states_of(replayed.system, replayed.run[:-1])
+        for state in states_of(replayed.system, replayed.run)[:-1]
     )
     indices = (actions.index(action) for actions, action in zip(enabled, replayed.run, strict=True))
     return ".".join(base_repr(index, 36).lower() for index in indices)
 
 
-def cases_of(case: Case) -> list[Case]:
+def with_correct_variant(case: Case) -> list[Case]:
     """Return the case, followed by the correct protocol if the case is a mutant."""
     return [case] if case.mutant is None else [case, make_case(case.scenario, case.parameters)]
 
@@ -149,7 +151,7 @@ def _build_table(case: Case, on_progress: ProgressCallback, max_states: int) -> 
         raise WrongUsage(
             f"{case.name} does not fit in a file: its counters are unbounded. Omit -o to play it live."
         )
-    with case.confirming():
+    with case.checking_determinism():
         table = transition_table(
             case.system, case.scenario.properties, Limits(states=max_states), on_progress
         )
@@ -195,7 +197,7 @@ class LivePage:
 
     def __init__(self, case: Case) -> None:
         self._texts = StringTable()
-        self._case, cases = case, cases_of(case)
+        self._case, cases = case, with_correct_variant(case)
         self._encoders = [TableEncoder(variant, self._texts) for variant in cases]
         self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []
@@ -203,7 +205,7 @@ class LivePage:
             initial_ids = [
                 table.number_local(index, local) for index, local in enumerate(variant.system.initial_locals)
             ]
-            self._models.append(encoder.model(initial_ids, _properties(variant), {}, passes=True))
+            self._models.append(encoder.encode_model(initial_ids, _properties(variant), {}, passes=True))
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()
@@ -216,7 +218,7 @@ class LivePage:
         """Return the page's initial data, in the format of `build_page_data`."""
         return {"models": self._models, **self._since(0, 0)}
 
-    def answer(self, request: Any) -> dict[str, Json]:
+    def respond(self, request: Any) -> dict[str, Json]:
         """Expand the requested ``states`` of a ``model``, and return the data that the page lacks.
 
         ``has`` counts the deltas and strings that the page already has. Raises LookupError, TypeError or
@@ -230,12 +232,12 @@ class LivePage:
         return self._since(delta_count, text_count)
 
     def _since(self, delta_count: int, text_count: int) -> dict[str, Json]:
-        return {"growths": self._deltas[delta_count:], "texts": self._texts.in_both(text_count)}
+        return {"growths": self._deltas[delta_count:], "texts": self._texts.bilingual(text_count)}
 
     def _collect_deltas(self) -> None:
         for number, (encoder, table) in enumerate(zip(self._encoders, self.tables, strict=True)):
             delta = table.take_delta()
-            encoded = encoder.grown(delta, table.message_numbers)
+            encoded = encoder.encode_delta(delta, table.message_numbers)
             if number < len(self.tables) - 1:  # a mutant: map its ids to those of the correct protocol
                 correct = self.tables[-1]
                 encoded["correct"] = {

@@ -26,13 +26,13 @@ class PropertyTable:
     def __init__(self, prop: Property) -> None:
         self.prop = prop
         self.classes: list[int] = []
-        self.examples: list[Local] = []
+        self.representatives: list[Local] = []
         """A representative local state for each class."""
         self.results: dict[tuple[int, ...], str | None] = {}
         self._inspector = Inspector((prop,))
         self._class_ids: dict[Hashable, int] = {}
 
-    def put(self, local: Local) -> None:
+    def classify(self, local: Local) -> None:
         """Classify the local state with the next id."""
         if self.prop.shape in {Shape.MESSAGE, Shape.STEP}:
             return
@@ -41,8 +41,8 @@ class PropertyTable:
             return
         projection = self.prop.projection(local) if self.prop.projection else local
         self.classes.append(self._class_ids.setdefault(projection, len(self._class_ids)))
-        if len(self._class_ids) > len(self.examples):
-            self.examples.append(local)
+        if len(self._class_ids) > len(self.representatives):
+            self.representatives.append(local)
 
     def evaluate(self, key: tuple[int, ...], arguments: tuple[Any, ...]) -> str | None:
         """Evaluate the property on local states or a message, memoizing the result under `key`."""
@@ -72,7 +72,7 @@ def tabulate_property(prop: Property, table: TransitionTable) -> PropertyTable |
     """Evaluate a property on every argument in a table. Return None if it applies to none."""
     results = PropertyTable(prop)
     for local in table.locals:
-        results.put(local)
+        results.classify(local)
     for key, arguments in _arguments(results, table):
         results.evaluate(key, arguments)
     return results if results.was_evaluated else None
@@ -80,7 +80,7 @@ def tabulate_property(prop: Property, table: TransitionTable) -> PropertyTable |
 
 def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query]:
     """Yield the arguments on which the property must be evaluated."""
-    shape, examples = results.prop.shape, results.examples
+    shape, examples = results.prop.shape, results.representatives
     if shape is Shape.MESSAGE:
         yield from (((index,), (message,)) for index, message in enumerate(table.messages))
         return
@@ -89,7 +89,7 @@ def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query
             for after in sorted({after for _, after, exceeds, *_ in reactions if not exceeds} - {before}):
                 yield (before, after), (table.locals[before], table.locals[after])
         return
-    classes, processes = np.array(results.classes), range(len(table.within))
+    classes, processes = np.array(results.classes), range(len(table.bounded_locals))
     if shape is Shape.ALL:
         for row in table.combinations(classes, processes).tolist():
             key = tuple(class_id for class_id in row if class_id >= 0)

@@ -48,7 +48,7 @@ class TransitionTable:
     reactions: list[list[list[int]]]
     bounds: dict[str, int]
     """The bit of each bound in a mask."""
-    within: list[Array]
+    bounded_locals: list[Array]
     """The local states of each process that are within the bounds."""
     rows: Array | None
     """int32 [rows, processes]: the reachable combinations of local states. None allows all of them."""
@@ -62,7 +62,7 @@ class TransitionTable:
         """Return the combinations of local state classes that occur at these processes, one per row."""
         if self.rows is not None:
             return np.unique(classes[self.rows[:, processes]], axis=0)
-        return np.array([*product(*(np.unique(classes[self.within[index]]) for index in processes))])
+        return np.array([*product(*(np.unique(classes[self.bounded_locals[index]]) for index in processes))])
 
 
 MAX_REACTIONS, MAX_COMBINATIONS = 50_000, 200_000
@@ -158,7 +158,7 @@ def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> 
         reactions[local].append([event, after, mask, *sent, *passed])
     action_rows = program.actions[: len(tables.actions)]
     ids = {id(action): number for number, action in enumerate(tables.actions)}
-    messages = [tables.messages[old] for old in tables.in_order]
+    messages = [tables.messages[old] for old in tables.sorted_message_ids]
     actions_by_kind = []
     for static, for_message in system.action_table:
         actions = static if for_message is None else map(for_message, messages)
@@ -173,8 +173,8 @@ def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> 
         parts=[program.parts[start:end, :2].ravel().tolist() for start, end, *_ in action_rows.tolist()],
         actions_by_kind=actions_by_kind,
         reactions=reactions,
-        bounds=tables.bounds,
-        within=bounded_locals,
+        bounds=tables.bound_bits,
+        bounded_locals=bounded_locals,
         rows=rows,
     )
 

@@ -11,7 +11,15 @@ from attrs import frozen
 
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import Trace
-from seatrial.checker.trace.replay import WHY, differences, holds, is_reworded, mismatches, replay, shows
+from seatrial.checker.trace.replay import (
+    MISMATCH_HINT,
+    describe_no_violation,
+    describe_outcome,
+    differences,
+    has_same_values,
+    mismatches,
+    replay,
+)
 from seatrial.checker.trace.step import Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
@@ -40,16 +48,16 @@ def make_citation(trace: Trace, path: Path) -> Citation:
     replayed = replay(trace)
     contradictions = tuple(differences(trace, replayed))
     if replayed.finding is None and not contradictions:
-        reason = replayed.why_gone or holds(trace.property, replayed.kind)
+        reason = replayed.why_gone or describe_no_violation(trace.property, replayed.kind)
         raise WrongUsage(f"{path} cannot be cited: with the current model, {reason}")
     for difference in (
         *_step_mismatches(replayed.scenario, trace.steps, replayed.trace.steps),
         *contradictions,
     ):
-        raise WrongUsage(f"{path} cannot be cited: {difference}; {WHY}")
+        raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
     with_mutant = f" with the mutant {trace.mutant}" if trace.mutant else ""
     steps = plural(len(trace.steps), "step")
-    outcome = shows(trace.property, replayed.kind, trace.loop)
+    outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
     title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
     command = command_of(trace, replayed.scenario)
     text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
@@ -60,7 +68,7 @@ def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Seque
     """Yield the differences between the stored and the replayed steps."""
     yield from mismatches("number of steps", len(stored), len(replayed))
     for number, (old, new) in enumerate(zip(stored, replayed, strict=False), start=1):
-        if scenario.is_stable_text(old.sentence) and not is_reworded(old.sentence, new.sentence):
+        if scenario.is_stable_text(old.sentence) and not has_same_values(old.sentence, new.sentence):
             yield from mismatches(f"step {number}", old.sentence, new.sentence)
         for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
             if scenario.is_stable_text(text := "; ".join(map(str, expected))):

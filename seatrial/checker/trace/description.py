@@ -15,7 +15,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
 from seatrial.core.text import Text, say
 
-LABEL = 32
+MAX_LABEL_LENGTH = 32
 """The maximum length of a default message label, which must fit on an arrow in a diagram."""
 
 
@@ -24,12 +24,12 @@ def parts_of(
 ) -> Iterator[tuple[PartResult, tuple[Deviation, ...]]]:
     """Yield each process's part of an action with its rule deviations, until a process rejects its event."""
     if monitor is not None:
-        monitor.taken()  # discard deviations from before this action
+        monitor.take_deviations()  # discard deviations from before this action
     for part in system.parts(state, action):
         deviations = (
             ()
             if monitor is None
-            else (evolve(deviation, process=part.process) for deviation in monitor.taken())
+            else (evolve(deviation, process=part.process) for deviation in monitor.take_deviations())
         )
         yield part, tuple(deviations)
 
@@ -65,7 +65,7 @@ class Describer:
         if label is not None:
             return label
         text, kind = format_value(message.payload), type(message.payload)
-        return kind.__name__ if len(text) > LABEL and attrs.has(kind) else text
+        return kind.__name__ if len(text) > MAX_LABEL_LENGTH and attrs.has(kind) else text
 
     def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
         """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""

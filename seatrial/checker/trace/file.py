@@ -159,7 +159,7 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
     if isinstance(scenario, str):  # any other type is refused below, without being looked up
         check_names(path, scenario, mutant if isinstance(mutant, str) else None, drivers)
     try:
-        trace = structured(content)
+        trace = structure_trace(content)
     except WrongUsage as error:
         raise WrongUsage(f"{path} is damaged: {error}") from error
     if verdict in NO_VIOLATION:
@@ -177,7 +177,7 @@ def _check_version(version: object, path: str) -> None:
         )
 
 
-def structured(content: Json) -> Trace:
+def structure_trace(content: Json) -> Trace:
     """Convert a JSON object to a trace and verify its id. Raises WrongUsage with the first error."""
     import cattrs  # noqa: PLC0415  # slow to import
 

@@ -27,7 +27,7 @@ class MessageEvents:
     resent: tuple[str, ...] = ()
 
 
-class Flights:
+class FlightTracker:
     """Collects the flights of a run in `all`, in the order of sending."""
 
     def __init__(self, label: Callable[[Message], str]) -> None:
@@ -35,7 +35,7 @@ class Flights:
         self._label = label
         self._in_flight: defaultdict[Message, list[str]] = defaultdict(list)
 
-    def follow(  # noqa: PLR0917  # all of them describe the step
+    def record_step(  # noqa: PLR0917  # all of them describe the step
         self,
         number: int,
         before: GlobalState,

@@ -185,7 +185,7 @@ class Divergence:
     flights: tuple[Flight, ...]
     differences: tuple[Difference, ...] = ()
     stopped_at: int | None = None
-    why: str | None = None
+    reason: str | None = None
 
 
 @frozen(kw_only=True)

@@ -16,7 +16,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.citation import command_of
 from seatrial.checker.trace.description import Describer, parts_of
 from seatrial.checker.trace.divergence import DescribedRun, divergence_of, prevented_in
-from seatrial.checker.trace.flights import Flights
+from seatrial.checker.trace.flights import FlightTracker
 from seatrial.checker.trace.narrative import Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.catalogue import find_mutant
@@ -109,7 +109,7 @@ class Narrator:
         self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
     ) -> DescribedRun:
         """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
-        states, flights = states_of(system, run), Flights(self.describer.label)
+        states, flights = states_of(system, run), FlightTracker(self.describer.label)
         first_visit, moments = dict[GlobalState, int](), list[Moment]()
         for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
             before = states[max(number - 1, 0)]
@@ -130,7 +130,7 @@ class Narrator:
                 message_status = self.describer.message_status(action)
                 effects = _StepEffects(system, before, action, message_status, monitor)
                 actors, others = self._split_participants(effects)
-                events = flights.follow(number, before, state, action, message_status, effects.sends)
+                events = flights.record_step(number, before, state, action, message_status, effects.sends)
                 moment = evolve(
                     moment,
                     description=str(action),

@@ -23,13 +23,13 @@ from seatrial.core.catalogue import (
 )
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.migrations import in_first_format
+from seatrial.core.migrations import to_format_v1
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.text import say
 
-WHY = "the file was edited, or the model has changed since"
+MISMATCH_HINT = "the file was edited, or the model has changed since"
 
 
 class NotPossible(WrongUsage):
@@ -104,7 +104,7 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
             stored = load(Path(trace), drivers)
         replayed = replay(stored)
         for difference in differences(stored, replayed):
-            raise WrongUsage(f"{trace}: {difference}; {WHY}")
+            raise WrongUsage(f"{trace}: {difference}; {MISMATCH_HINT}")
         return replayed
     try:
         return _replay(trace)
@@ -197,7 +197,7 @@ def _find_action(
     text = canonical(encoded)  # compared as text, since in Python 1 == 1.0 == True
     for encoding in (
         encode_action,
-        lambda action: in_first_format(encode_action(scenario.as_released(system, action))),
+        lambda action: to_format_v1(encode_action(scenario.as_released(system, action))),
     ):
         for action in system.candidates(state):
             if canonical(encoding(action)) == text:
@@ -229,9 +229,9 @@ def _first_violation(
     first = next(violations(0), None)
     if first is None:
         return None, None
-    if recorded is None or is_reworded(recorded, first[1]):
+    if recorded is None or has_same_values(recorded, first[1]):
         return first
-    return next((last for last in violations(len(states) - 1) if is_reworded(recorded, last[1])), first)
+    return next((last for last in violations(len(states) - 1) if has_same_values(recorded, last[1])), first)
 
 
 def _replay_liveness(replayed: Replay, prop: LivenessProperty) -> Replay:
@@ -244,7 +244,7 @@ def _replay_liveness(replayed: Replay, prop: LivenessProperty) -> Replay:
     )
     return evolve(
         replayed,
-        trace=evolve(trace, finding=validation.message or trace.finding, returns=validation.returns),
+        trace=evolve(trace, finding=validation.message or trace.finding, returns=validation.loop_difference),
         finding=validation.message,
         seen_after=len(run) if validation.status else None,
         undetermined=validation.status == "undetermined",
@@ -266,7 +266,7 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
             if observation.message == stored.finding:
                 yield from mismatches("property", replayed.trace.property, observation.prop.name)
     else:
-        if replayed.scenario.is_stable_text(stored.finding) and not is_reworded(
+        if replayed.scenario.is_stable_text(stored.finding) and not has_same_values(
             stored.finding, replayed.finding
         ):
             yield from mismatches("finding", stored.finding, replayed.finding)
@@ -276,7 +276,7 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
             yield from _loop_mismatches(stored, replayed, prop)
 
 
-def is_reworded(stored: str, actual: str) -> bool:
+def has_same_values(stored: str, actual: str) -> bool:
     """Return whether two texts have the same digit-containing tokens; older files may differ in wording."""
     tokens = [sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", text)) for text in (stored, actual)]
     return tokens[0] == tokens[1]
@@ -302,7 +302,7 @@ def _loop_mismatches(stored: Trace, replayed: Replay, prop: LivenessProperty) ->
                 return
 
 
-def shows(name: str, kind: PropertyKind | None, loop: int | None) -> str:
+def describe_outcome(name: str, kind: PropertyKind | None, loop: int | None) -> str:
     """Return a verb phrase for the outcome of a run, such as ``violates mutual-exclusion``."""
     if name == DEADLOCK:
         return "ends in a deadlock"
@@ -314,7 +314,7 @@ def shows(name: str, kind: PropertyKind | None, loop: int | None) -> str:
     return f"violates {name}"
 
 
-def holds(name: str, kind: PropertyKind | None) -> str:
+def describe_no_violation(name: str, kind: PropertyKind | None) -> str:
     """Return a clause stating that the recorded outcome no longer occurs."""
     if name == DEADLOCK:
         return say("there is no deadlock")

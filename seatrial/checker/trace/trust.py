@@ -42,12 +42,13 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
     if driver is not None and driver not in drivers:
         raise WrongUsage(
             f"{source} needs a driver, and its command would run (if you trust it, "
-            f"add{importing(missing)} --driver {quote(driver)}; in Python, pass it as driver=)"
+            f"add{import_options(missing)} --driver {quote(driver)}; in Python, pass it as driver=)"
         )
     if missing:
         raise WrongUsage(
             f"{source} needs a module that is not part of seatrial, and its code would run (if you trust "
-            f"it, add{importing(missing)}); the path of its file works too, if the module's name is the same"
+            f"it, add{import_options(missing)}); the path of its file works too, "
+            "if the module's name is the same"
         )
     for module, attribute in references:
         # Not hasattr(): a module's __getattr__ may import other modules.
@@ -83,7 +84,7 @@ def modules_of(*names: object) -> tuple[str, ...]:
     return tuple(dict.fromkeys(module for module in modules if module.partition(".")[0] != "seatrial"))
 
 
-def importing(modules: Iterable[str]) -> str:
+def import_options(modules: Iterable[str]) -> str:
     """Return an ``--import`` option for each module, quoted for a shell and preceded by a space."""
     return "".join(f" --import {quote(as_typed(module))}" for module in modules)
 
@@ -91,4 +92,4 @@ def importing(modules: Iterable[str]) -> str:
 def trust_options(scenario: str, mutant: str | None) -> str:
     """Return the options that a command needs to open a trace with these names."""
     driver = driver_of(scenario)
-    return importing(modules_of(scenario, mutant)) + (f" --driver {quote(driver)}" if driver else "")
+    return import_options(modules_of(scenario, mutant)) + (f" --driver {quote(driver)}" if driver else "")

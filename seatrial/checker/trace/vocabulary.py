@@ -13,13 +13,13 @@ from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import canonical, encode_action
 from seatrial.core.encoding import Json, encode, fields_of
-from seatrial.core.errors import WrongUsage, expected
+from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 
-ENOUGH = Limits(states=10_000)
+SEARCH_LIMITS = Limits(states=10_000)
 """The limit of the search that checks whether the model ever sends a message."""
 
 
@@ -56,7 +56,7 @@ def _describe_missing(system: System, encoded: Mapping[str, Any]) -> str:
         case [*parts] if all(isinstance(part, list) and len(part) == 2 for part in parts):
             for process, _ in parts:
                 if process not in system.processes:
-                    return f"there is no process {process} ({expected(str(process), system.processes)})"
+                    return f"there is no process {process} ({suggest_name(str(process), system.processes)})"
             for _, event in parts:
                 call = event.get("event", event) if isinstance(event, dict) else None  # unwrap a Shared event
                 if isinstance(call, dict) and "method" in call:
@@ -90,7 +90,9 @@ def _discard_sent(unmatched: dict[str, str], scenario: Scenario, system: System)
         unmatched.pop(canonical(_shape(scenario.stored_payload(encode(message)))), None)
         return None if unmatched else "all are sent"
 
-    search(system, [Property("sent", "", "", PropertyKind.ALWAYS, Shape.MESSAGE, object, check)], ENOUGH)
+    search(
+        system, [Property("sent", "", "", PropertyKind.ALWAYS, Shape.MESSAGE, object, check)], SEARCH_LIMITS
+    )
 
 
 def _shape(payload: Json) -> Json:

@@ -23,18 +23,18 @@ from seatrial.model.kubernetes.spec import (
     Worker,
     apiserver_on,
     component_on,
-    cuttable,
     kubelet_on,
+    partitionable_clients,
     proxy_on,
     reads_cache,
 )
 from seatrial.model.kubernetes.store import etcd
 from seatrial.model.kubernetes.store.data import Data, data_of
-from seatrial.model.kubernetes.store.objects import Endpoints, Identity, Part, Role
+from seatrial.model.kubernetes.store.objects import Endpoints, Identity, ProcessState, Role
 from seatrial.model.kubernetes.store.state import Store, store_of
 from seatrial.model.kubernetes.user import User
 
-HANDLERS: Mapping[type[Part], Handlers] = {
+HANDLERS: Mapping[type[ProcessState], Handlers] = {
     Store: etcd.HANDLERS,
     Apiserver: apiserver.HANDLERS,
     Component: component.HANDLERS,
@@ -72,7 +72,9 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
         processes=(*(state.id for state in states), FAULTS),
         initial_locals=(
             *states,
-            Faults(dead=spec.dead, cut=frozenset(cuttable(spec)) if spec.cut_off else frozenset()),
+            Faults(
+                dead=spec.dead, cut=frozenset(partitionable_clients(spec)) if spec.cut_off else frozenset()
+            ),
         ),
         react=react,
         kinds=tuple(kinds_of(spec)),
@@ -99,7 +101,7 @@ def _identities(spec: Spec) -> Iterator[Identity]:
         yield Identity(proxy_on(worker.name), Role.PROXY, worker.name)
 
 
-def _initial_states(spec: Spec) -> Iterator[Part]:
+def _initial_states(spec: Spec) -> Iterator[ProcessState]:
     """Yield each process's initial state. Processes on failed hosts start crashed."""
     data = data_of(spec.stored)
     yield store_of(spec.topology.member_hosts, data, spec.dead)
@@ -119,7 +121,7 @@ def _initial_states(spec: Spec) -> Iterator[Part]:
         yield User(spec.user.id, spec.user)
 
 
-def _worker_states(spec: Spec, worker: Worker, data: Data) -> Iterator[Part]:
+def _worker_states(spec: Spec, worker: Worker, data: Data) -> Iterator[ProcessState]:
     if worker.has_kubelet:
         # Bypass the rules, so that a mutant cannot change the initial state.
         addresses = addresses_of(worker.name, spec.addresses)

@@ -14,7 +14,7 @@ USER = ProcessId("user")
 BALANCER = ProcessId("balancer")
 
 SINGLE = single()
-ANY_USER = Identity(USER, Role.USER)
+DEFAULT_USER = Identity(USER, Role.USER)
 
 
 @frozen
@@ -114,7 +114,7 @@ class Spec:
     reads_cache: tuple[Role, ...] = ()
     via: tuple[str, ...] | None = None
     plan: tuple[Request, ...] = ()
-    user: Identity = ANY_USER
+    user: Identity = DEFAULT_USER
     user_reads: bool = False
     read: tuple[str, ...] | None = None
     user_reaches_store: bool = False
@@ -158,7 +158,7 @@ def proxy_on(host: str) -> ProcessId:
     return ProcessId(f"proxy-{host}")
 
 
-SHORT = {
+ROLE_NAMES = {
     Role.SCHEDULER: "scheduler",
     Role.REPLICA_SET: "replicaset",
     Role.STATEFUL_SET: "statefulset",
@@ -168,7 +168,7 @@ SHORT = {
 
 
 def component_on(host: str, role: Role) -> ProcessId:
-    return ProcessId(f"{SHORT[role]}-{host}")
+    return ProcessId(f"{ROLE_NAMES[role]}-{host}")
 
 
 def processes_on(spec: Spec, host: str) -> tuple[ProcessId, ...]:
@@ -200,15 +200,15 @@ def sessions_of(spec: Spec, client: ProcessId) -> range:
     return range(1 + returns + (spec.budgets.crashes if may_crash else 0))
 
 
-def cuttable(spec: Spec) -> tuple[ProcessId, ...]:
+def partitionable_clients(spec: Spec) -> tuple[ProcessId, ...]:
     """Return the clients that may be partitioned: the proxies if any, otherwise the kubelets."""
     proxies = tuple(proxy_on(worker.name) for worker in spec.workers if worker.has_proxy)
     return proxies or tuple(kubelet_on(node) for node in spec.nodes)
 
 
-def carry(spec: Spec, client: ProcessId) -> tuple[tuple[ProcessId, Event], ...]:
+def partition_guard(spec: Spec, client: ProcessId) -> tuple[tuple[ProcessId, Event], ...]:
     """Return the guard that blocks a client's messages while it is partitioned."""
-    return ((FAULTS, faults.Carry(client)),) if may_be_cut(spec, client) else ()
+    return ((FAULTS, faults.Carry(client)),) if may_be_partitioned(spec, client) else ()
 
 
 def reads_cache(spec: Spec, client: ProcessId, role: Role) -> bool:
@@ -218,6 +218,6 @@ def reads_cache(spec: Spec, client: ProcessId, role: Role) -> bool:
     return role is not Role.KUBELET or not spec.fragile or client in map(kubelet_on, spec.fragile)
 
 
-def may_be_cut(spec: Spec, client: ProcessId) -> bool:
+def may_be_partitioned(spec: Spec, client: ProcessId) -> bool:
     """Return whether a client can be partitioned from the API servers."""
-    return (spec.budgets.cuts > 0 or spec.cut_off) and client in cuttable(spec)
+    return (spec.budgets.cuts > 0 or spec.cut_off) and client in partitionable_clients(spec)

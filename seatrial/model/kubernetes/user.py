@@ -7,11 +7,11 @@ from seatrial.model.kubernetes.actions.events import BeginList, GiveUp, Submit
 from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Create, Listing, Request, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Identity, Part, Thing
+from seatrial.model.kubernetes.store.objects import Identity, ProcessState, Thing
 
 
 @frozen(cache_hash=True)
-class User(Part):
+class User(ProcessState):
     """The user's state and request history.
 
     Attributes:

@@ -54,20 +54,20 @@ class Server:
         return self.volatile.role is Role.LEADER
 
 
-def all_from(servers: Iterable[ServerId], next_index: int) -> frozenset[Progress]:
+def initial_progress(servers: Iterable[ServerId], next_index: int) -> frozenset[Progress]:
     """Return progress records with the given next index and a match index of 0."""
     return frozenset(Progress(server, next_index) for server in servers)
 
 
 @cache
-def started(servers: frozenset[ServerId]) -> Volatile:
+def initial_volatile(servers: frozenset[ServerId]) -> Volatile:
     """Return the volatile state of a server that has just started."""
-    return Volatile(progress=all_from(servers, 1))
+    return Volatile(progress=initial_progress(servers, 1))
 
 
 def new_server(server: ServerId, servers: Iterable[ServerId]) -> Server:
     """Return a server in its initial state."""
-    return Server(server, Durable(current_term=FIRST_TERM), started(frozenset(servers)))
+    return Server(server, Durable(current_term=FIRST_TERM), initial_volatile(frozenset(servers)))
 
 
 def last_term(log: Log) -> int:

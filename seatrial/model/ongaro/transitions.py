@@ -16,14 +16,14 @@ from seatrial.model.ongaro.events import (
     SendAppendEntries,
     SendRequestVote,
 )
-from seatrial.model.ongaro.state import Server, Volatile, all_from, last_term, started
+from seatrial.model.ongaro.state import Server, Volatile, initial_progress, initial_volatile, last_term
 from seatrial.model.raft.messages import AppendEntries, RequestVote
 from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Durable, Entry, Role, ServerId, last_index, term_at
 
 
 def restart(server: Server, event: Restart) -> Outcome | None:
-    return Outcome(replace(server, volatile=started(server.volatile.servers())))
+    return Outcome(replace(server, volatile=initial_volatile(server.volatile.servers())))
 
 
 def time_out(server: Server, event: ElectionTimeout) -> Outcome | None:
@@ -65,7 +65,7 @@ def become_leader(server: Server, event: BecomeLeader) -> Outcome | None:
     volatile = server.volatile
     if volatile.role is not Role.CANDIDATE or not _has_quorum(volatile, len(volatile.votes_granted)):
         return None
-    progress = all_from(volatile.servers(), last_index(server.durable.log) + 1)
+    progress = initial_progress(volatile.servers(), last_index(server.durable.log) + 1)
     return Outcome(replace(server, volatile=replace(volatile, role=Role.LEADER, progress=progress)))
 
 

@@ -10,7 +10,7 @@ from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import ElectionTimeout, LeaderTimeout, QuorumTimeout
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
-from seatrial.model.raft.replication import advance_commit, announce
+from seatrial.model.raft.replication import advance_commit, initial_heartbeats
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
@@ -41,7 +41,7 @@ def start_pre_vote(rules: PreVote, server: Server) -> Outcome:
     return _request_votes(rules, replace(server, durable=durable, volatile=volatile), request)
 
 
-def lead(rules: Raft, server: Server) -> Outcome:
+def become_leader(rules: Raft, server: Server) -> Outcome:
     """Become leader of the current term and initialize nextIndex and matchIndex."""
     durable, volatile = server.durable, server.running()
     indexes = rules.first_next_index(durable.log), rules.first_match_index(durable.log)
@@ -55,7 +55,7 @@ def lead(rules: Raft, server: Server) -> Outcome:
         history=replace(server.history, elected=elected),
     )
     leader = advance_commit(rules, leader) if log != durable.log else leader
-    return Outcome(leader, announce(rules, leader))
+    return Outcome(leader, initial_heartbeats(rules, leader))
 
 
 def on_request_vote(rules: Raft, server: Server, candidate: ServerId, request: RequestVote) -> Outcome:
@@ -172,10 +172,10 @@ def on_pre_vote_response(
     return count_vote(rules, server, voter, granted=response.vote_granted)
 
 
-Step = Callable[[Any, Server], Outcome]
+Transition = Callable[[Any, Server], Outcome]
 
-ON_TIMEOUT: dict[Role, Step] = {Role.CANDIDATE: start_election, Role.PRE_CANDIDATE: start_pre_vote}
+ON_TIMEOUT: dict[Role, Transition] = {Role.CANDIDATE: start_election, Role.PRE_CANDIDATE: start_pre_vote}
 """The transition after an election timeout, keyed by the role to enter."""
 
-ON_VICTORY: dict[Role, Step] = {Role.CANDIDATE: lead, Role.PRE_CANDIDATE: start_election}
+ON_VICTORY: dict[Role, Transition] = {Role.CANDIDATE: become_leader, Role.PRE_CANDIDATE: start_election}
 """The transition after winning a round of votes, keyed by the current role."""

@@ -78,10 +78,10 @@ def servers_of(bounds: RaftBounds) -> tuple[ServerId, ...]:
 
 def raft_group(bounds: RaftBounds, protocol: type[Raft] = Raft) -> System:
     """Build a cluster that runs `protocol`, for example ``raft_group(RaftBounds(servers=5), PreVote)``."""
-    return group_under(protocol(servers_of(bounds), bounds.batch), bounds)
+    return group_from_rules(protocol(servers_of(bounds), bounds.batch), bounds)
 
 
-def group_under(rules: Raft, bounds: RaftBounds) -> System:
+def group_from_rules(rules: Raft, bounds: RaftBounds) -> System:
     """Build a cluster from an instance of a protocol class."""
     servers = servers_of(bounds)
     severed = frozenset(bounds.severed)
@@ -273,7 +273,7 @@ def membership_group(bounds: MembershipBounds, protocol: type[Membership]) -> Sy
     servers = servers_of(bounds)
     members, others = servers[: bounds.members], servers[bounds.members :]
     rules = protocol(members, bounds.batch)
-    system = group_under(rules, bounds)
+    system = group_from_rules(rules, bounds)
     # Insert the new kinds right after client requests.
     index = next(i for i, kind in enumerate(system.kinds) if kind.name == "request") + 1
     return replace(

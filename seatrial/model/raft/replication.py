@@ -96,7 +96,7 @@ def _send(rules: Raft, server: Server, progress: Progress, entries: tuple[Entry,
     return Outcome(server, (Message(server.id, progress.peer, payload),))
 
 
-def announce(rules: Raft, server: Server) -> tuple[Message, ...]:
+def initial_heartbeats(rules: Raft, server: Server) -> tuple[Message, ...]:
     """Return the heartbeats that a leader sends in the step in which it is elected."""
     peers = filter(None, map(server.progress_of, rules.announced_to(server.id)))
     return tuple(message for progress in peers for message in _send(rules, server, progress, ()).sends)

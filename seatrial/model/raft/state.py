@@ -53,13 +53,13 @@ class Configuration:
     learners: frozenset[ServerId] = frozenset()
 
     def __str__(self) -> str:
-        text = say("voters {}", named(self.voters))
+        text = say("voters {}", format_servers(self.voters))
         if self.outgoing:
-            text = say("joint: {} and {}", named(self.outgoing), named(self.voters))
-        return say("{}, learners {}", text, named(self.learners)) if self.learners else text
+            text = say("joint: {} and {}", format_servers(self.outgoing), format_servers(self.voters))
+        return say("{}, learners {}", text, format_servers(self.learners)) if self.learners else text
 
 
-def named(servers: Iterable[ServerId]) -> Text:
+def format_servers(servers: Iterable[ServerId]) -> Text:
     """Format a set of servers as ``{n1, n2}``."""
     return say("{{{}}}", joined(", ", sorted(map(str, servers))))
 

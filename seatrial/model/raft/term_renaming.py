@@ -22,7 +22,7 @@ from seatrial.core.system import GlobalState, Quotient
 from seatrial.core.text import say
 from seatrial.model.raft.state import History, Server
 
-TERMS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
+TERM_FIELDS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
 """Names of the fields that hold a term, in any class."""
 
 
@@ -67,8 +67,8 @@ def _terms_in(value: Any) -> frozenset[int]:
     """Return the terms in an immutable value. Memoized because many states share each value."""
     if attrs.has(type(value)):
         fields = [(field.name, getattr(value, field.name)) for field in attrs.fields(type(value))]
-        own = frozenset(child for name, child in fields if name in TERMS)
-        return own.union(*(_terms_in(child) for name, child in fields if name not in TERMS))
+        own = frozenset(child for name, child in fields if name in TERM_FIELDS)
+        return own.union(*(_terms_in(child) for name, child in fields if name not in TERM_FIELDS))
     if isinstance(value, tuple | frozenset):
         return frozenset[int]().union(*map(_terms_in, value))
     return frozenset()
@@ -77,7 +77,7 @@ def _terms_in(value: Any) -> frozenset[int]:
 def _rename_terms(value: Any, renaming: Mapping[int, int]) -> Any:
     if attrs.has(type(value)):
         fields = {
-            field.name: renaming[child] if field.name in TERMS else _rename_terms(child, renaming)
+            field.name: renaming[child] if field.name in TERM_FIELDS else _rename_terms(child, renaming)
             for field in attrs.fields(type(value))
             for child in [getattr(value, field.name)]
         }

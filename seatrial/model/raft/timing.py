@@ -53,7 +53,7 @@ class Timing(Enum):
         return self in {Timing.BROADCAST, Timing.TOGETHER}
 
 
-ASKED: dict[Timing, Event | None] = {
+PEER_GUARDS: dict[Timing, Event | None] = {
     Timing.ANY: None,
     Timing.HEARTBEATS: DoesNotLead(),
     Timing.BROADCAST: DoesNotLead(),
@@ -61,7 +61,7 @@ ASKED: dict[Timing, Event | None] = {
 }
 """The guard event that must be enabled at every connected peer for a server to time out."""
 
-BEGINS = {
+TIMEOUT_DESCRIPTIONS = {
     Role.CANDIDATE: "{} times out and becomes a candidate",
     Role.PRE_CANDIDATE: "{} times out and asks for pre-votes",
 }
@@ -108,7 +108,7 @@ class TimedActions:
         return Action("time-out", parts, description="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
-        template = BEGINS[self.rules.role_to_stand_as()]
+        template = TIMEOUT_DESCRIPTIONS[self.rules.role_to_stand_as()]
         for peer_guards, link_guard, label in self._guards(server):
             parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
             yield Action("time-out", parts, description=say(template, label))
@@ -136,7 +136,7 @@ class TimedActions:
 
     def _guards(self, server: ServerId) -> Iterator[tuple[Parts, Parts, str]]:
         """Yield (peer guards, link guard, server label) for each way that `server` can time out."""
-        guard = ASKED[self.timing]
+        guard = PEER_GUARDS[self.timing]
         for connected, link_guard, label in self._connectivity(server):
             yield tuple((peer, guard) for peer in connected if guard is not None), link_guard, label
 

@@ -8,7 +8,7 @@ import ast
 from itertools import count
 from typing import Any
 
-from seatrial.objects.threads.syntax import SCOPES, YIELDS, contains, hidden, summary, template, walk
+from seatrial.objects.threads.syntax import SCOPES, YIELDS, contains, generated_name, summary, template, walk
 
 _WITH = """
 $manager# = MANAGER
@@ -103,7 +103,7 @@ def _delegate(statement: Any) -> list[Any]:
 def _with(node: ast.With, number: str) -> list[Any]:
     item, *rest = node.items
     body = [ast.copy_location(ast.With(rest, node.body), node)] if rest else node.body
-    target = item.optional_vars or ast.copy_location(ast.Name(hidden("unused"), ast.Store()), node)
+    target = item.optional_vars or ast.copy_location(ast.Name(generated_name("unused"), ast.Store()), node)
     return template(_WITH.replace("#", number), node, MANAGER=item.context_expr, TARGET=target, BODY=body)
 
 
@@ -131,7 +131,7 @@ def _handlers(node: ast.Try, number: str) -> list[Any]:
     branches = _detach(yielding, number)
     for handler in yielding:
         handler.body += template(f"{handler.name or '$unused'} = $error{number} = $raised", handler)
-        handler.name = hidden("raised")
+        handler.name = generated_name("raised")
     return branches and [*template(f"$branch{number} = $error{number} = None", node), node, *branches]
 
 

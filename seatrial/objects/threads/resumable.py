@@ -21,11 +21,11 @@ from seatrial.objects.threads.syntax import (
     SCOPES,
     YIELDS,
     contains,
-    hidden,
+    generated_name,
     iterator_name,
     parse,
-    refusal,
     template,
+    thread_error,
     walk,
 )
 from seatrial.objects.threads.variables import live_variables
@@ -33,7 +33,7 @@ from seatrial.objects.threads.variables import live_variables
 START = "start"
 """The position of a thread that has code before its first ``yield``."""
 
-CALL = hidden("call")
+CALL = generated_name("call")
 """The variable with the `Frame` of a ``yield from`` in progress."""
 
 
@@ -66,10 +66,10 @@ class Resumable:
         self._namespace = namespace
         self._owner = [*code.co_qualname.replace(".<locals>", "").split(".")[-2:-1], "_"][0]
         """The name of the enclosing class, for mangling private names; "_" if there is none."""
-        self.receiver = code.co_varnames[0] if code.co_argcount else hidden("receiver")
+        self.receiver = code.co_varnames[0] if code.co_argcount else generated_name("receiver")
         nested = [part for node in walk(tree.body) if isinstance(node, SCOPES) for part in ast.walk(node)]
         captured = {node.id for node in nested if isinstance(node, ast.Name)} & {*code.co_cellvars}
-        self._captured = {name: hidden(f"cell_{name}") for name in sorted(captured - {self.receiver})}
+        self._captured = {name: generated_name(f"cell_{name}") for name in sorted(captured - {self.receiver})}
         _separate_comprehensions(tree, captured)
         lowered = Lowering().block(tree.body)
         self._iterators = sorted({iterator_name(node) for node in walk(lowered) if isinstance(node, ast.For)})
@@ -81,9 +81,9 @@ class Resumable:
                 problem = (
                     f"`{ast.unparse(ast.Expr(node))}` cannot be resumed here; write {forms} as a statement"
                 )
-                raise refusal(code, problem, node)
+                raise thread_error(code, problem, node)
             if isinstance(node, ast.Nonlocal) and not is_thread:
-                raise refusal(code, "a helper with yield cannot use nonlocal; return the value", node)
+                raise thread_error(code, "a helper with yield cannot use nonlocal; return the value", node)
         draft = self._compile(code, tree, [])
         local = {*draft.co_varnames[1:], *draft.co_cellvars, *code.co_varnames[: _parameter_count(code)]}
         local = (local | self._captured.keys()) - {self.receiver}
@@ -92,7 +92,11 @@ class Resumable:
             name = getattr(node.value, "value", None)
             label = name or f"yield {sum(stop.label != START for stop in self.stops) + 1}"
             kept = local if "locals" in code.co_names else map(self._mangled, live[node])
-            names = {*kept} & local - {hidden("at"), hidden("saved"), hidden("runtime")}
+            names = {*kept} & local - {
+                generated_name("at"),
+                generated_name("saved"),
+                generated_name("runtime"),
+            }
             self.stops.append(YieldPoint(label, bool(name), text, tuple(sorted(names)), node))
         names = {name for stop in self.stops for name in stop.live}
         self.variables = sorted({*names, *self._captured.values()})
@@ -174,22 +178,22 @@ def _separate_comprehensions(tree: ast.FunctionDef, captured: set[str]) -> None:
             shadowed = captured & {target.id for target in targets if isinstance(target, ast.Name)}
             for part in {*ast.walk(node)} - {*ast.walk(node.generators[0].iter)}:
                 if isinstance(part, ast.Name) and part.id in shadowed:
-                    part.id = hidden(f"inner_{part.id}")
+                    part.id = generated_name(f"inner_{part.id}")
                 elif isinstance(part, ast.arg) and part.arg in shadowed:
-                    part.arg = hidden(f"inner_{part.arg}")
+                    part.arg = generated_name(f"inner_{part.arg}")
 
 
 def _prepare_thread(code: CodeType, tree: ast.FunctionDef, *, may_return: bool) -> None:
     """Validate the method of a thread, and make sure that it begins with a ``yield``."""
     if _parameter_count(code) != 1:
-        raise refusal(code, "a thread takes only self; make the other parameters fields")
+        raise thread_error(code, "a thread takes only self; make the other parameters fields")
     for node in walk(tree.body):
         if (
             isinstance(node, ast.Return)
             and not may_return
             and ast.unparse(node) not in {"return", "return None"}
         ):
-            raise refusal(code, "nothing receives the result of a thread; store it in a field", node)
+            raise thread_error(code, "nothing receives the result of a thread; store it in a field", node)
     if ast.get_docstring(tree) is not None and len(tree.body) > 1:
         del tree.body[0]
     first = tree.body[0]

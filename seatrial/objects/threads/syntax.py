@@ -27,16 +27,16 @@ def parse(code: CodeType, namespace: dict[str, Any]) -> ast.FunctionDef:
             first = node.decorator_list[0] if node.decorator_list else node
             if code.co_firstlineno in {node.lineno, first.lineno}:
                 return node
-    raise refusal(code, "its source is not available; define it with def in a file or a notebook cell")
+    raise thread_error(code, "its source is not available; define it with def in a file or a notebook cell")
 
 
-def refusal(code: CodeType, problem: str, node: ast.AST | None = None) -> WrongUsage:
+def thread_error(code: CodeType, problem: str, node: ast.AST | None = None) -> WrongUsage:
     """Return an error about a function, with its file and line."""
     line = getattr(node, "lineno", code.co_firstlineno)
     return WrongUsage(f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}): {problem}")
 
 
-def hidden(name: str) -> str:
+def generated_name(name: str) -> str:
     """Return the name of a generated variable. Traces omit names that end in an underscore."""
     return f"thread_{name}_"
 
@@ -52,7 +52,7 @@ def template(source: str, location: ast.AST, **parts: Any) -> list[Any]:
             block = parts.get(getattr(node.value, "id", ""))
             return block if isinstance(block, list) else self.generic_visit(node)
 
-    tree = ast.parse(re.sub(r"\$(\w+)", lambda match: hidden(match[1]), source))
+    tree = ast.parse(re.sub(r"\$(\w+)", lambda match: generated_name(match[1]), source))
     for node in ast.walk(tree):
         ast.copy_location(node, location)
     return list(Substitution().visit(tree).body)

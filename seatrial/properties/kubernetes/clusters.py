@@ -159,7 +159,7 @@ def stateful(values: Values) -> Spec:
     )
 
 
-def silent(role: Role, pod: str) -> Callable[[Values], Spec]:
+def unreachable_node_builder(role: Role, pod: str) -> Callable[[Values], Spec]:
     """Return a builder for two nodes, of which the one running `pod` becomes unreachable or fails."""
 
     def build(values: Values) -> Spec:
@@ -175,7 +175,10 @@ def silent(role: Role, pod: str) -> Callable[[Values], Spec]:
     return build
 
 
-stateful_silent, silent_node = silent(Role.STATEFUL_SET, "db-0"), silent(Role.REPLICA_SET, "p1")
+unreachable_stateful_set, unreachable_replica_set = (
+    unreachable_node_builder(Role.STATEFUL_SET, "db-0"),
+    unreachable_node_builder(Role.REPLICA_SET, "p1"),
+)
 
 
 def surplus(values: Values) -> Spec:
@@ -188,7 +191,7 @@ def surplus(values: Values) -> Spec:
     )
 
 
-def all_silent(values: Values) -> Spec:
+def all_unreachable(values: Values) -> Spec:
     """Every node is healthy but partitioned from the control plane. One may start tainted."""
     return Spec(
         components=(Role.NODE_LIFECYCLE,),
@@ -248,7 +251,7 @@ def topology(values: Values) -> Spec:
     first running control-plane node. Clients use only running API servers, as they would behind a load
     balancer with health checks.
     """
-    layout = shape_of(values)
+    layout = topology_of(values)
     dead = frozenset(host for index, host in enumerate(layout.hosts) if values["dead"] >> index & 1)
     running = [host for host in layout.control_hosts if host not in dead]
     return Spec(
@@ -266,7 +269,7 @@ def topology(values: Values) -> Spec:
 
 def highly_available(values: Values) -> Spec:
     """A user creates a pod through a load balancer while control-plane and etcd hosts fail."""
-    layout = shape_of(values)
+    layout = topology_of(values)
     return Spec(
         topology=layout,
         managers=layout.control_hosts[: values["schedulers"]],
@@ -281,7 +284,7 @@ def highly_available(values: Values) -> Spec:
     )
 
 
-def shape_of(values: Values) -> Topology:
+def topology_of(values: Values) -> Topology:
     """Return the topology for the parameters. ``members=0`` selects stacked etcd."""
     members = values["members"]
     return external(values["control-planes"], members) if members else stacked(values["control-planes"])

@@ -29,7 +29,7 @@ from seatrial.model.kubernetes.control_plane.requests import (
 )
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.store.objects import deleted
+from seatrial.model.kubernetes.store.objects import describe_deletion
 from seatrial.model.kubernetes.store.state import Member, Store
 
 
@@ -132,7 +132,7 @@ def _explain_quorum_read(store: Store, name: str | None) -> str | None:
 
 def _describe_pending_write(leader: Member) -> str:
     assert leader.tail is not None, "the leader must have an uncommitted write"
-    return str(leader.tail.value or deleted(leader.tail.key))
+    return str(leader.tail.value or describe_deletion(leader.tail.key))
 
 
 def _explain_unreachable(member: Member) -> str:

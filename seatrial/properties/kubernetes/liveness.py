@@ -9,10 +9,10 @@ from seatrial.core.liveness import Fairness, GoalResult, eventually, leads_to
 from seatrial.core.text import say
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import State, in_order
-from seatrial.model.kubernetes.store.objects import Part, Pod
+from seatrial.model.kubernetes.store.objects import Pod, ProcessState
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
-from seatrial.properties.kubernetes.traffic import backends_and_running_pods, dead_backend
+from seatrial.properties.kubernetes.traffic import backends_and_running_pods, stale_backend
 
 RUNTIME = Fairness(
     "weak for container starts, container restarts and static pods; none for other actions",
@@ -37,7 +37,7 @@ def container_failed(states: tuple[Any, ...]) -> GoalResult:
 
 
 @leads_to(
-    Part,
+    ProcessState,
     container_failed,
     fairness=RUNTIME,
     cites="Kubernetes documentation, Container restart policy",
@@ -48,7 +48,7 @@ def failed_containers_are_restarted(states: tuple[Any, ...]) -> GoalResult:
     return container_failed(states)
 
 
-def marked_pod_runs(states: tuple[Any, ...]) -> GoalResult:
+def terminating_pod_runs(states: tuple[Any, ...]) -> GoalResult:
     """Describe a terminating pod that still has a sandbox, if any."""
     terminating = {
         (pod.name, pod.uid)
@@ -65,15 +65,15 @@ def marked_pod_runs(states: tuple[Any, ...]) -> GoalResult:
 
 
 @leads_to(
-    Part,
-    marked_pod_runs,
+    ProcessState,
+    terminating_pod_runs,
     fairness=WORKING,
     cites="Kubernetes documentation, Pod lifecycle, Termination of pods",
     projection=stored_and_running_pods,
 )
 def marked_pods_end(states: tuple[Any, ...]) -> GoalResult:
     """A pod that is marked for deletion eventually terminates."""
-    return marked_pod_runs(states)
+    return terminating_pod_runs(states)
 
 
 CONNECTED = Fairness(
@@ -84,22 +84,22 @@ CONNECTED = Fairness(
 )
 
 
-def dead_backend_served(states: tuple[Any, ...]) -> GoalResult:
+def stale_backend_served(states: tuple[Any, ...]) -> GoalResult:
     """Describe a kube-proxy rule that points to an address with no pod, if any."""
-    stale = dead_backend(states)
+    stale = stale_backend(states)
     return None if stale is None else say("{} sends connections to {}, where nothing runs", *stale)
 
 
 @leads_to(
-    Part,
-    dead_backend_served,
+    ProcessState,
+    stale_backend_served,
     fairness=CONNECTED,
     cites="Kubernetes documentation, Virtual IPs and service proxies",
     projection=backends_and_running_pods,
 )
 def dead_backends_are_dropped(states: tuple[Any, ...]) -> GoalResult:
     """kube-proxy eventually removes an endpoint whose pod is gone."""
-    return dead_backend_served(states)
+    return stale_backend_served(states)
 
 
 BUSY = Fairness(

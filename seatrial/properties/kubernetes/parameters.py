@@ -14,7 +14,7 @@ from seatrial.model.kubernetes.mutants import apiserver, control, node, store
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
-from seatrial.properties.kubernetes.clusters import shape_of
+from seatrial.properties.kubernetes.clusters import topology_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
 
 MUTANTS: Mapping[str, Mutant] = {
@@ -91,7 +91,7 @@ MAXIMUMS = {
 }
 
 NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
-    "dead": lambda values: shape_of(values).hosts,
+    "dead": lambda values: topology_of(values).hosts,
 }
 """The allowed elements of each set-valued parameter."""
 
@@ -109,7 +109,7 @@ def scenario(
     properties: tuple[Property, ...],
     *mutation_tests: MutationSpec,
     liveness: tuple[LivenessProperty, ...] = (),
-    least: Mapping[str, int] = MINIMUMS,
+    minimums: Mapping[str, int] = MINIMUMS,
     never: tuple[str, ...] = (),
 ) -> Scenario:
     """Define the scenario ``kubernetes-NAME``, or ``kubernetes`` if `name` is empty.
@@ -131,7 +131,7 @@ def scenario(
                 key,
                 DESCRIPTIONS[key],
                 value,
-                least.get(key, 0),
+                minimums.get(key, 0),
                 MAXIMUMS.get(key),
                 enables=ENABLES.get(key, ()),
             )

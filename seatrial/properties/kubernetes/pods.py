@@ -7,21 +7,21 @@ from seatrial.core.property import PropertyResult, Shape, always, each_step
 from seatrial.core.text import say
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import in_order
-from seatrial.model.kubernetes.store.objects import Node, Part, Pod
+from seatrial.model.kubernetes.store.objects import Node, Pod, ProcessState
 from seatrial.model.kubernetes.store.state import Member, Store
-from seatrial.properties.kubernetes.store import NOBODY
+from seatrial.properties.kubernetes.store import IGNORED_STATE
 
 
-def running_pods(state: Part) -> Part:
+def running_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto a node's pod sandboxes."""
-    return _sandboxes_only(state) if isinstance(state, Kubelet) else NOBODY
+    return _sandboxes_only(state) if isinstance(state, Kubelet) else IGNORED_STATE
 
 
 def _sandboxes_only(kubelet: Kubelet) -> Kubelet:
     return Kubelet(kubelet.id, kubelet.node, static=kubelet.static, memory=None, sandboxes=kubelet.sandboxes)
 
 
-def stored_and_running_pods(state: Part) -> Part:
+def stored_and_running_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto pod sandboxes and committed etcd data."""
     if isinstance(state, Store):
         members = tuple(Member(member.id, data=member.data) for member in state.members)
@@ -31,12 +31,12 @@ def stored_and_running_pods(state: Part) -> Part:
 
 @always(
     Shape.PAIR,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Force delete StatefulSet pods; kubernetes/kubernetes#59848, #54368",
     projection=running_pods,
     include_self=True,
 )
-def at_most_one(a: Part, b: Part) -> PropertyResult:
+def at_most_one(a: ProcessState, b: ProcessState) -> PropertyResult:
     """At most one pod of each name runs, on at most one node."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -50,12 +50,12 @@ def at_most_one(a: Part, b: Part) -> PropertyResult:
 
 @always(
     Shape.PAIR,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Cluster networking",
     projection=running_pods,
     include_self=True,
 )
-def addresses_unique(a: Part, b: Part) -> PropertyResult:
+def addresses_unique(a: ProcessState, b: ProcessState) -> PropertyResult:
     """No two sandboxes have the same address at the same time."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -89,11 +89,11 @@ def bound_once(before: Store, after: Store) -> PropertyResult:
 
 @always(
     Shape.ALL,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Static pods",
     projection=stored_and_running_pods,
 )
-def unbound_never_runs(states: tuple[Part, ...]) -> PropertyResult:
+def unbound_never_runs(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A kubelet runs only pods that are bound to its node, removed since then, or static."""
     stores = [state for state in states if isinstance(state, Store)]
     newest = [
@@ -112,11 +112,11 @@ def unbound_never_runs(states: tuple[Part, ...]) -> PropertyResult:
 
 @always(
     Shape.ALL,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Termination of pods; kubernetes/kubernetes#25169",
     projection=stored_and_running_pods,
 )
-def nothing_is_left_behind(states: tuple[Part, ...]) -> PropertyResult:
+def nothing_is_left_behind(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Every running pod stays in etcd until its kubelet confirms termination."""
     stores = [state for state in states if isinstance(state, Store)]
     stored = {

@@ -9,10 +9,10 @@ from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.runtime import State, in_order
-from seatrial.model.kubernetes.store.objects import Node, NodeName, Part, Pod
+from seatrial.model.kubernetes.store.objects import Node, NodeName, Pod, ProcessState
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
-from seatrial.properties.kubernetes.store import NOBODY
+from seatrial.properties.kubernetes.store import IGNORED_STATE
 
 
 def _pods_per_node(store: Store) -> dict[NodeName, int]:
@@ -108,8 +108,10 @@ def evicted_pod_removed(before: Store, after: Store) -> PropertyResult:
     return say("{} has ended on {}, and is removed", removed[0].name, removed[0].node) if removed else None
 
 
-@sometimes(Shape.ALL, Part, cites="Kubernetes documentation, Nodes", projection=stored_and_running_pods)
-def evicted_pod_runs_on(states: tuple[Part, ...]) -> PropertyResult:
+@sometimes(
+    Shape.ALL, ProcessState, cites="Kubernetes documentation, Nodes", projection=stored_and_running_pods
+)
+def evicted_pod_runs_on(states: tuple[ProcessState, ...]) -> PropertyResult:
     """An evicted pod still runs on its unreachable node while its replacement runs elsewhere."""
     evicted = {
         (pod.name, pod.uid)
@@ -140,12 +142,12 @@ def evicted_pod_runs_on(states: tuple[Part, ...]) -> PropertyResult:
 
 @sometimes(
     Shape.PAIR,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Cluster networking",
     projection=running_pods,
     include_self=True,
 )
-def pods_have_addresses(a: Part, b: Part) -> PropertyResult:
+def pods_have_addresses(a: ProcessState, b: ProcessState) -> PropertyResult:
     """Two pods run at the same time, with different addresses."""
     if not isinstance(a, Kubelet) or not isinstance(b, Kubelet):
         return None
@@ -158,21 +160,21 @@ def pods_have_addresses(a: Part, b: Part) -> PropertyResult:
     return None
 
 
-def beliefs(state: Part) -> Part:
+def leadership(state: ProcessState) -> ProcessState:
     """Project a local state onto whether the component acts as the leader."""
     if not isinstance(state, Component):
-        return NOBODY
+        return IGNORED_STATE
     # The default memory acts as the leader exactly if leader election is off.
     return Component(state.id, state.role, elects=not state.leads)
 
 
 @sometimes(
     Shape.PAIR,
-    Part,
+    ProcessState,
     cites="client-go, tools/leaderelection; kubernetes/kubernetes#23731, #89466",
-    projection=beliefs,
+    projection=leadership,
 )
-def two_component_leaders(a: Part, b: Part) -> PropertyResult:
+def two_component_leaders(a: ProcessState, b: ProcessState) -> PropertyResult:
     """Two components of one role act as the leader at the same time."""
     if not isinstance(a, Component) or not isinstance(b, Component) or a.id == b.id or a.role != b.role:
         return None

@@ -240,7 +240,7 @@ STATEFUL = scenario(
 STATEFUL_SILENT = scenario(
     "stateful-set-silent",
     "A StatefulSet pod's node becomes unreachable. The pod is replaced only after the node reconnects.",
-    clusters.stateful_silent,
+    clusters.unreachable_stateful_set,
     {"revisions": 8, "cuts": 1},
     (
         *RUNNING,
@@ -256,7 +256,7 @@ STATEFUL_SILENT = scenario(
 STATEFUL_DEAD = scenario(
     "stateful-set-dead",
     "A StatefulSet pod's node stays down. The pod is marked for deletion but never replaced.",
-    clusters.stateful_silent,
+    clusters.unreachable_stateful_set,
     {"revisions": 8, "down": 1, "returns": 0},
     (
         *RUNNING,
@@ -272,7 +272,7 @@ STATEFUL_DEAD = scenario(
 SILENT_NODE = scenario(
     "silent-node",
     "A node becomes unreachable. Its pod is evicted and replaced, and terminates once it reconnects.",
-    clusters.silent_node,
+    clusters.unreachable_replica_set,
     {"revisions": 7, "cuts": 1},
     (
         *RUNNING,
@@ -294,7 +294,7 @@ SILENT_NODE = scenario(
 DEAD_WORKER = scenario(
     "dead-worker",
     "A worker fails and recovers without its pods, which are replaced on another node.",
-    clusters.silent_node,
+    clusters.unreachable_replica_set,
     {"revisions": 7, "deaths": 1, "returns": 1},
     (*SILENT_NODE.properties[1:], witnesses.host_died),
     never=("turn-away",),
@@ -320,7 +320,7 @@ SURPLUS = scenario(
 ALL_SILENT = scenario(
     "all-silent",
     "The control plane is partitioned from every node and evicts no pod.",
-    clusters.all_silent,
+    clusters.all_unreachable,
     {"revisions": 9, "tainted": 0},
     (*RUNNING, pods.nothing_is_evicted, pods.nothing_is_untainted, witnesses.component_listed),
     ("evict-when-all-are-silent", pods.nothing_is_evicted, {}),
@@ -416,7 +416,7 @@ TOPOLOGY = scenario(
     # The bit mask 2 selects db1, the first etcd endpoint.
     ("first-endpoint-only", liveness.the_pod_runs, {"control-planes": 1, "members": 3, "dead": 2}),
     liveness=(liveness.the_pod_runs,),
-    least={"control-planes": 1},
+    minimums={"control-planes": 1},
     never=("turn-away", "elect", "end"),
 )
 
@@ -426,7 +426,7 @@ KUBERNETES = scenario(
     clusters.highly_available,
     {"control-planes": 3, "members": 0, "schedulers": 1, "deaths": 1, "returns": 0},
     (*RUNNING, witnesses.pod_bound, witnesses.pod_runs, witnesses.host_died),
-    least={"control-planes": 1, "schedulers": 1},
+    minimums={"control-planes": 1, "schedulers": 1},
     never=("turn-away", "end", "lose-contact"),
 )
 

@@ -12,12 +12,12 @@ from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import Leadership, Part, Thing
+from seatrial.model.kubernetes.store.objects import Leadership, ProcessState, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority
 
-NOBODY = Part(ProcessId(""))
+IGNORED_STATE = ProcessState(ProcessId(""))
 """The projection of a process that a property does not depend on."""
 
 CACHE_SIZE = 1 << 12
@@ -30,11 +30,11 @@ def objects_in(data: Data) -> frozenset[str]:
     return frozenset(obj.name for obj in data.values(Thing))
 
 
-def store_and_user(state: Part) -> Part:
+def store_and_user(state: ProcessState) -> ProcessState:
     """Project a local state onto stored objects, the etcd leader and request outcomes."""
     if isinstance(state, Store):
         return Store(state.id, tuple(map(_project_member, state.members)), state.leader)
-    return User(state.id, state.who, state.outcomes) if isinstance(state, User) else NOBODY
+    return User(state.id, state.who, state.outcomes) if isinstance(state, User) else IGNORED_STATE
 
 
 @lru_cache(CACHE_SIZE)
@@ -45,21 +45,23 @@ def _project_member(member: Member) -> Member:
     return Member(member.id, data=Data(0, items), tail=tail)
 
 
-def store_and_caches(state: Part) -> Part:
+def store_and_caches(state: ProcessState) -> ProcessState:
     """Project a local state onto etcd's data and the API servers' watch caches."""
     if isinstance(state, Store):
         return evolve(state, term=0, snapshot=None, unaware=frozenset())
-    return Apiserver(state.id, state.is_up, cache=state.cache) if isinstance(state, Apiserver) else NOBODY
+    return (
+        Apiserver(state.id, state.is_up, cache=state.cache) if isinstance(state, Apiserver) else IGNORED_STATE
+    )
 
 
-def store_and_watchers(state: Part) -> Part:
+def store_and_watchers(state: ProcessState) -> ProcessState:
     """Project a local state onto etcd's data and the revisions that kubelets have seen."""
     if isinstance(state, Store):
         return evolve(state, term=0, snapshot=None, unaware=frozenset())
-    return Kubelet(state.id, state.node, memory=state.memory) if isinstance(state, Kubelet) else NOBODY
+    return Kubelet(state.id, state.node, memory=state.memory) if isinstance(state, Kubelet) else IGNORED_STATE
 
 
-def stores_and_users(states: tuple[Part, ...]) -> Iterator[tuple[Store, User]]:
+def stores_and_users(states: tuple[ProcessState, ...]) -> Iterator[tuple[Store, User]]:
     """Yield the etcd state paired with each user's state."""
     for store in states:
         for user in states:
@@ -68,26 +70,34 @@ def stores_and_users(states: tuple[Part, ...]) -> Iterator[tuple[Store, User]]:
 
 
 @always(
-    Shape.ALL, Part, cites="etcd documentation, KV API guarantees; Failure modes", projection=store_and_user
+    Shape.ALL,
+    ProcessState,
+    cites="etcd documentation, KV API guarantees; Failure modes",
+    projection=store_and_user,
 )
-def acknowledged_on_majority(states: tuple[Part, ...]) -> PropertyResult:
+def acknowledged_on_majority(states: tuple[ProcessState, ...]) -> PropertyResult:
     """An acknowledged write is on the disks of a majority of etcd members."""
     for store, user in stores_and_users(states):
         for name in sorted(user.acknowledged):
-            holders = [member.id for member in store.members if name in objects_in(member.all_it_has)]
+            holders = [member.id for member in store.members if name in objects_in(member.data_on_disk)]
             if len(holders) < majority(len(store.members)):
                 location = "the disk of {} only" if holders else "no disk"
                 return say(f"{{}} was acknowledged, but is on {location}", name, holders)
     return None
 
 
-@always(Shape.ALL, Part, cites="etcd documentation, KV API guarantees: durability", projection=store_and_user)
-def acknowledged_survives(states: tuple[Part, ...]) -> PropertyResult:
+@always(
+    Shape.ALL,
+    ProcessState,
+    cites="etcd documentation, KV API guarantees: durability",
+    projection=store_and_user,
+)
+def acknowledged_survives(states: tuple[ProcessState, ...]) -> PropertyResult:
     """The etcd leader has every acknowledged write, even after a minority of members fails."""
     for store, user in stores_and_users(states):
         if store.leading is None:
             continue
-        lost = user.acknowledged - objects_in(store.leading.all_it_has)
+        lost = user.acknowledged - objects_in(store.leading.data_on_disk)
         if lost:
             return say("{} was acknowledged, but the leader on {} does not have it", min(lost), store.leader)
     return None
@@ -116,11 +126,11 @@ def created_once(user: User) -> PropertyResult:
 
 @always(
     Shape.ALL,
-    Part,
+    ProcessState,
     cites="kubernetes/kubernetes#107457, #95958, #118501; etcd#16028",
     projection=store_and_caches,
 )
-def cache_misses_nothing(states: tuple[Part, ...]) -> PropertyResult:
+def cache_misses_nothing(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A watch cache at or beyond etcd's revision has the same contents as etcd."""
     stores = [state for state in states if isinstance(state, Store)]
     for store in stores:
@@ -141,11 +151,11 @@ def cache_misses_nothing(states: tuple[Part, ...]) -> PropertyResult:
 
 @always(
     Shape.ALL,
-    Part,
+    ProcessState,
     cites="Kubernetes documentation, Operating etcd clusters, Restoring",
     projection=store_and_watchers,
 )
-def nobody_waits_for_the_past(states: tuple[Part, ...]) -> PropertyResult:
+def nobody_waits_for_the_past(states: tuple[ProcessState, ...]) -> PropertyResult:
     """No kubelet has seen a revision beyond etcd's, which would make it ignore new events."""
     for store in states:
         for state in states:
@@ -178,7 +188,7 @@ def restore_is_exact(before: Store, after: Store) -> PropertyResult:
     """After a restore, every member's data equals the snapshot."""
     if before.snapshot is None or after.snapshot is not None:
         return None
-    wrong = [member.id for member in after.members if member.all_it_has != before.snapshot]
+    wrong = [member.id for member in after.members if member.data_on_disk != before.snapshot]
     return say("after the restore, the member on {} differs from the snapshot", wrong[0]) if wrong else None
 
 
@@ -191,8 +201,8 @@ def write_acknowledged(user: User) -> PropertyResult:
     return say("{} was acknowledged", min(user.acknowledged)) if user.acknowledged else None
 
 
-@sometimes(Shape.ALL, Part, cites="etcd: a failed write is indeterminate", projection=store_and_user)
-def unknown_write_applied(states: tuple[Part, ...]) -> PropertyResult:
+@sometimes(Shape.ALL, ProcessState, cites="etcd: a failed write is indeterminate", projection=store_and_user)
+def unknown_write_applied(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A write is committed although the request timed out."""
     for store, user in stores_and_users(states):
         for request, result in user.outcomes:
@@ -208,8 +218,8 @@ def unacknowledged_write_lost(before: Store, after: Store) -> PropertyResult:
     """A write that was never acknowledged disappears from all disks."""
     if before.snapshot is not None and after.snapshot is None:
         return None
-    old_names = frozenset[str]().union(*(objects_in(member.all_it_has) for member in before.members))
-    new_names = frozenset[str]().union(*(objects_in(member.all_it_has) for member in after.members))
+    old_names = frozenset[str]().union(*(objects_in(member.data_on_disk) for member in before.members))
+    new_names = frozenset[str]().union(*(objects_in(member.data_on_disk) for member in after.members))
     return (
         say("{} was on a disk, and is on none now", min(old_names - new_names))
         if old_names - new_names
@@ -232,20 +242,20 @@ def leader_is_unaware(store: Store) -> PropertyResult:
     return say("{} does not know that {} leads", min(store.unaware), store.leader) if store.unaware else None
 
 
-def deposed_and_read(state: Part) -> Part:
+def stale_leaders_and_reads(state: ProcessState) -> ProcessState:
     """Project a local state onto stale leaders and the writes that reads omitted."""
     if isinstance(state, Store):
         return Store(state.id, (), state.leader, unaware=state.unaware)
-    return User(state.id, state.who, missed=state.missed) if isinstance(state, User) else NOBODY
+    return User(state.id, state.who, missed=state.missed) if isinstance(state, User) else IGNORED_STATE
 
 
 @sometimes(
     Shape.ALL,
-    Part,
+    ProcessState,
     cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741",
-    projection=deposed_and_read,
+    projection=stale_leaders_and_reads,
 )
-def deposed_leader_answers(states: tuple[Part, ...]) -> PropertyResult:
+def deposed_leader_answers(states: tuple[ProcessState, ...]) -> PropertyResult:
     """A stale leader serves a read that omits an acknowledged write.
 
     This assumes that the user reads only from that member.
@@ -267,13 +277,13 @@ def retry_finds_it_done(user: User) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ALL, Part, cites="etcd documentation, Disaster recovery", projection=store_and_user)
-def restore_loses_write(states: tuple[Part, ...]) -> PropertyResult:
+@sometimes(Shape.ALL, ProcessState, cites="etcd documentation, Disaster recovery", projection=store_and_user)
+def restore_loses_write(states: tuple[ProcessState, ...]) -> PropertyResult:
     """An acknowledged write is lost by a restore from an older snapshot."""
     for store, user in stores_and_users(states):
         if store.leading is None:
             continue
-        lost = user.acknowledged - objects_in(store.leading.all_it_has)
+        lost = user.acknowledged - objects_in(store.leading.data_on_disk)
         if lost:
             return say("{} was acknowledged, but is lost", min(lost))
     return None

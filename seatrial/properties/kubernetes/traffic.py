@@ -16,14 +16,14 @@ from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
-from seatrial.model.kubernetes.store.objects import Address, Endpoints, Part
+from seatrial.model.kubernetes.store.objects import Address, Endpoints, ProcessState
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.pods import running_pods, stored_and_running_pods
-from seatrial.properties.kubernetes.store import NOBODY
+from seatrial.properties.kubernetes.store import IGNORED_STATE
 
 
-def backends_and_running_pods(state: Part) -> Part:
+def backends_and_running_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto kube-proxy rules and pod sandboxes."""
     return Proxy(state.id, state.backends) if isinstance(state, Proxy) else running_pods(state)
 
@@ -35,13 +35,13 @@ def backends_and_faults(state: Any) -> Any:
     return stored_and_running_pods(state) if isinstance(state, Store) else backends_and_running_pods(state)
 
 
-def balancer_and_user(state: Part) -> Part:
+def balancer_and_user(state: ProcessState) -> ProcessState:
     """Project a local state onto the last backend used, API server health and request outcomes."""
     if isinstance(state, Balancer):
         return Balancer(state.id, (), (), state.last)
     if isinstance(state, User):
         return User(state.id, state.who, state.outcomes)
-    return evolve(state, cache=None, watches=False) if isinstance(state, Apiserver) else NOBODY
+    return evolve(state, cache=None, watches=False) if isinstance(state, Apiserver) else IGNORED_STATE
 
 
 @each_step(Proxy, cites="Kubernetes documentation, Virtual IPs and service proxies")
@@ -68,7 +68,7 @@ def forwards_to_the_living(balancer: Balancer) -> PropertyResult:
     return say("the balancer still forwards to {}, which has failed its health check", min(balancer.astray))
 
 
-def dead_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
+def stale_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
     """Return a proxy and one of its backend addresses that has no pod, if any."""
     nodes = {str(state.node): state for state in states if isinstance(state, Kubelet)}
     for state in states:
@@ -82,7 +82,7 @@ def dead_backend(states: tuple[Any, ...]) -> tuple[ProcessId, Address] | None:
 @sometimes(Shape.ALL, object, cites="kubernetes/kubernetes#28674, #67875", projection=backends_and_faults)
 def dead_backend_kept(states: tuple[Any, ...]) -> PropertyResult:
     """A partitioned kube-proxy routes traffic to an endpoint that has been removed."""
-    stale = dead_backend(states)
+    stale = stale_backend(states)
     partitioned = [state.cut for state in states if isinstance(state, Faults)]
     stores = [state.members[0].data for state in states if isinstance(state, Store)]
     current = {
@@ -103,8 +103,10 @@ def dead_backend_dropped(before: Proxy, after: Proxy) -> PropertyResult:
     return say("{} drops {}", after.id, min(dropped)) if dropped else None
 
 
-@sometimes(Shape.ALL, Part, cites="kubernetes/kubernetes#44557, #48638, #99602", projection=balancer_and_user)
-def stuck_on_dead_apiserver(states: tuple[Part, ...]) -> PropertyResult:
+@sometimes(
+    Shape.ALL, ProcessState, cites="kubernetes/kubernetes#44557, #48638, #99602", projection=balancer_and_user
+)
+def stuck_on_dead_apiserver(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Two requests time out because the load balancer uses an unresponsive API server."""
     unresponsive = {state.id for state in states if isinstance(state, Apiserver) and not state.answers}
     timed_out = any(

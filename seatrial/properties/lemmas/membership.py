@@ -18,7 +18,7 @@ INTERSECT = CHANGE.size("A", "B") >= 1
 COMMON = CHANGE.size("old", "new")
 ADDED = CHANGE.size_outside("new", "old")
 REMOVED = CHANGE.size_outside("old", "new")
-WELL_FORMED = And(CHANGE.possible, CHANGE.size("old") >= 1, CHANGE.size("new") >= 1)
+WELL_FORMED = And(CHANGE.well_formed, CHANGE.size("old") >= 1, CHANGE.size("new") >= 1)
 
 
 def _explain(model: Mapping[str, Any]) -> str:

@@ -15,7 +15,7 @@ from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.symbolic import symbolic_int
 from seatrial.properties.lemmas.venn import Venn
 
-Found = Mapping[str, Any]
+Counterexample = Mapping[str, Any]
 
 # n members, f failures, s members in a set, and k for the even and odd sizes 2k and 2k ± 1
 n, f, k, s = symbolic_int("N"), symbolic_int("f"), symbolic_int("k"), symbolic_int("s")
@@ -26,7 +26,7 @@ def _members(members: int) -> str:
     return plural(members, "member")
 
 
-def _describe_disjoint(model: Found) -> str:
+def _describe_disjoint(model: Counterexample) -> str:
     sets = SETS.format_sets(model)
     return f"of {_members(sum(model.values()))}, {sets['A']} and {sets['B']} are disjoint"
 
@@ -36,7 +36,7 @@ def _describe_overlap(size: int, members: int) -> str:
     return f"of {_members(members)}, two sets of {size} {always} intersect"
 
 
-def _describe_failures(model: Found) -> str:
+def _describe_failures(model: Counterexample) -> str:
     members, failures = model["N"], model["f"]
     return (
         f"with {failures} of {_members(members)} down, {members - failures} remain, and the quorum is "
@@ -53,7 +53,7 @@ def _compare_sizes(smaller: int, larger: int) -> str:
 
 def _always_intersect(size: Any, members: Any) -> Any:
     """Return the formula that any two subsets with at least `size` members intersect."""
-    large = And(SETS.possible, SETS.size() == members, SETS.size("A") >= size, SETS.size("B") >= size)
+    large = And(SETS.well_formed, SETS.size() == members, SETS.size("A") >= size, SETS.size("B") >= size)
     return ForAll(list(SETS.regions.values()), Implies(large, SETS.size("A", "B") >= 1))
 
 
@@ -66,7 +66,7 @@ def majorities_intersect() -> Any:
     a_is_majority = quorum.is_quorum(SETS.size("A"), SETS.size())
     b_is_majority = quorum.is_quorum(SETS.size("B"), SETS.size())
     return Implies(
-        And(SETS.possible, SETS.size() >= 1, a_is_majority, b_is_majority), SETS.size("A", "B") >= 1
+        And(SETS.well_formed, SETS.size() >= 1, a_is_majority, b_is_majority), SETS.size("A", "B") >= 1
     )
 
 
@@ -86,7 +86,7 @@ def halves_intersect() -> Any:
     """Any two sets of N // 2 out of N >= 2 members intersect."""
     half = SETS.size() // 2
     return Implies(
-        And(SETS.possible, SETS.size() >= 2, SETS.size("A") == half, SETS.size("B") == half),
+        And(SETS.well_formed, SETS.size() >= 2, SETS.size("A") == half, SETS.size("B") == half),
         SETS.size("A", "B") >= 1,
     )
 
@@ -158,7 +158,7 @@ def _followers_suffice(members: Any, failures: Any) -> Any:
     return quorum.is_quorum(members - failures - 1, members)
 
 
-def _describe_followers(model: Found) -> str:
+def _describe_followers(model: Counterexample) -> str:
     members, failures = model["N"], model["f"]
     return (
         f"with {failures} of {_members(members)} down and a survivor leading, {members - failures - 1} can "
@@ -199,7 +199,7 @@ def failure_tolerance(members: int, quorum_size: int, tolerated: int) -> Lemma:
             Implies(And(f >= 0, f <= members), has_quorum == (f <= tolerated)),
         )
 
-    def explain(model: Found) -> str:
+    def explain(model: Counterexample) -> str:
         failures, size = model["f"], model["s"]
         mismatches = []
         if (2 * size > members) != (size >= quorum_size):

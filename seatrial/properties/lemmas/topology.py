@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.topology import Kind, Topology, tolerated_by
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.symbolic import symbolic_int
 
-Found = Mapping[str, Any]
+Counterexample = Mapping[str, Any]
 
 # m control-plane nodes, n etcd members, and f failures, of which a are control-plane and b etcd hosts
 m, n, f, a, b = symbolic_int("m"), symbolic_int("n"), symbolic_int("f"), symbolic_int("a"), symbolic_int("b")
@@ -40,12 +40,12 @@ def external_survives(control_planes: Any, members: Any, failures: Any) -> Any:
     return ForAll([a, b], Implies(split, _manageable(control_planes - a, members - b, members)))
 
 
-def _explain_stacked(model: Found) -> str:
+def _explain_stacked(model: Counterexample) -> str:
     hosts, failures = model["n"], model["f"]
     return say("with {} of {} stacked hosts dead, the quorum is {}", failures, hosts, quorum.majority(hosts))
 
 
-def _explain_external(model: Found) -> str:
+def _explain_external(model: Counterexample) -> str:
     return (
         f"with {plural(model['m'], 'control plane')} and {plural(model['n'], 'member')}, of which a "
         f"quorum is {quorum.majority(model['n'])}, and {plural(model['f'], 'failed host')}"

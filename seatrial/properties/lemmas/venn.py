@@ -33,7 +33,7 @@ class Venn:
         }
 
     @property
-    def possible(self) -> Any:
+    def well_formed(self) -> Any:
         """The formula that no region has a negative size."""
         return non_negative(*self.regions.values())
 

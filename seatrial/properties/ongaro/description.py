@@ -6,10 +6,10 @@ from typing import Any
 from seatrial.core.scenario import Fields
 from seatrial.core.text import say
 from seatrial.model.ongaro.state import Server, Volatile
-from seatrial.model.raft.state import named
+from seatrial.model.raft.state import format_servers
 from seatrial.properties.raft.description import RaftDescription, format_log, summary_of
 
-FATES = {
+MESSAGE_STATUSES = {
     "drop": "lost",
     "duplicate": "duplicated",
     "update-term": "read",
@@ -39,8 +39,8 @@ class OngaroDescription(RaftDescription):
             ("voted for", durable.voted_for or "nobody"),
             ("log", format_log(durable.log)),
             ("commit index", volatile.commit_index),
-            ("votes", named(volatile.votes_granted)),
-            ("responses", named(volatile.votes_responded)),
+            ("votes", format_servers(volatile.votes_granted)),
+            ("responses", format_servers(volatile.votes_responded)),
             *_indexes(volatile),
         ]
 
@@ -55,7 +55,7 @@ class OngaroDescription(RaftDescription):
         return None
 
     def message_status(self, action: Any) -> str | None:
-        return FATES.get(action.kind, "received")
+        return MESSAGE_STATUSES.get(action.kind, "received")
 
 
 def _indexes(volatile: Volatile) -> Fields:

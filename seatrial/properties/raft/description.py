@@ -15,7 +15,7 @@ from seatrial.model.raft.messages import (
     RequestVote,
     RequestVoteResponse,
 )
-from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, named
+from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
 from seatrial.properties.raft.deliveries import describe_delivery
 from seatrial.properties.raft.explanation import explain_violation
 
@@ -83,7 +83,7 @@ class RaftDescription(Description):
         role = "down" if volatile is None else volatile.role
         note: str = vote_of(durable) or ""
         if volatile is not None and volatile.role in CANDIDATE_ROLES:
-            note = say("votes of {}", named(volatile.votes_granted))
+            note = say("votes of {}", format_servers(volatile.votes_granted))
         return Figure(
             role=say("{}", role),
             era=say("term {}", durable.current_term),
@@ -148,14 +148,14 @@ class RaftDescription(Description):
 
 
 CANDIDATE_ROLES = {Role.CANDIDATE, Role.PRE_CANDIDATE}
-IN_OFFICE = {Role.LEADER, Role.CANDIDATE}
+ROLES_OF_A_TERM = {Role.LEADER, Role.CANDIDATE}
 
 
 def summary_of(durable: Durable, role: Role, votes: frozenset[ServerId], commit_index: int) -> Text:
     """Return a one-line summary of a running server."""
     return clauses(
-        say("{} of term {}" if role in IN_OFFICE else "{} in term {}", role, durable.current_term),
-        say("votes of {}", named(votes)) if role in CANDIDATE_ROLES else None,
+        say("{} of term {}" if role in ROLES_OF_A_TERM else "{} in term {}", role, durable.current_term),
+        say("votes of {}", format_servers(votes)) if role in CANDIDATE_ROLES else None,
         vote_of(durable) if role is Role.FOLLOWER else None,
         say("log {}", format_log(durable.log)),
         say("commit {}", commit_index),
@@ -171,9 +171,9 @@ def _volatile_fields(volatile: Volatile) -> Fields:
     """Return the volatile fields that are relevant to the server's role."""
     fields: list[tuple[str, Any]] = [("commit index", volatile.commit_index)]
     if volatile.votes_granted or volatile.role in CANDIDATE_ROLES:
-        fields.append(("votes", named(volatile.votes_granted)))
+        fields.append(("votes", format_servers(volatile.votes_granted)))
     if volatile.votes_refused:
-        fields.append(("refused by", named(volatile.votes_refused)))
+        fields.append(("refused by", format_servers(volatile.votes_refused)))
     if volatile.leader is not None:
         fields.append(("follows", volatile.leader))
     peers = sorted(volatile.progress, key=lambda progress: progress.peer)

@@ -26,7 +26,7 @@ class Election:
     term: int
     leader: ServerId
     voters: tuple[ServerId, ...]
-    moment: int
+    step: int
 
     def __str__(self) -> str:
         return say("{} was elected in term {} with the votes of {}", self.leader, self.term, self.voters)
@@ -99,7 +99,7 @@ def _explain_missing_entry(elections: Sequence[Election], run: Run) -> str | Non
         election = next((past for past in reversed(elections) if past.leader == leader.id), None)
         if election is None:
             return None
-        servers = [local for local in run[election.moment] if isinstance(local, Server)]
+        servers = [local for local in run[election.step] if isinstance(local, Server)]
         holders = [server.id for server in servers if _has_entry(server, committed)]
         voters_with_entry = [voter for voter in election.voters if voter in holders]
         entry = say("{} at index {}", committed.entry, committed.index)

@@ -11,8 +11,8 @@ from attrs import evolve
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
 from seatrial.model.raft.group import raft_group
+from seatrial.model.raft.initial_states import ScriptedTerm, with_logs
 from seatrial.model.raft.mutants.commitment import CommitOldTermByCount
-from seatrial.model.raft.opening import Reign, with_logs
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
 from seatrial.properties.raft.parameters import RAFT_PARAMETERS, Build, make_bounds, with_defaults
@@ -21,7 +21,7 @@ from seatrial.properties.raft.scenarios import RAFT
 
 N1, N2, N3, N4, N5, N6, N7 = SEVEN = tuple(ServerId(f"n{number}") for number in range(1, 8))
 
-FIGURE_7: tuple[Reign, ...] = (
+FIGURE_7: tuple[ScriptedTerm, ...] = (
     (N1, [SEVEN[1:]] * 3),
     (N7, [()] * 3),
     (N7, [()] * 5),
@@ -35,11 +35,11 @@ FIGURE_7: tuple[Reign, ...] = (
 are followers (a) to (f).
 """
 
-FIGURE_8: tuple[Reign, ...] = ((N2, [(N1, N3, N4, N5)]), (N1, []))
+FIGURE_8: tuple[ScriptedTerm, ...] = ((N2, [(N1, N3, N4, N5)]), (N1, []))
 """All servers have an entry of term 1, and S1 leads term 2."""
 
 
-def figure_builder(terms: tuple[Reign, ...]) -> Build:
+def figure_builder(terms: tuple[ScriptedTerm, ...]) -> Build:
     """Return a build function for a cluster that starts after the given terms."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:

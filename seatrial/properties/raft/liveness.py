@@ -15,7 +15,16 @@ from seatrial.core.liveness import (
 )
 from seatrial.core.text import say
 from seatrial.model.raft.quorum import is_quorum
-from seatrial.model.raft.state import Configuration, Log, Role, Server, ServerId, last_index, named, term_at
+from seatrial.model.raft.state import (
+    Configuration,
+    Log,
+    Role,
+    Server,
+    ServerId,
+    format_servers,
+    last_index,
+    term_at,
+)
 from seatrial.properties.raft import projections
 
 DELIVERED = Fairness(
@@ -43,13 +52,13 @@ RANDOM = Fairness(
 """Every deliverable message disables timeouts, so weak fairness alone would not force them to fire."""
 
 
-@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=projections.office)
+@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=projections.term_and_role)
 def a_leader_is_elected(servers: tuple[Server, ...]) -> GoalResult:
     """A leader is eventually elected."""
     return None if any(server.leads() for server in servers) else "no server leads"
 
 
-@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=projections.office)
+@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=projections.term_and_role)
 def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     """Eventually there is always a leader, with a majority in its term.
 
@@ -62,7 +71,7 @@ def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     return "no server leads a term that a majority is in"
 
 
-@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=projections.office_and_log)
+@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=projections.role_and_log)
 def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     """There is a leader infinitely often, provided that a majority of the voters are up.
 
@@ -77,7 +86,7 @@ def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     live_voters = sorted({server.id for server in up} & voters)
     if not is_quorum(len(live_voters), len(voters)):
         return None
-    return say("{} are up, a majority of {}, but nobody leads", live_voters, named(voters))
+    return say("{} are up, a majority of {}, but nobody leads", live_voters, format_servers(voters))
 
 
 def _voters(log: Log, servers: tuple[Server, ...]) -> frozenset[ServerId]:
@@ -86,7 +95,7 @@ def _voters(log: Log, servers: tuple[Server, ...]) -> frozenset[ServerId]:
     return configurations[-1].voters if configurations else frozenset(server.id for server in servers)
 
 
-def entry_waits(servers: tuple[Server, ...]) -> GoalResult:
+def uncommitted_entry(servers: tuple[Server, ...]) -> GoalResult:
     """Describe an uncommitted entry from a leader's own term, or return None if there is none."""
     for server in servers:
         if server.volatile is not None and server.leads():
@@ -99,10 +108,10 @@ def entry_waits(servers: tuple[Server, ...]) -> GoalResult:
     return None
 
 
-@leads_to(Server, entry_waits, fairness=DELIVERED, cites="§5.3", projection=projections.led_log)
+@leads_to(Server, uncommitted_entry, fairness=DELIVERED, cites="§5.3", projection=projections.leader_log)
 def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> GoalResult:
     """An entry that a leader appends in its own term is eventually committed, unless it stops leading."""
-    return entry_waits(servers)
+    return uncommitted_entry(servers)
 
 
 def candidate_beside_leader(servers: tuple[Server, ...]) -> GoalResult:
@@ -118,7 +127,9 @@ def candidate_beside_leader(servers: tuple[Server, ...]) -> GoalResult:
     return None
 
 
-@leads_to(Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=projections.office)
+@leads_to(
+    Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=projections.term_and_role
+)
 def candidates_follow(servers: tuple[Server, ...]) -> GoalResult:
     """A candidate eventually follows the leader of its term, or one of the two enters another term."""
     return candidate_beside_leader(servers)

@@ -14,8 +14,8 @@ from seatrial.core.property import properties_in
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
 from seatrial.model.raft.group import membership_group, raft_group, servers_of
+from seatrial.model.raft.initial_states import with_late_server, with_promotion
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
-from seatrial.model.raft.opening import with_late_server, with_promotion
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.term_renaming import ENDLESS_TERMS
@@ -38,8 +38,8 @@ from seatrial.properties.raft.parameters import (
     make_bounds,
     make_membership_bounds,
     raft_builder,
-    validate_opening,
     validate_raft,
+    validate_setup,
     with_defaults,
 )
 from seatrial.properties.raft.reachability import leader_elected
@@ -185,7 +185,7 @@ MIGRATION = evolve(
     liveness=(a_majority_elects,),
     mutation_tests=(mutation_test(leases.PrevoteDeadlock, a_majority_elects, {}),),
     protocol=PromptPreVote,
-    check_parameters=validate_opening(build_migration, validate_late_server, requests=1),
+    check_parameters=validate_setup(build_migration, validate_late_server, requests=1),
     never=("entry-overwritten", "split-vote", "request", "lease"),
 )
 """Starts with a crashed leader. The setup prefix uses up the one client request."""
@@ -196,7 +196,7 @@ PROMOTION = evolve(
     summary="The leader crashes before a learner receives its promotion to voter.",
     parameters=with_defaults(RAFT_PARAMETERS, entries=4, requests=0, in_flight=None),
     build=build_promotion,
-    check_parameters=validate_opening(build_promotion, validate_late_server),
+    check_parameters=validate_setup(build_promotion, validate_late_server),
     mutation_tests=(mutation_test(membership.LearnerRefusesVote, a_majority_elects, {}),),
     protocol=PromptChange,
     never=("entry-overwritten", "split-vote"),

@@ -17,19 +17,19 @@ from seatrial.properties.raft.safety import (
 )
 from seatrial.properties.raft.steps import commit_index_never_goes_back, match_index_never_goes_back
 
-Given = dict[str, int | None]
+ParameterValues = dict[str, int | None]
 
-ONE_ELECTION: Given = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
-TWO_ELECTIONS: Given = {"terms": 2, "entries": 0, "requests": 0}
-ONE_LEADER: Given = {"terms": 1, "entries": 1, "requests": 1}
-ONE_REQUEST: Given = {"terms": 2, "entries": 1, "requests": 1}
-TWO_REQUESTS: Given = {"terms": 2, "entries": 1, "requests": 2}
-LONGER_LOGS: Given = {"terms": 2, "entries": 2, "requests": 2}
-THREE_LEADERS: Given = {"terms": 3, "entries": 1, "requests": 2}
-THREE_LOGS: Given = {"terms": 3, "entries": 2, "requests": 3}
-ONE_CHANGE: Given = {"terms": 2, "entries": 2, "requests": 0, "changes": 1}
-FIGURE_8: Given = {"terms": 4, "entries": 1, "requests": 2}
-FIVE_SERVERS: Given = {"servers": 5, "terms": 3, "entries": 2, "requests": 4, "in-flight": None}
+ONE_ELECTION: ParameterValues = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
+TWO_ELECTIONS: ParameterValues = {"terms": 2, "entries": 0, "requests": 0}
+ONE_LEADER: ParameterValues = {"terms": 1, "entries": 1, "requests": 1}
+ONE_REQUEST: ParameterValues = {"terms": 2, "entries": 1, "requests": 1}
+TWO_REQUESTS: ParameterValues = {"terms": 2, "entries": 1, "requests": 2}
+LONGER_LOGS: ParameterValues = {"terms": 2, "entries": 2, "requests": 2}
+THREE_LEADERS: ParameterValues = {"terms": 3, "entries": 1, "requests": 2}
+THREE_LOGS: ParameterValues = {"terms": 3, "entries": 2, "requests": 3}
+ONE_CHANGE: ParameterValues = {"terms": 2, "entries": 2, "requests": 0, "changes": 1}
+FIGURE_8: ParameterValues = {"terms": 4, "entries": 1, "requests": 2}
+FIVE_SERVERS: ParameterValues = {"servers": 5, "terms": 3, "entries": 2, "requests": 4, "in-flight": None}
 
 FEW_DISRUPTIONS = {"crash": 0.05, "time-out": 0.05}
 """Action weights for random walks. A configuration change needs many steps under the same leader."""

@@ -12,7 +12,7 @@ from seatrial.core.parameter import NameSet, Parameter, Split, split_groups
 from seatrial.core.system import Action, System
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.group import membership_group, raft_group, servers_of
-from seatrial.model.raft.opening import with_dead, with_entry, with_leader
+from seatrial.model.raft.initial_states import with_crashed, with_entry, with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
@@ -37,7 +37,7 @@ def names_of(values: Mapping[str, Any]) -> tuple[str, ...]:
     return tuple(f"n{number}" for number in range(1, values["servers"] + 1))
 
 
-def chosen(servers: Sequence[ServerId], mask: int) -> tuple[ServerId, ...]:
+def servers_in_mask(servers: Sequence[ServerId], mask: int) -> tuple[ServerId, ...]:
     """Return the servers selected by the bit mask of a `NameSet` parameter."""
     return tuple(server for index, server in enumerate(servers) if mask >> index & 1)
 
@@ -56,7 +56,7 @@ def build_partitioned(
     severed = tuple(
         frozenset(pair) for pair in combinations(servers, 2) if not any({*pair} <= {*part} for part in parts)
     )
-    setup = with_dead(with_leader(raft_group(bounds), servers[0]), chosen(servers, dead))
+    setup = with_crashed(with_leader(raft_group(bounds), servers[0]), servers_in_mask(servers, dead))
     group = raft_group(evolve(bounds, timing=Timing.BROADCAST, severed=severed), protocol or correct)
     kinds = tuple(
         evolve(
@@ -101,10 +101,10 @@ def build_replacement(
     target, dead = values.pop("target"), values.pop("dead")
     bounds = make_membership_bounds(values, timing=Timing.BROADCAST)
     servers = servers_of(bounds)
-    bounds = evolve(bounds, targets=(Configuration(frozenset(chosen(servers, target))),))
+    bounds = evolve(bounds, targets=(Configuration(frozenset(servers_in_mask(servers, target))),))
     setup = prefix(membership_group(evolve(bounds, timing=Timing.ANY), correct), servers[0])
     group = membership_group(bounds, protocol or correct)
-    return evolve(group, initial_locals=with_dead(setup, chosen(servers, dead)).initial_locals)
+    return evolve(group, initial_locals=with_crashed(setup, servers_in_mask(servers, dead)).initial_locals)
 
 
 def validate_replacement(parameters: Mapping[str, Any]) -> str | None:
@@ -141,7 +141,7 @@ PARTITIONED = evolve(
             "the partition sizes; the initial leader n1 is in the first",
             # The default is two halves, with n1 in the larger one.
             lambda values: 1 << (values["servers"] + 1) // 2 - 1 if values["servers"] > 1 else 0,
-            whole=lambda values: values["servers"],
+            total=lambda values: values["servers"],
         ),
         NameSet("dead", "servers that start crashed", 0, names=names_of),
         Parameter("clients", "the partition that clients can reach", 1, minimum=1, maximum=7),

@@ -150,7 +150,7 @@ def validate_prevote(parameters: Mapping[str, Any]) -> str | None:
     return validate_raft(parameters)
 
 
-def validate_opening(build: Build, base_validator: Validator, requests: int = 0) -> Validator:
+def validate_setup(build: Build, base_validator: Validator, requests: int = 0) -> Validator:
     """Extend a validator to check that the bounds allow the scenario's setup prefix.
 
     `requests` is the number of client requests that the prefix makes.

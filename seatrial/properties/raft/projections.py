@@ -30,7 +30,7 @@ def log_and_commits(server: Server) -> Server:
     return Server(server.id, Durable(log=server.durable.log), history=_committed(server))
 
 
-def led_log_and_commits(server: Server) -> Server:
+def leader_log_and_commits(server: Server) -> Server:
     """Keep the history of committed entries and, for a leader, its term and log."""
     durable, volatile = _leadership(server)
     if server.leads():
@@ -54,13 +54,13 @@ def _leadership(server: Server) -> tuple[Durable, Volatile]:
     return Durable(current_term=server.durable.current_term), LEADING
 
 
-def office(server: Server) -> Server:
+def term_and_role(server: Server) -> Server:
     """Keep the term, the role and whether the server is up."""
     volatile = None if server.volatile is None else Volatile(role=server.volatile.role)
     return Server(server.id, Durable(current_term=server.durable.current_term), volatile)
 
 
-def led_log(server: Server) -> Server:
+def leader_log(server: Server) -> Server:
     """Keep a leader's term, log and commit index."""
     if server.volatile is None or not server.leads():
         return Server(server.id)
@@ -68,7 +68,7 @@ def led_log(server: Server) -> Server:
     return Server(server.id, durable, Volatile(role=Role.LEADER, commit_index=server.volatile.commit_index))
 
 
-def office_and_log(server: Server) -> Server:
+def role_and_log(server: Server) -> Server:
     """Keep the role, the log and whether the server is up."""
     volatile = None if server.volatile is None else Volatile(role=server.volatile.role)
     return Server(server.id, Durable(log=server.durable.log), volatile)

@@ -58,7 +58,11 @@ def log_matching(a: Server, b: Server) -> PropertyResult:
 
 
 @always(
-    Shape.PAIR, Server, cites="Figure 3, §5.4", projection=projections.led_log_and_commits, include_self=True
+    Shape.PAIR,
+    Server,
+    cites="Figure 3, §5.4",
+    projection=projections.leader_log_and_commits,
+    include_self=True,
 )
 def leader_completeness(a: Server, b: Server) -> PropertyResult:
     """If a log entry is committed in a given term, then that entry will be present in the logs of the

@@ -12,7 +12,7 @@ from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.group import membership_group, raft_group, servers_of
-from seatrial.model.raft.opening import with_entry, with_leader
+from seatrial.model.raft.initial_states import with_entry, with_leader
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing
@@ -45,9 +45,9 @@ from seatrial.properties.raft.parameters import (
     membership_builder,
     raft_builder,
     validate_membership,
-    validate_opening,
     validate_prevote,
     validate_raft,
+    validate_setup,
     with_defaults,
 )
 
@@ -110,7 +110,7 @@ RETURN = evolve(
         disturbed_by_cuts(RAFT_PARAMETERS), entries=0, requests=0, cuts=2, in_flight=in_flight_of_two_rounds
     ),
     build=rejoin_builder(Raft),
-    check_parameters=validate_opening(rejoin_builder(Raft), validate_raft),
+    check_parameters=validate_setup(rejoin_builder(Raft), validate_raft),
     properties=(*PROPERTIES, pre_vote.leader_unseated),
     mutation_tests=(),
     never=("entry-committed", "entry-overwritten", "split-vote"),
@@ -123,7 +123,7 @@ RETURN_PREVOTE = evolve(
     build=rejoin_builder(PreVote),
     properties=(*PROPERTIES, *properties_in(pre_vote)),
     protocol=PreVote,
-    check_parameters=validate_opening(rejoin_builder(PreVote), validate_prevote),
+    check_parameters=validate_setup(rejoin_builder(PreVote), validate_prevote),
     never=("leader-replaced", "entry-committed", "entry-overwritten", "split-vote", "leader-unseated"),
 )
 
@@ -144,7 +144,7 @@ CHANGE = evolve(
 )
 """`committed_on_majority` assumes fixed membership. Leader Completeness covers durability here."""
 
-removing = change_builder(
+build_removal = change_builder(
     SingleChange,
     with_entry,
     lambda servers: [frozenset(servers) - {removed} for removed in reversed(servers[-2:])],
@@ -155,8 +155,8 @@ CHANGE_OF_FOUR = evolve(
     name="raft-single-change-of-four",
     summary="A group of four servers with a leader removes one of the last two.",
     parameters=with_defaults(FIXED_CHANGES, servers=4, terms=3, entries=2, requests=1, changes=2),
-    build=removing,
-    check_parameters=validate_opening(removing, validate_membership, requests=1),
+    build=build_removal,
+    check_parameters=validate_setup(build_removal, validate_membership, requests=1),
     mutation_tests=SINGLE_CHANGE_TESTS,
     never=("entry-overwritten", "request"),
 )
@@ -173,15 +173,15 @@ JOINT = evolve(
     never=("entry-overwritten", "split-vote"),
 )
 
-leaving_one = change_builder(JointConsensus, with_leader, lambda servers: [frozenset(servers[:1])])
+build_shrink_to_leader = change_builder(JointConsensus, with_leader, lambda servers: [frozenset(servers[:1])])
 
 JOINT_TO_ONE = evolve(
     JOINT,
     name="raft-joint-to-one",
     summary="A group shrinks to just its leader by joint consensus.",
     parameters=with_defaults(FIXED_CHANGES, entries=3, requests=1),
-    build=leaving_one,
-    check_parameters=validate_opening(leaving_one, validate_membership),
+    build=build_shrink_to_leader,
+    check_parameters=validate_setup(build_shrink_to_leader, validate_membership),
     mutation_tests=JOINT_TO_ONE_TESTS,
     never=("split-vote",),
 )

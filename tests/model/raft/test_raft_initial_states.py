@@ -7,7 +7,7 @@ from seatrial.core.catalogue import find_scenario
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import System
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
-from seatrial.model.raft.opening import with_entry, with_late_server, with_leader, with_promotion
+from seatrial.model.raft.initial_states import with_entry, with_late_server, with_leader, with_promotion
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing

@@ -7,7 +7,7 @@ from raft_helpers import N1, N2, N3, action_by_prefix, play, server_in
 from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.group import RaftBounds, raft_group
-from seatrial.model.raft.opening import with_leader
+from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote

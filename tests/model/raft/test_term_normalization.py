@@ -19,7 +19,7 @@ from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Entry, History, Server, ServerId, Value
-from seatrial.model.raft.term_renaming import ENDLESS_TERMS, TERMS, describe_difference, normalize
+from seatrial.model.raft.term_renaming import ENDLESS_TERMS, TERM_FIELDS, describe_difference, normalize
 from seatrial.properties.raft import liveness as raft_liveness
 from seatrial.properties.raft import reachability
 from seatrial.properties.raft import safety as raft_safety
@@ -204,7 +204,7 @@ def test_every_term_field_of_a_message_is_normalized() -> None:
         field.name for record in records for field in record.__attrs_attrs__ if "term" in field.name
     }
     assert {field.name for field in AppendEntries.__attrs_attrs__ if "term" in field.name} <= term_fields  # type: ignore[attr-defined]
-    assert term_fields <= TERMS
+    assert term_fields <= TERM_FIELDS
 
 
 def test_normalized_run_is_lifted_to_a_concrete_run() -> None:

@@ -8,7 +8,7 @@ from seatrial.locale import translated
 CHINESE = "zh-Hant"
 """The language tag of Traditional Chinese, the second language of the page."""
 
-OPENS_IN = {"en": "en", "zh-TW": CHINESE}
+HTML_LANGUAGES = {"en": "en", "zh-TW": CHINESE}
 """HTML language tags by command-line language."""
 
 

@@ -52,7 +52,7 @@ class Lane:
 class Arrow:
     """A message, sent at step `since` and delivered or lost at step `at`."""
 
-    fate: MessageStatus
+    status: MessageStatus
     text: str
     since: int
     at: int
@@ -105,7 +105,7 @@ class StepRow:
 
     number: int
     y: float
-    breaks: bool
+    is_violating: bool
     repeated: bool
 
 
@@ -132,8 +132,8 @@ class DiagramRun:
     moments: Sequence[Moment]
     flights: Sequence[Flight]
     loop: int | None = None
-    breaks: int | None = None
-    keeps_all: bool = False
+    violating_step: int | None = None
+    shows_idle: bool = False
     """Whether idle processes also get a lane."""
 
 

@@ -22,10 +22,10 @@ from seatrial.checker.render.html.diagram import (
 )
 from seatrial.checker.trace.narrative import Flight, Moment, StateView
 
-LOST = 0.6
+LOST_FRACTION = 0.6
 """Fraction of its path at which a lost message is crossed out."""
 
-STUB = 0.75
+STUB_LENGTH = 0.75
 """Length of an undelivered message's arrow: in rows vertically, in half lanes horizontally."""
 
 MAX_NAME_LENGTH = 9
@@ -40,16 +40,21 @@ def lay_out(run: DiagramRun, size: Size = PAGE) -> Diagram:
 def lay_out_beside(run: DiagramRun, other: DiagramRun) -> tuple[Diagram, Diagram]:
     """Lay out two runs with identical lanes, for side-by-side display."""
     lanes = lanes_of(run, other)
-    first, second = (lay_out(evolve(side, processes=lanes, keeps_all=True)) for side in (run, other))
+    first, second = (lay_out(evolve(side, processes=lanes, shows_idle=True)) for side in (run, other))
     return first, second
 
 
 class _Layout:
     def __init__(self, run: DiagramRun, size: Size) -> None:
-        self.moments, self.size, self.loop, self.breaks = run.moments, size, run.loop, run.breaks
+        self.moments, self.size, self.loop, self.violating_step = (
+            run.moments,
+            size,
+            run.loop,
+            run.violating_step,
+        )
         self.first, self.last = self.moments[0].number, self.moments[-1].number
         self.flights = {flight.id: flight for flight in flights_of(run)}
-        self.shown = tuple(run.processes) if run.keeps_all else lanes_of(run)
+        self.shown = tuple(run.processes) if run.shows_idle else lanes_of(run)
         self.lane_x: dict[str, float] = {}
         self.width = size.gutter
         for process in self.shown:
@@ -69,7 +74,7 @@ class _Layout:
             StepRow(
                 moment.number,
                 self.y(moment.number),
-                breaks=moment.number == self.breaks,
+                is_violating=moment.number == self.violating_step,
                 repeated=self.loop is not None and moment.number > self.loop,
             )
             for moment in self.moments
@@ -135,8 +140,8 @@ class _Layout:
         bend: tuple[float, float] | None = None
         if at > self.last or status == "still":
             # Not delivered in this run: draw a stub towards the destination.
-            y2 = min(y1 + self.size.row * STUB, self.bottom - 4)
-            x2 = x1 + max(-1.0, min(1.0, (x2 - x1) / self.size.lane)) * self.size.lane * STUB / 2
+            y2 = min(y1 + self.size.row * STUB_LENGTH, self.bottom - 4)
+            x2 = x1 + max(-1.0, min(1.0, (x2 - x1) / self.size.lane)) * self.size.lane * STUB_LENGTH / 2
         elif status == "lost":
             x2 = self._loss_x(flight)
         else:
@@ -189,7 +194,7 @@ class _Layout:
     def _loss_x(self, flight: Flight) -> float:
         """Return the x at which a lost message is crossed out."""
         x1, x2 = self.x(flight.source), self.x(flight.destination)
-        return round(x1 + (x2 - x1) * LOST, 1)
+        return round(x1 + (x2 - x1) * LOST_FRACTION, 1)
 
     def _mark_kind(self, before: StateView, after: StateView, moment: Moment) -> str | None:
         """Return the kind of mark that a step leaves on a process's lane, if any."""

@@ -9,7 +9,7 @@ from seatrial.checker.render.html.bilingual import Bilingual, to_bilingual
 from seatrial.checker.trace.narrative import Flight, Moment, Narrative, PropertyStatus
 from seatrial.core.property import PropertyKind
 
-LONG = 50
+MIN_ELIDED_LENGTH = 50
 """Values at least this long are abbreviated to their differences."""
 
 DOTS = "…"
@@ -40,7 +40,7 @@ class StepView:
     violated: tuple[PropertyStatus, ...]
 
     @property
-    def is_still(self) -> bool:
+    def has_no_effect(self) -> bool:
         """Whether the step has no visible effect."""
         return not (self.changes or self.down or self.up or self.sent or self.cut or self.healed)
 
@@ -116,7 +116,7 @@ def _bilingual_diff(before: str | None, after: str | None) -> tuple[Bilingual | 
 
 def elide_common_text(before: str | None, after: str | None) -> tuple[str | None, str | None]:
     """Replace the words that two long values share with an ellipsis."""
-    if before is None or after is None or min(len(before), len(after)) < LONG:
+    if before is None or after is None or min(len(before), len(after)) < MIN_ELIDED_LENGTH:
         return before, after
     old, new = before.split(), after.split()
     opcodes = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()

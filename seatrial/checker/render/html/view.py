@@ -52,7 +52,7 @@ class Page:
         return Bilingual(text.english.partition(". ")[0].rstrip(".") + ".", chinese)
 
     @property
-    def found(self) -> str:
+    def message(self) -> str:
         """The violation message, or the recorded one if the trace no longer reproduces."""
         return phrases.trace_message(self.narrative.message, reproduces=self.narrative.reproduces)
 
@@ -60,7 +60,7 @@ class Page:
         return bilingual_sentence(text, self.names)
 
     @property
-    def gone(self) -> str | None:
+    def stale_notice(self) -> str | None:
         return phrases.stale_notice(self.narrative)
 
     @property
@@ -78,11 +78,11 @@ class Page:
         return "This violates the liveness property"
 
     @property
-    def apart(self) -> Iterator[str]:
+    def initial_partitions(self) -> Iterator[str]:
         return phrases.initial_partitions(self.narrative)
 
     @property
-    def returns(self) -> str | None:
+    def loop_description(self) -> str | None:
         return phrases.describe_loop(self.narrative.loop, self.last, self.narrative.returns)
 
     @property
@@ -93,7 +93,7 @@ class Page:
     # Diagrams
 
     @property
-    def breaks(self) -> int | None:
+    def violating_step(self) -> int | None:
         """The violating step. None for liveness properties and witnesses."""
         narrative = self.narrative
         if (
@@ -107,7 +107,7 @@ class Page:
     def run(self) -> DiagramRun:
         narrative = self.narrative
         return DiagramRun(
-            narrative.processes, narrative.moments, narrative.flights, narrative.loop, self.breaks
+            narrative.processes, narrative.moments, narrative.flights, narrative.loop, self.violating_step
         )
 
     @cached_property
@@ -120,7 +120,9 @@ class Page:
         if divergence is None:
             return None
         shared, rest = narrative.moments[divergence.at - 1], narrative.moments[divergence.at :]
-        mutated = DiagramRun(narrative.processes, (shared, *rest), narrative.flights, breaks=self.breaks)
+        mutated = DiagramRun(
+            narrative.processes, (shared, *rest), narrative.flights, violating_step=self.violating_step
+        )
         if not divergence.moments:
             return lay_out(mutated), None
         correct = DiagramRun(narrative.processes, (shared, *divergence.moments), divergence.flights)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from textwrap import shorten
 from typing import Any, TypeVar
 
-from seatrial.checker.render.text.lines import bounds_of, columns, paragraph
+from seatrial.checker.render.text.lines import format_parameters, paragraph, terminal_width
 from seatrial.core import catalogue
 from seatrial.core.encoding import Json
 from seatrial.core.scenario import Scenario
@@ -112,7 +112,7 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         "Tables (seatrial table NAME)": listing["tables"],
         EXAMPLES_TITLE: [{"name": name, "sentence": ""} for name in listing["examples"]],
     }
-    width = columns()
+    width = terminal_width()
     for title, items in sections.items():
         if not items:
             continue
@@ -130,7 +130,7 @@ def _verbose_lines(scenarios: Mapping[str, Scenario], listing: Json) -> Iterator
     for (name, scenario), entry in zip(scenarios.items(), listing["scenarios"], strict=True):
         yield from _item(name, f"{scenario.summary} Expected: {scenario.expected}.")
         if scenario.parameters:
-            yield from paragraph(f"by default: {bounds_of(scenario, entry['parameters'])}", "      ")
+            yield from paragraph(f"by default: {format_parameters(scenario, entry['parameters'])}", "      ")
     properties, usage = listing["properties"], "seatrial check SCENARIO --property NAME"
     checked = [item for item in properties if item["kind"] != "sometimes"]
     yield from _grouped("Properties", usage, checked, "{sentence}{cites}")

@@ -6,9 +6,9 @@ from seatrial.checker.proof.conformance import Nonconformance
 from seatrial.checker.proof.induction import ALWAYS, FIRST, InductionResult, Obligation, ObligationResult
 from seatrial.checker.proof.mutant import MutantAnalysis
 from seatrial.checker.render import phrases
-from seatrial.checker.render.text.lines import pairs, paragraph
+from seatrial.checker.render.text.lines import format_pairs, paragraph
 from seatrial.checker.render.text.report import suggest_bounds
-from seatrial.checker.trace.replay import shows
+from seatrial.checker.trace.replay import describe_outcome
 from seatrial.core.encoding import Json
 from seatrial.core.lemma import AbstractStep, Conjunct
 from seatrial.core.plural import plural
@@ -22,9 +22,9 @@ def render_induction(result: InductionResult) -> str:
 
 def _lines(result: InductionResult) -> Iterator[str]:
     induction = result.induction
-    yield f"{induction.name}: {'NOT PROVED' if result.open else 'PROVED'}"
+    yield f"{induction.name}: {'NOT PROVED' if result.unproved else 'PROVED'}"
     yield from paragraph(f"{induction.description} {induction.fault_model}", "  ", "  ")
-    for obligation, status in result.open:
+    for obligation, status in result.unproved:
         yield from paragraph(_describe_unproved(obligation, status), "  ", "    ")
     yield from _section("Conclusions", (*induction.conclusions, *induction.preserved))
     yield from _section("Inductive invariant (true initially, preserved by every step)", induction.invariant)
@@ -56,10 +56,10 @@ def induction_json(result: InductionResult) -> Json:
     return {
         "name": induction.name,
         "sentence": induction.description,
-        "outcome": "not proved" if result.open else "proved",
+        "outcome": "not proved" if result.unproved else "proved",
         "open": [
             {"after": obligation.after, "what": obligation.name, "answer": status.value}
-            for obligation, status in result.open
+            for obligation, status in result.unproved
         ],
         "questions": result.obligations,
         "seconds": round(result.seconds, 3),
@@ -109,11 +109,11 @@ def _describe_inconclusive(analysis: MutantAnalysis) -> Iterator[str]:
         yield (
             f"The search stopped at {analysis.stopped_by}, before the mutant could be compared "
             "with the proof "
-            f"within these bounds: {pairs(analysis.parameters)}."
+            f"within these bounds: {format_pairs(analysis.parameters)}."
         )
     if analysis.report is None:
         return
-    yield f"No difference from the proof was found within these bounds: {pairs(analysis.parameters)}."
+    yield f"No difference from the proof was found within these bounds: {format_pairs(analysis.parameters)}."
     yield (
         "The mutant differs from the correct protocol in "
         f"{plural(analysis.reactions, 'local transition')}, all of which the proof allows."
@@ -136,7 +136,7 @@ def _introduce_step(analysis: MutantAnalysis) -> str:
     if analysis.run is None:
         return "No run violated a proved property, but the proof does not allow this step:"
     run = analysis.run
-    outcome = shows(run.trace.property, run.kind, run.trace.loop)
+    outcome = describe_outcome(run.trace.property, run.kind, run.trace.loop)
     steps = plural(len(run.run), "step")
     return f"This run {outcome} in {steps}. The proof does not allow step {analysis.step_number}:"
 

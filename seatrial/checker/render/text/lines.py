@@ -21,28 +21,24 @@ UNITS = "[「『（]*(?:[\u3400-\u9fff]|[^\\s\u3000-\u9fff\uff00-\uffef]+)?[，�
 """An unbreakable unit: a Chinese character or a Latin word, with its adjacent punctuation."""
 
 
-def columns() -> int | None:
+def terminal_width() -> int | None:
     """Return the terminal's width, or None if standard output is not a terminal."""
     return get_terminal_size().columns if sys.stdout.isatty() else None
 
 
-def pairs(parameters: Mapping[str, int | str | None]) -> str:
+def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
     """Format parameters as ``name value, name value``."""
     return ", ".join(f"{name} {'none' if value is None else value}" for name, value in parameters.items())
 
 
-def bounds_of(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
+def format_parameters(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
     """Format a scenario's parameters, with values spelled as on the command line."""
-    return pairs(scenario.display_values(parameters))
-
-
-def counted(number: int, noun: str) -> str:
-    return f"{number:,} {noun}{'' if number == 1 else 's'}"
+    return format_pairs(scenario.display_values(parameters))
 
 
 def paragraph(text: str, first: str, rest: str | None = None) -> list[str]:
     """Wrap text, indenting the first line with `first` and the others with `rest`."""
-    width, rest = min(WIDTH, columns() or WIDTH), f"{first}  " if rest is None else rest
+    width, rest = min(WIDTH, terminal_width() or WIDTH), f"{first}  " if rest is None else rest
     if re.search(HAN, text):
         return wrap_chinese(text, width, first, rest)
     return wrap(

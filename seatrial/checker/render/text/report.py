@@ -5,7 +5,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from seatrial.checker.mutation.deviation import RuleCalls
-from seatrial.checker.render.text.lines import bounds_of, pairs, paragraph
+from seatrial.checker.render.text.lines import format_pairs, format_parameters, paragraph
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict, witnesses_missed
 from seatrial.core.plural import plural
@@ -15,7 +15,7 @@ from seatrial.core.text import listed
 if TYPE_CHECKING:
     from seatrial.checker.trace.narrative import Narrative
 
-NETWORK = frozenset({"in-flight", "copies"})
+NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 """The bounds that every network has."""
 
 NO_PROPERTY = "The scenario has no properties, so this only shows that no exception is raised."
@@ -72,7 +72,7 @@ def _statistics(report: Report) -> Iterator[str]:
 def _coverage_lines(report: Report) -> Iterator[str]:
     """Describe the parameters, size and coverage of the search."""
     result = report.result
-    yield f"parameters: {bounds_of(report.case.scenario, report.case.parameters) or 'none'}"
+    yield f"parameters: {format_parameters(report.case.scenario, report.case.parameters) or 'none'}"
     rate = f", {result.states / result.seconds:,.0f} states/s" if result.seconds > 0.01 else ""
     workers = f", {result.workers} workers" if result.workers > 1 else ""
     yield (
@@ -124,7 +124,10 @@ def _deepening_lines(report: Report) -> Iterator[str]:
         return
 
     def differences(values: Mapping[str, int | str | None]) -> str:
-        return pairs({name: value for name, value in values.items() if value != current[name]}) or "as above"
+        return (
+            format_pairs({name: value for name, value in values.items() if value != current[name]})
+            or "as above"
+        )
 
     clean = "; or ".join(map(differences, deepened.clean)) or "nothing"
     following = "" if deepened.next is None else f"; next: {differences(deepened.next)}"
@@ -138,9 +141,9 @@ def _deepening_lines(report: Report) -> Iterator[str]:
 def _verdict(report: Report) -> str:  # noqa: PLR0911  # one return per verdict
     result, witness = report.result, report.case.witness
     exhausted = "Every reachable state within the bounds was visited."
-    if witness is not None and result.verdict in {Verdict.VIOLATED, Verdict.HOLDS}:
-        is_reached = result.verdict is Verdict.VIOLATED
-        return f"REACHED: {witness.name}." if is_reached else f"NOT REACHED: {witness.name}. {exhausted}"
+    if witness is not None and report.is_reached is not None:
+        name = witness.name
+        return f"REACHED: {name}." if report.is_reached else f"NOT REACHED: {name}. {exhausted}"
     match result.verdict:
         case Verdict.HOLDS:
             survived = "The mutant survived: it violates no checked property within these bounds."
@@ -247,7 +250,7 @@ def _conclusion(report: Report, calls: RuleCalls) -> str:
 def suggest_bounds(report: Report) -> str:
     """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
     parameters = report.case.scenario.parameters
-    bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK
+    bounds = _dashed(bound.name for bound in report.case.system.bounds) | NETWORK_BOUNDS
     reached = _dashed(report.result.bounds_reached)
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
     without_option = reached - {parameter.name for parameter in at_limit}
@@ -288,5 +291,5 @@ def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | Non
     if same_mutant and not others:
         return None
     subject = "it" if same_mutant else "a mutant of the same rule"
-    settings = f"with {pairs(others)}" if others else "with the same parameters"
+    settings = f"with {format_pairs(others)}" if others else "with the same parameters"
     return f"seatrial zoo {name} finds {subject} {settings}"

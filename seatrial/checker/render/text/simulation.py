@@ -7,7 +7,7 @@ from rich.table import Table as Grid
 
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
-from seatrial.checker.render.text.lines import bounds_of, columns, paragraph, render_rich
+from seatrial.checker.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.narrative import Narrative
@@ -28,7 +28,9 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
         yield from paragraph(remark, "  ")
     if report.trace is not None:
         yield f"\n{render_trace(report.trace, report.case.scenario, narrative)}\n\nStatistics:"
-    yield from paragraph(f"parameters: {bounds_of(report.case.scenario, report.case.parameters)}", "  ")
+    yield from paragraph(
+        f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}", "  "
+    )
     if simulation.runs:
         yield from _runs(report)
     for search in report.macro_searches:
@@ -110,7 +112,7 @@ def _describe_shrinking(report: SimulationReport) -> str:
     return f"{text}, which a search proved the shortest within the bounds"
 
 
-WIDE = 250
+TABLE_WIDTH = 250
 """The width of the mutant table when the output is not a terminal."""
 
 SimulatedMutant = tuple[ZooEntry, SimulationReport]
@@ -135,7 +137,9 @@ def render_simulations(results: Sequence[SimulatedMutant], skipped: Sequence[Zoo
     text = f"{_count_killed(results)} of {len(results)} mutants found by random runs."
     names = ", ".join(f"{entry.name} ({entry.test.killed_by})" for entry in skipped)
     note = paragraph(f"Skipped, because finite runs cannot violate a liveness property: {names}", "")
-    return "\n".join([*render_rich(grid, columns() or WIDE), "", text, *(note if skipped else ())])
+    return "\n".join(
+        [*render_rich(grid, terminal_width() or TABLE_WIDTH), "", text, *(note if skipped else ())]
+    )
 
 
 def simulation_json(entry: ZooEntry, report: SimulationReport) -> Json:

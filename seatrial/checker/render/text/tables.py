@@ -74,7 +74,7 @@ def render_table(table: Table, rows: Sequence[Confirmation]) -> str:
         grid.add_column(column, justify="right")
     grid.add_column("confirmed by")
     for row in rows:
-        grid.add_row(*row.row.cells, row.how)
+        grid.add_row(*row.row.cells, row.confirmed_by)
     mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
     return "\n".join([*paragraph(table.description, ""), "", *render_rich(grid), *mismatches])
 
@@ -85,7 +85,11 @@ def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
         "table": table.name,
         "columns": list(table.columns),
         "rows": [
-            {"cells": list(row.row.cells), "confirmed_by": row.how, "mismatches": list(row.mismatches)}
+            {
+                "cells": list(row.row.cells),
+                "confirmed_by": row.confirmed_by,
+                "mismatches": list(row.mismatches),
+            }
             for row in rows
         ],
     }

@@ -54,13 +54,13 @@ def trace_lines(
         bug = mutant.description if mutant.protocol.__doc__ else ""
         yield from paragraph(phrases.describe_mutant(mutant.name, mutant.rule, bug, mutant.cites), "  ")
     yield ""
-    yield from steps_of(trace, narrative)
+    yield from step_listing(trace, narrative)
     if narrative is not None and narrative.divergence is not None:
         yield ""
         yield from _divergence_lines(narrative, narrative.divergence)
 
 
-def steps_of(trace: Trace, narrative: Narrative | None = None) -> Iterator[str]:
+def step_listing(trace: Trace, narrative: Narrative | None = None) -> Iterator[str]:
     """Yield the trace id, then each step with its changes."""
     count = len(trace.steps)
     yield f"Trace {trace.id}, {plural(count, 'step')}{':' if count else ' (the initial state)'}"
@@ -117,11 +117,11 @@ def _step_lines(step: Step) -> Iterator[str]:
 
 def _format_change(change: FieldChange) -> str:
     """Format a changed field as ``name before → after``."""
-    owner, name = name_of(change)
+    owner, name = split_field_path(change)
     return f"{owner}{name} {change.before} → {change.after}".lstrip()
 
 
-def name_of(change: FieldChange) -> tuple[str, str]:
+def split_field_path(change: FieldChange) -> tuple[str, str]:
     """Split a field path into its subscripts and its last component.
 
     ``members[s2].is_up`` gives ``("s2 ", "is_up")``. A change of the whole local state gives ``("", "")``.

@@ -9,9 +9,15 @@ from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.source import RuleSource, correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import MutationResult, ZooEntry
 from seatrial.checker.render.phrases import cited
-from seatrial.checker.render.text.lines import WIDTH, bounds_of, columns, paragraph, render_rich
+from seatrial.checker.render.text.lines import (
+    WIDTH,
+    format_parameters,
+    paragraph,
+    render_rich,
+    terminal_width,
+)
 from seatrial.checker.render.text.report import render_report
-from seatrial.checker.render.text.simulation import WIDE, render_simulation
+from seatrial.checker.render.text.simulation import TABLE_WIDTH, render_simulation
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.core.encoding import Json
@@ -26,7 +32,7 @@ def zoo_json(outcomes: Sequence[MutationResult]) -> Json:
     }
 
 
-def explained_json(outcome: MutationResult) -> Json:
+def mutant_json(outcome: MutationResult) -> Json:
     """Return one result as a JSON object, with the source of the correct and the mutated rule."""
     correct, mutated = correct_and_mutated(outcome.entry.test.mutant)
     return {**outcome.as_json(), "right": "\n".join(correct.lines), "wrong": "\n".join(mutated.lines)}
@@ -37,11 +43,11 @@ def explained_json(outcome: MutationResult) -> Json:
 
 def render_zoo(outcomes: Sequence[MutationResult]) -> str:
     """Return all results and the mutation score, as a table or, on a narrow terminal, as a list."""
-    width = columns()
+    width = terminal_width()
     lines = (
         _list_lines(outcomes)
-        if width is not None and width < WIDE
-        else render_rich(_grid(outcomes), width or WIDE)
+        if width is not None and width < TABLE_WIDTH
+        else render_rich(_grid(outcomes), width or TABLE_WIDTH)
     )
     return "\n".join([*lines, "", *_notes(outcomes), *_score_lines(outcomes)])
 
@@ -98,7 +104,7 @@ def _notes(outcomes: Sequence[MutationResult]) -> Iterator[str]:
         yield ""
     for outcome in outcomes:
         notes = []
-        bounds = bounds_of(outcome.entry.scenario, outcome.entry.parameters)
+        bounds = format_parameters(outcome.entry.scenario, outcome.entry.parameters)
         if outcome.unreached:
             notes.append(f"its control does not reach {', '.join(outcome.unreached)}, which the mutant does")
         if outcome.trace is None:
@@ -169,7 +175,7 @@ def _sources(correct: RuleSource, mutated: RuleSource) -> Iterator[str]:
         (f"{label}, in {source.owner}:", "", *(source.lines or ("(the source is not available)",)))
         for label, source in (("correct", correct), ("mutated", mutated))
     ]
-    together = side_by_side(left, right, (columns() or WIDTH) - 2)
+    together = side_by_side(left, right, (terminal_width() or WIDTH) - 2)
     if together is not None:
         yield from (f"  {line}".rstrip() for line in together)
         return

@@ -6,7 +6,7 @@ from typing import Any, TypeVar
 import numpy as np
 import numpy.typing as npt
 
-from seatrial.checker.jit.primitives import LINE
+from seatrial.checker.jit.primitives import WORDS_PER_LINE
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.kernels.hashing import QUEUED, KeySetArrays
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
@@ -15,7 +15,7 @@ Array = npt.NDArray[Any]
 
 T = TypeVar("T")
 
-Found = tuple[Array, Array, Array]
+FingerprintBatch = tuple[Array, Array, Array]
 """Fingerprints, their buckets, and an all-False array in which the new ones will be flagged."""
 
 INITIAL_KEYS = 1 << 12
@@ -51,7 +51,7 @@ class GrowableArray:
         """The backing array, including unused capacity."""
         if self._new:
             first, last = self._written, self.size
-            self.reach(last)
+            self.resize(last)
             self._array[first:last] = self._new
             self._new = []
         return self._array
@@ -61,7 +61,7 @@ class GrowableArray:
         self._new.append(value)
         return self._written + len(self._new) - 1
 
-    def reach(self, size: int) -> None:
+    def resize(self, size: int) -> None:
         """Set the size. New rows contain the fill value."""
         self._written = size
         if size > len(self._array):
@@ -150,7 +150,7 @@ class KeySet:
 
 def empty_buckets(slots: int) -> Array:
     """Return an empty fingerprint table, aligned to a huge page and therefore to cache lines."""
-    assert slots % LINE == 0, "a whole line is read at once"
+    assert slots % WORDS_PER_LINE == 0, "a whole line is read at once"
     memory = np.zeros(BUCKETS * slots + LARGE_PAGE // 8, np.uint64)
     begin = -memory.ctypes.data % LARGE_PAGE // 8
     return memory[begin : begin + BUCKETS * slots].reshape(BUCKETS, slots)
@@ -179,12 +179,12 @@ class Visited:
     def put(self, fingerprints: Array, buckets: Array) -> Array:
         """Insert fingerprints, and return a mask of the first occurrence of each new one."""
         new: Array = np.zeros(len(fingerprints), np.bool_)
-        self.admit([(fingerprints, buckets, new)])
+        self.insert_batches([(fingerprints, buckets, new)])
         return new
 
-    def admit(
+    def insert_batches(
         self,
-        batches: Sequence[Found],
+        batches: Sequence[FingerprintBatch],
         bucket_ranges: Sequence[tuple[int, int]] = ((0, BUCKETS),),
         parallel_map: Any = map,
     ) -> None:

@@ -8,13 +8,7 @@ import numpy as np
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, resized
 from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
-from seatrial.checker.search.compiled.kernels.expand import (
-    BOUNDS,
-    MISSED,
-    ORBITS,
-    STUCK,
-    TOO_WIDE,
-)
+from seatrial.checker.search.compiled.kernels.expand import BOUNDS, DEADLOCKED, MISSED, ORBITS, TOO_WIDE
 from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.limits import check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
@@ -49,14 +43,14 @@ class Expansion:
         self._properties, self._renamings = properties, renamings(system, symmetric=symmetric)
         self.reset()
         self.pool = WorkerPool(workers, len(system.processes), len(self.tables.views))
-        self.transitions, self.bounds, self.orbits = 0, 0, 0
+        self.transitions, self.bounds_reached, self.orbits = 0, 0, 0
         """Transitions taken, the mask of bounds reached, and the state count without symmetry reduction."""
         self.taken: Array = np.zeros(0, np.int64)
         """How often each action was taken, excluding known self-loops."""
         self.visits: Array = np.zeros(0, np.int64)
         """For each local state, the number of expanded states that contain it."""
         self.branching = STEPS_PER_ROW
-        self.stuck: int | None = None
+        self.deadlocked_row: int | None = None
         """The index in its level of the first deadlocked state."""
 
     def reset(self) -> None:
@@ -79,7 +73,7 @@ class Expansion:
     def _expand(self, level: Level, next_level: Level, first: int, begin: int, end: int) -> None:
         """Expand rows `begin` to `end` of the block that starts at row `first` of the level."""
         workers = self.pool.workers
-        for worker, portion in zip(workers, self.pool.shares(begin, end), strict=True):
+        for worker, portion in zip(workers, self.pool.split_range(begin, end), strict=True):
             worker.begin(*portion)
         while not all(worker.is_done for worker in workers):
             self._take_steps(level, next_level, first)
@@ -97,12 +91,12 @@ class Expansion:
             self.taken[: len(taken)] += taken
             self.visits[: len(visits)] += visits
             self.transitions += int(taken.sum() + self_loops[: len(visits)] @ visits)
-            self.bounds |= int(worker.counters[BOUNDS])
+            self.bounds_reached |= int(worker.counters[BOUNDS])
             self.orbits += int(worker.counters[ORBITS])
-            if worker.counters[STUCK] >= 0 and self.stuck is None:
-                self.stuck = first + int(worker.counters[STUCK])
+            if worker.counters[DEADLOCKED] >= 0 and self.deadlocked_row is None:
+                self.deadlocked_row = first + int(worker.counters[DEADLOCKED])
 
-    def counted(self) -> Array:
+    def action_counts(self) -> Array:
         """Return how often each action was taken, including self-loops."""
         self_loops = self.tables.self_loops()[: len(self.visits)].view(np.uint8)
         counts = resized(self.taken, (len(self.tables.actions),))
@@ -146,7 +140,7 @@ class Expansion:
             end = int(np.searchsorted(keys, np.uint64((first + CHUNK) << ORDINAL_BITS)))
             steps = keys[done:end].view(np.int64) - (first << ORDINAL_BITS)
             for worker, portion in zip(workers, np.array_split(steps, len(workers)), strict=True):
-                worker.take(self.tables.program, level.block(first), portion)
+                worker.select_steps(self.tables.program, level.block(first), portion)
             self._build(level, next_level, first)
             done = end
         self._call_model(partial(self.monitor.check_queued, workers))

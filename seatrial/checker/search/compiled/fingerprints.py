@@ -21,7 +21,7 @@ BITS = 64 + 12
 MAX_WORDS = 1000
 """The maximum number of strings and enum members in a checkpoint's vocabulary."""
 
-Numbers = tuple[int, int]
+HashPair = tuple[int, int]
 """A value's primary and secondary hash."""
 
 
@@ -39,26 +39,26 @@ class ValueHasher:
         self._texts = _Texts()
         self.journal: array[int] | None = None
         """If set, receives both hashes of each new value."""
-        self.aliases: dict[Numbers, Numbers] = {}
+        self.aliases: dict[HashPair, HashPair] = {}
         """Maps computed hashes to adopted ones, where they differ."""
-        self._reserved: set[Numbers] = set()
+        self._reserved: set[HashPair] = set()
         self._seen: set[int] = set()
-        self._stored: Iterator[Numbers] = iter(())
+        self._stored: Iterator[HashPair] = iter(())
 
-    def adopt(self, stored: Iterable[Numbers]) -> None:
+    def adopt(self, stored: Iterable[HashPair]) -> None:
         """Assign these hashes to the next new values, in order."""
         self._stored = iter(stored)
 
-    def add_aliases(self, aliases: Mapping[Numbers, Numbers]) -> None:
+    def add_aliases(self, aliases: Mapping[HashPair, HashPair]) -> None:
         """Override the hashes of some values."""
         self.aliases.update(aliases)
         self._reserved.update(aliases.values())
 
-    def number_of(self, *values: Hashable) -> int:
+    def transient_hash(self, *values: Hashable) -> int:
         """Return a hash of immutable values that is never written to a checkpoint."""
         return _hash(self._texts.of(values))[0]
 
-    def numbers_of(self, *values: Hashable) -> Numbers:
+    def hash_pair(self, *values: Hashable) -> HashPair:
         """Return two independent hashes of immutable values."""
         computed = _hash(self._texts.of(values))
         if self.journal is not None and computed[0] not in self._seen:
@@ -70,7 +70,7 @@ class ValueHasher:
                 self.add_aliases({computed: stored})
         return self._resolve(computed) if self.aliases else computed
 
-    def _resolve(self, hashes: Numbers) -> Numbers:
+    def _resolve(self, hashes: HashPair) -> HashPair:
         if hashes in self.aliases:
             return self.aliases[hashes]
         while hashes in self._reserved:  # a new value has the text that an adopted one used to have
@@ -87,7 +87,7 @@ class ValueHasher:
         words = self._texts.words
         return {_hash(text)[0] for text in (classes, *words)} if len(words) <= MAX_WORDS else set()
 
-    def check(self, primary: int, value: object) -> None:
+    def check_collision(self, primary: int, value: object) -> None:
         """Raise WrongUsage if a different value has this hash, because both serialize identically."""
         other = self._values.setdefault(primary, value)
         if other is not value and other != value:
@@ -97,7 +97,7 @@ class ValueHasher:
             )
 
 
-def _hash(text: str) -> Numbers:
+def _hash(text: str) -> HashPair:
     first, second = unpack("<QQ", blake2b(text.encode(), digest_size=16).digest())
     return first or 1, second
 

@@ -38,7 +38,7 @@ from seatrial.checker.search.compiled.kernels.macro_step import (
     CHECK_STEP,
     HISTORY_HEADER,
     MAX_ACTIONS,
-    ORIGIN,
+    PARENT,
     TAKEN,
     MacroStep,
 )
@@ -233,12 +233,12 @@ class _Search:
         tables = self.tables
         for row in self.checks.drain()[1].tolist():
             if any(observation.is_violation for observation in self._evaluate(row)):
-                index, taken = row[CHECK_HEADER + ORIGIN], row[CHECK_HEADER + TAKEN]
+                index, taken = row[CHECK_HEADER + PARENT], row[CHECK_HEADER + TAKEN]
                 action_ids = row[CHECK_HEADER + HISTORY_HEADER :][:taken]
                 for level in reversed(self.levels):
                     origin = level[index, self.width :].tolist()
                     action_ids[:0] = origin[HISTORY_HEADER:][: origin[TAKEN]]
-                    index = origin[ORIGIN]
+                    index = origin[PARENT]
                 # A set network merges a lost message with its retransmission, so the replay may pass.
                 violation = replayed(
                     self.system, self.inspector, [tables.actions[action_id] for action_id in action_ids]

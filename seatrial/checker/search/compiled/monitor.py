@@ -25,7 +25,7 @@ from seatrial.core.system import GlobalState
 if TYPE_CHECKING:
     from array import array
 
-LOCAL, MESSAGE, PAIR, STEP, ALL = range(5)
+LOCAL, MESSAGE, PAIR, STEP, GLOBAL = range(5)
 """The kinds of entry in the journal. Checkpoints store these numbers."""
 
 SEEN, CHECKED = 1, 2
@@ -57,7 +57,7 @@ class PropertyMonitor:
         """The number of combinations of local states on which global properties were evaluated."""
         return len(self._known_combinations)
 
-    def note(self, observations: Observations) -> bool:
+    def record_observations(self, observations: Observations) -> bool:
         """Record violations and witnesses. Return whether there was a violation."""
         for observation in observations:
             if observation.is_violation:
@@ -99,7 +99,7 @@ class PropertyMonitor:
             elif kind == MESSAGE:
                 tables.program.message_seen[first] = CHECKED
                 self._check_message(first)
-            elif kind == ALL:
+            elif kind == GLOBAL:
                 local_ids = [*islice(entries, len(tables.system.processes))]
                 self._check_combination(
                     int(tables.view_keys(first, np.array([local_ids]))[0]), first, local_ids
@@ -150,7 +150,7 @@ class PropertyMonitor:
         if key in self._known_combinations:
             return
         self._known_combinations.add(key)
-        self._record(ALL, view, *local_ids)
+        self._record(GLOBAL, view, *local_ids)
         local_states = [self._tables.locals[local] for local in local_ids]
         if self._violates(partial(self._evaluate_global, view), self._tables.system.processes, *local_states):
             self.bad_combinations.add((view, key))
@@ -185,7 +185,7 @@ class PropertyMonitor:
                     f"invalid --symmetry: {' and '.join(sorted(differs))} distinguishes interchangeable ids "
                     "or values. Make the property symmetric, or omit --symmetry"
                 )
-        return bool(first) and self.note(first)
+        return bool(first) and self.record_observations(first)
 
     # Locating the first violation
 

@@ -84,7 +84,7 @@ class Exploration(Expansion):
     """A single search. With `keeps_rows`, all visited states remain available in `levels`."""
 
     keeps_rows = False
-    has_nodes = False
+    can_distribute = False
     """Whether the search can hand levels to the nodes of a cluster."""
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
@@ -101,7 +101,7 @@ class Exploration(Expansion):
         store: StateStore | None = None,
     ) -> None:
         self.started, self.seconds_before = monotonic(), 0.0
-        self.symmetric, self.is_closed = symmetric, False
+        self.symmetric, self.is_closed_under_renaming = symmetric, False
         super().__init__(system, properties, store or StateStore(), workers, symmetric=symmetric)
         self.limits, self.on_progress, self.until = limits, on_progress, until
         # A store on disk manages its own memory: only the machine's capacity stops that search.
@@ -143,7 +143,7 @@ class Exploration(Expansion):
             self.stopped_by, self.interrupted = "the search was interrupted", True
             with suppress(*STOPPED):
                 self._flush_pending(level, next_level)
-            if violation is None and (self.monitor.violated or self.stuck is not None):
+            if violation is None and (self.monitor.violated or self.deadlocked_row is not None):
                 violation = self._violation(level, next_level)
         except STOPPED as error:
             # The tables may be half updated, so no checkpoint is written: the previous one stays valid.
@@ -160,7 +160,7 @@ class Exploration(Expansion):
 
     def _salvage(self, level: Level, next_level: Level) -> Violation | None:
         """Return a violation that was found before a limit interrupted its level, if that is quick."""
-        if self.monitor.violated or self.stuck is not None:
+        if self.monitor.violated or self.deadlocked_row is not None:
             with suppress(LimitReached), overtime():
                 return Budget(self.limits).call(partial(self._violation, level, next_level))
         return None
@@ -174,7 +174,7 @@ class Exploration(Expansion):
         block[offset] = self.tables.row_of(first, width)
         self.store.begin(*self.tables.fingerprint_rows(block[offset : offset + 1]))
         # If the initial state is symmetric, every renaming of a reachable state is reachable.
-        self.is_closed = self.symmetric and self.tables.is_symmetric(first)
+        self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(first)
         self.monitor.check_initial(first)
         return level, self._level(width), 0
 
@@ -185,7 +185,7 @@ class Exploration(Expansion):
         restored = resume(self)
         if restored is None:
             return self._begin()
-        self.is_closed = self.symmetric and self.tables.is_symmetric(self.system.initial())
+        self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(self.system.initial())
         return restored
 
     def _compare_with_baseline(self, level: Level, next_level: Level, done: int) -> None:
@@ -199,7 +199,7 @@ class Exploration(Expansion):
     def digest(self) -> str:
         """Return a digest that must be unchanged for a checkpoint to be trusted."""
         # Faults do not count as progress, so deadlock detection depends on which actions are faults.
-        faults = self.tables.faults_digest() if self.limits.deadlock else ""
+        faults = self.tables.fault_actions_digest() if self.limits.deadlock else ""
         return self.tables.behaviour_digest() + faults + ("+rows" if self.keeps_rows else "")
 
     def _save_checkpoint(self, level: Level, next_level: Level, done: int) -> None:
@@ -225,8 +225,8 @@ class Exploration(Expansion):
         return {
             "digest": self.digest(),
             "vocabulary": [] if hasher.aliases else sorted(hasher.vocabulary(self.system.initial_locals)),
-            "counts": [self.transitions, self.depth, self.bounds, self.orbits, self.stuck],
-            "taken": self.counted().tolist(),
+            "counts": [self.transitions, self.depth, self.bounds_reached, self.orbits, self.deadlocked_row],
+            "taken": self.action_counts().tolist(),
             "seconds": self.seconds_before + monotonic() - self.started,
             "witnesses": dict(self.monitor.witnesses),
             "asked": sorted(self.inspector.evaluated),
@@ -300,10 +300,10 @@ class Exploration(Expansion):
 
     def _violation(self, level: Level, next_level: Level) -> Violation | None:
         """Return the first violation in a level, confirmed by replaying it on the model, or None."""
-        if self.stuck is not None and self.limits.deadlock:
+        if self.deadlocked_row is not None and self.limits.deadlock:
             self.monitor.violated.add(DEADLOCK)
             return Violation(
-                DEADLOCK, "no action is enabled", self._actions(self._path(self.depth, self.stuck))
+                DEADLOCK, "no action is enabled", self._actions(self._path(self.depth, self.deadlocked_row))
             )
         step = self._first_violation(level, next_level)
         if step is None:
@@ -338,12 +338,14 @@ class Exploration(Expansion):
             seconds=self.seconds_before + monotonic() - self.started,
             violation=violation,
             violated=tuple(sorted(self.monitor.violated)),
-            bounds_reached=self.tables.bounds_in(self.bounds),
+            bounds_reached=self.tables.bounds_in(self.bounds_reached),
             witnesses=self.monitor.witnesses,
             stopped_by=self.stopped_by,
             interrupted=self.interrupted,
             workers=self.pool.threads,
-            unreduced_states=self.orbits if self.is_closed and verdict is Verdict.HOLDS else None,
+            unreduced_states=self.orbits
+            if self.is_closed_under_renaming and verdict is Verdict.HOLDS
+            else None,
             collision_probability=collision_probability(
                 self.states, self.transitions, self.monitor.combinations
             ),
@@ -354,6 +356,6 @@ class Exploration(Expansion):
     def _taken_kinds(self) -> Counter[str]:
         """Return how many steps were taken of each kind of action."""
         kinds = Counter(dict.fromkeys((action.kind for action in self.tables.actions), 0))
-        for action, count in zip(self.tables.actions, self.counted().tolist(), strict=False):
+        for action, count in zip(self.tables.actions, self.action_counts().tolist(), strict=False):
             kinds[action.kind] += count
         return kinds

@@ -75,7 +75,7 @@ class Tables:
         self.actions: list[Action] = []
         self.projections: list[Local] = []
         """A representative local state for each projection that the pairwise properties read."""
-        self.bounds = {"in-flight": IN_FLIGHT_BIT, "copies": COPIES_BIT}
+        self.bound_bits = {"in-flight": IN_FLIGHT_BIT, "copies": COPIES_BIT}
         self._last_renaming = 0
         self.max_parts = 1
         properties = tuple(properties)
@@ -99,9 +99,9 @@ class Tables:
         self._max_sends = 0
         self._reactions_digest = blake2b()  # covers every query and its outcome, in order
         self.hasher = ValueHasher()
-        self._hash = cache(self.hasher.number_of)
+        self._hash = cache(self.hasher.transient_hash)
         self._map = KeyMap(np.int32)
-        self.in_order: list[int] = []  # message ids in sort order
+        self.sorted_message_ids: list[int] = []  # message ids in sort order
         self._ranks: Array = np.zeros(1, np.int32)
 
         static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
@@ -157,7 +157,7 @@ class Tables:
 
     def bounds_in(self, mask: int) -> tuple[str, ...]:
         """Return the names of the bounds in a mask."""
-        return tuple(sorted(name for name, bit in self.bounds.items() if mask & bit))
+        return tuple(sorted(name for name, bit in self.bound_bits.items() if mask & bit))
 
     def outcome_step(self, outcome: int) -> tuple[int, int]:
         """Return the local states before and after an outcome."""
@@ -205,9 +205,9 @@ class Tables:
         sums += hashes.sum(axis=1, dtype=np.uint64)
         return sums
 
-    def digest(self) -> str:
+    def ids_digest(self) -> str:
         """Digest the assignment of ids to values and bounds."""
-        return _digest(repr(self.bounds), map(self._used, ("local_hashes", "message_hashes")))
+        return _digest(repr(self.bound_bits), map(self._used, ("local_hashes", "message_hashes")))
 
     def behaviour_digest(self) -> str:
         """Digest everything that determines the kernels' steps and the properties' arguments.
@@ -225,7 +225,7 @@ class Tables:
             "steps_watched",
             "projections",
         )
-        arrays = [*map(self._used, names), program.kinds, np.array(self.in_order, np.int64)]
+        arrays = [*map(self._used, names), program.kinds, np.array(self.sorted_message_ids, np.int64)]
         arrays += [self._used("actions")[:, [FIRST, LAST, CONSUMED, PRIORITY]], self._used("parts")[:, :2]]
         for view in self._used("views").T:  # digest the partition of local states, not the hashes
             _, first, inverse = np.unique(view, return_index=True, return_inverse=True)
@@ -233,7 +233,7 @@ class Tables:
         network = bool(program.bag), program.capacity, program.copies
         return _digest(repr((program.processes, network, self._reactions_digest.hexdigest())), arrays)
 
-    def faults_digest(self) -> str:
+    def fault_actions_digest(self) -> str:
         """Digest which actions are faults, since that affects deadlock detection. Empty if none is."""
         progress = self._used("actions")[:, PROGRESS]
         return "" if progress.all() else _digest("faults", [progress])
@@ -261,7 +261,7 @@ class Tables:
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._evaluate(local_states.tolist(), events.tolist()), np.int32)
         self._reactions_digest.update(keys.tobytes() + outcomes.tobytes())
-        check_bounds(len(self.bounds))
+        check_bounds(len(self.bound_bits))
         check_sends(self._max_sends, self.max_parts)
         columns = self._arrays["slots"].array[events]
         has_column = columns >= 0
@@ -306,7 +306,7 @@ class Tables:
         """Return the mask of the bounds that a reaction's resulting local state exceeds."""
         self.system.interned.setdefault(local, local)
         bound_names = exceeded(self.system.bounds, local)
-        return sum(self.bounds.setdefault(name, 1 << len(self.bounds)) for name in bound_names)
+        return sum(self.bound_bits.setdefault(name, 1 << len(self.bound_bits)) for name in bound_names)
 
     def _intern_sends(self, sends: tuple[Message, ...], passes: Event) -> tuple[int, int]:
         """Append a reaction's messages and passed event to `sent`. Return the range of the messages."""
@@ -331,9 +331,9 @@ class Tables:
         hashes = [
             value_hash
             for renaming in self.renamings
-            for value_hash in self.hasher.numbers_of(renaming.process(process), renaming.of(local))
+            for value_hash in self.hasher.hash_pair(renaming.process(process), renaming.of(local))
         ]
-        self.hasher.check(hashes[0], (process, local))
+        self.hasher.check_collision(hashes[0], (process, local))
         for name, value in {
             "local_hashes": hashes,
             "steps_watched": isinstance(local, self._steps),
@@ -380,14 +380,14 @@ class Tables:
             return self._message_ids[message]
         message_id = self._message_ids[message] = len(self.messages)
         self.messages.append(message)
-        insort(self.in_order, message_id, key=lambda n: order_of(self.messages[n]))
+        insort(self.sorted_message_ids, message_id, key=lambda n: order_of(self.messages[n]))
         hashes = [
             value_hash
             for renaming in self.renamings
-            for primary, secondary in (self.hasher.numbers_of(renaming.of(message)),)
+            for primary, secondary in (self.hasher.hash_pair(renaming.of(message)),)
             for value_hash in (primary, secondary % 2**32 | 1 << 32 + message_id % BLOOM_BITS)
         ]
-        self.hasher.check(hashes[0], message)
+        self.hasher.check_collision(hashes[0], message)
         self._arrays["message_hashes"].append(hashes)
         candidates = [(for_message(message), priority) for for_message, priority in self._message_kinds]
         action_ids = [
@@ -507,12 +507,12 @@ class Tables:
     def _make_program(self) -> Program:
         network = self.system.network
         if len(self._ranks) != len(self.messages):
-            self._ranks = np.argsort(self.in_order).astype(np.int32)
+            self._ranks = np.argsort(self.sorted_message_ids).astype(np.int32)
         for name in ("dense", "local_seen"):
-            self._arrays[name].reach(len(self.locals))
-        self._arrays["message_seen"].reach(len(self.messages))
+            self._arrays[name].resize(len(self.locals))
+        self._arrays["message_seen"].resize(len(self.messages))
         for name in ("taken", "deltas"):
-            self._arrays[name].reach(len(self._outcome_before))
+            self._arrays[name].resize(len(self._outcome_before))
         arrays: dict[str, Any] = {name: table.array for name, table in self._arrays.items()}
         return Program(
             kinds=self._kinds,

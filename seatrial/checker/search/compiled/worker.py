@@ -13,16 +13,16 @@ from typing import Any, TypeVar
 
 import numpy as np
 
-from seatrial.checker.jit.primitives import LINE
+from seatrial.checker.jit.primitives import WORDS_PER_LINE
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import Array, Found, KeySet, Visited, resized
+from seatrial.checker.search.compiled.arrays import Array, FingerprintBatch, KeySet, Visited, resized
 from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
 from seatrial.checker.search.compiled.kernels.expand import (
     COUNTERS,
+    DEADLOCKED,
     FOUND,
-    LEFT,
     MISSED,
-    STUCK,
+    REMAINING,
     TOO_WIDE,
     WorkItem,
 )
@@ -48,7 +48,7 @@ class Worker:
     """One thread's buffers, including its queues of property arguments."""
 
     def __init__(self, processes: int, views: int) -> None:
-        self.counters: Array = np.zeros(COUNTERS + LINE, np.int64)  # padded against false sharing
+        self.counters: Array = np.zeros(COUNTERS + WORDS_PER_LINE, np.int64)  # padded against false sharing
         self.missing: Array = np.zeros((MAX_MISSES, 2), np.int64)
         self.watched, self.pairs, self.combinations = KeySet(), KeySet(), KeySet(columns=1 + processes)
         """The queued arguments of step, pairwise and global properties."""
@@ -84,17 +84,17 @@ class Worker:
         """Start a batch with rows `begin` to `end` of a block."""
         self._span, self.remaining = slice(begin, end), np.arange(begin, end)
         self.taken[:], self.visits[:], self.counters[:] = 0, 0, 0
-        self.counters[LEFT], self.counters[STUCK] = end - begin, -1
+        self.counters[REMAINING], self.counters[DEADLOCKED] = end - begin, -1
 
     @property
     def is_unstarted(self) -> bool:
         """Whether none of this worker's rows has been expanded."""
-        return bool(self.counters[LEFT] == len(self.remaining))
+        return bool(self.counters[REMAINING] == len(self.remaining))
 
     @property
     def is_done(self) -> bool:
         """Whether all of this worker's rows have been expanded."""
-        return not self.counters[LEFT]
+        return not self.counters[REMAINING]
 
     def expand(self, program: Program, rows: Array) -> None:
         """Expand the remaining rows. Those that need a missing reaction or more space remain for a retry."""
@@ -103,8 +103,8 @@ class Worker:
         self.watched.reserve(SPARE_KEYS + MAX_PARTS)
         self.taken = resized(self.taken, (len(program.actions),))
         early, is_first = self.found, self.is_unstarted
-        to_expand, done = int(self.counters[LEFT]), 0
-        self.counters[[LEFT, MISSED, TOO_WIDE]] = 0
+        to_expand, done = int(self.counters[REMAINING]), 0
+        self.counters[[REMAINING, MISSED, TOO_WIDE]] = 0
         while True:
             work = WorkItem(self.remaining, self.missing, self.pruned, self.counters)
             done = kernels.expand(program, rows, work, done, to_expand, self.steps, self.watched.arrays)
@@ -120,12 +120,12 @@ class Worker:
             self.visits = np.zeros(len(program.dense), np.int64)
             kernels.count_locals(rows[self._span], self._processes, self.visits)
 
-    def offered(self) -> Found:
+    def fingerprint_batch(self) -> FingerprintBatch:
         """Return the generated fingerprints, for the visited set to flag the new ones."""
         self.fresh = np.zeros(self.found, np.bool_)
         return self.steps.fingerprints[: self.found], self.steps.buckets[: self.found], self.fresh
 
-    def take(self, program: Program, rows: Array, keys: Array) -> None:
+    def select_steps(self, program: Program, rows: Array, keys: Array) -> None:
         """Select earlier steps for `build`, by their keys relative to a block."""
         while len(keys) > len(self.steps.keys):
             self._grow_buffers(2 * len(self.steps.keys))
@@ -179,18 +179,18 @@ class WorkerPool:
     def map(self, function: Callable[[Any], T], items: Sequence[Any]) -> list[T]:
         """Apply a function to any number of items in parallel."""
         done = self.parallel_map(
-            lambda span: [*map(function, items[slice(*span)])], self.shares(0, len(items))
+            lambda span: [*map(function, items[slice(*span)])], self.split_range(0, len(items))
         )
         return [result for chunk in done for result in chunk]
 
-    def shares(self, begin: int, end: int) -> list[tuple[int, int]]:
+    def split_range(self, begin: int, end: int) -> list[tuple[int, int]]:
         """Split a range among the workers in proportion to their speeds."""
         cuts = begin + (np.cumsum(self._fractions[:-1]) * (end - begin)).astype(np.int64)
         return [*pairwise([begin, *cuts.tolist(), end])]
 
     def expand(self, program: Program, rows: Array) -> None:
         """Expand each worker's remaining rows, and update the speed estimates."""
-        remaining, started = np.array([worker.counters[LEFT] for worker in self.workers]), perf_counter()
+        remaining, started = np.array([worker.counters[REMAINING] for worker in self.workers]), perf_counter()
 
         def expand(worker: Worker) -> float:
             worker.expand(program, rows)
@@ -202,10 +202,12 @@ class WorkerPool:
             # The constant term leaves every worker enough work to measure its speed again.
             self._fractions = 0.6 * self._fractions + 0.38 * speeds / speeds.sum() + 0.02 / self.threads
 
-    def admit(self, visited: Visited) -> None:
+    def insert_successors(self, visited: Visited) -> None:
         """Insert the workers' successors into the visited set, and flag the new ones in `Worker.fresh`."""
-        visited.admit(
-            [worker.offered() for worker in self.workers], self.shares(0, BUCKETS), self.parallel_map
+        visited.insert_batches(
+            [worker.fingerprint_batch() for worker in self.workers],
+            self.split_range(0, BUCKETS),
+            self.parallel_map,
         )
 
     def close(self) -> None:

@@ -55,7 +55,7 @@ MAX_NODE_LOSSES = 3
 class Coordinator(SyncedExpansion, Exploration):
     """A search that delegates large levels to nodes and combines their results."""
 
-    has_nodes = True
+    can_distribute = True
 
     def __init__(
         self,
@@ -112,7 +112,7 @@ class Coordinator(SyncedExpansion, Exploration):
         self._merge_reports(reports)
         next_level.size = self._found_offsets[-1][-1]
         if not next_level.size or self.monitor.violated:
-            digest = self.tables.digest()
+            digest = self.tables.ids_digest()
             self._on_nodes(self.depth + 1, lambda: self._on_all("compare", digest))
 
     def _distribute(self, level: Level) -> None:
@@ -159,7 +159,7 @@ class Coordinator(SyncedExpansion, Exploration):
             directories = [(str(path / f"node-{node}"), record) for node, record in enumerate(records)]
         self._transport.start(self.query_batches, directories)
         self.sync_queries = self._transport.sync_queries
-        self._on_all("prepare", self.tables.hasher.aliases, self.tables.digest())
+        self._on_all("prepare", self.tables.hasher.aliases, self.tables.ids_digest())
         for node, initial in enumerate(() if self._records else self._initial):
             self._transport.call(node, "begin", *initial)
         self._node_depth = self._saved_depth
@@ -194,7 +194,7 @@ class Coordinator(SyncedExpansion, Exploration):
             [call(node, "finish_level", *[keys[node] for keys in new_keys]) for node in nodes]
         )
         self._balanced_offsets.append(balanced)
-        self._found_offsets.append([0, *accumulate(report.new for report in reports)])
+        self._found_offsets.append([0, *accumulate(report.new_states for report in reports)])
         self._node_depth += 1
         return reports
 
@@ -228,17 +228,17 @@ class Coordinator(SyncedExpansion, Exploration):
         """Merge the nodes' reports into the search's totals."""
         for report in reports:
             self.transitions += report.transitions
-            self.bounds |= report.bounds
+            self.bounds_reached |= report.bounds_reached
             self.orbits += report.orbits
             taken = resized(report.taken, (max(len(report.taken), len(self.taken)),))
             taken[: len(self.taken)] += self.taken
             self.taken = taken
-            if self.stuck is None:
-                self.stuck = report.stuck
+            if self.deadlocked_row is None:
+                self.deadlocked_row = report.deadlocked_row
             self.monitor.violated |= report.violated
             self.monitor.witnesses = {**report.witnesses, **self.monitor.witnesses}
             self.inspector.evaluated |= report.evaluated
-            self._to_repeat.append(report.plain)
+            self._to_repeat.append(report.local_queries)
             if self.monitor.journal is not None:
                 self.monitor.journal.extend(report.arguments)
         self._combinations = sum(report.combinations for report in reports)

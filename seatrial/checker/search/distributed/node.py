@@ -11,11 +11,11 @@ from attrs import evolve, frozen
 from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys
 from seatrial.checker.search.compiled.expansion import Expansion
-from seatrial.checker.search.compiled.fingerprints import Numbers
+from seatrial.checker.search.compiled.fingerprints import HashPair
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, HALF, ORDINAL_BITS
 from seatrial.checker.search.compiled.monitor import Step
 from seatrial.checker.search.compiled.store.candidates import Candidates
-from seatrial.checker.search.compiled.store.disk import ALL, DiskStore
+from seatrial.checker.search.compiled.store.disk import UNLIMITED_MEMORY, DiskStore
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
 from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS
@@ -35,7 +35,7 @@ Successors = tuple[Array, Array, Array]
 """Fingerprints, their buckets, and the keys of the steps that reach them."""
 
 
-NOTHING: Successors = np.empty(0, np.uint64), np.empty(0, np.uint16), np.empty(0, np.int64)
+NO_SUCCESSORS: Successors = np.empty(0, np.uint64), np.empty(0, np.uint16), np.empty(0, np.int64)
 
 
 class QueryLog:
@@ -82,17 +82,17 @@ class Problem:
 class NodeResult:
     """One node's results for a level, which the coordinator merges."""
 
-    new: int
+    new_states: int
     transitions: int
-    bounds: int
+    bounds_reached: int
     orbits: int
     taken: Array
-    stuck: int | None
+    deadlocked_row: int | None
     combinations: int
     violated: frozenset[str]
     witnesses: Mapping[str, str]
     evaluated: frozenset[str]
-    plain: Array
+    local_queries: Array
     """The (local state, event) pairs that this node evaluated without the shared log."""
     arguments: Sequence[int]
     """The journal of the node's `PropertyMonitor`, for the coordinator's checkpoint."""
@@ -130,7 +130,7 @@ class SearchNode(SyncedExpansion):
         sync_queries: SyncQueries,
         directory: CheckpointPart | None = None,
     ) -> None:
-        store = StateStore() if directory is None else DiskStore(directory, ALL)
+        store = StateStore() if directory is None else DiskStore(directory, UNLIMITED_MEMORY)
         super().__init__(problem.system, problem.properties, store, 1, symmetric=problem.symmetric)
         self.sync_queries, self.query_batches, self._directory = sync_queries, [], directory
         self._index, self._nodes, self._offset = index, nodes, 0
@@ -140,7 +140,7 @@ class SearchNode(SyncedExpansion):
         self._local_queries = [NO_QUERY]
         self._expanding = self._newest = Level(len(self.system.processes))
 
-    def prepare(self, aliases: Mapping[Numbers, Numbers], digest: str) -> None:
+    def prepare(self, aliases: Mapping[HashPair, HashPair], digest: str) -> None:
         """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
         self.tables.hasher.add_aliases(aliases)
         self.tables.row_of(self.system.initial(), len(self.system.processes))
@@ -151,7 +151,7 @@ class SearchNode(SyncedExpansion):
     def compare(self, digest: str) -> None:
         """Raise WrongUsage unless the tables match the coordinator's digest."""
         self._memoize(NO_QUERY)
-        if self.tables.digest() != digest:
+        if self.tables.ids_digest() != digest:
             raise WrongUsage(
                 "invalid --cluster: the model behaves differently on a node. Use the same seatrial, Python "
                 "and model on all machines, and make sure that the model is deterministic"
@@ -175,7 +175,7 @@ class SearchNode(SyncedExpansion):
         """Write a checkpoint, and return the record to resume from."""
         assert self._directory is not None
         self.store.save_checkpoint([self._newest], {}, {})
-        return self._directory.mark
+        return self._directory.resume_point
 
     def export_rows(self, begin: int, end: int) -> Array:
         """Return a range of the newest level's rows."""
@@ -197,7 +197,7 @@ class SearchNode(SyncedExpansion):
         self.monitor.journal = array("i") if self.store.is_persistent else None
         self._offset, self._expanding = begin, self._newest
         self._newest = self._level(self._expanding.width)
-        self.transitions, self.bounds, self.orbits, self.stuck = 0, 0, 0, None
+        self.transitions, self.bounds_reached, self.orbits, self.deadlocked_row = 0, 0, 0, None
         self.taken, self.visits, self._local_queries = (
             np.zeros(0, np.int64),
             np.zeros(0, np.int64),
@@ -206,7 +206,7 @@ class SearchNode(SyncedExpansion):
 
     def expand(self, begin: int, end: int) -> list[Successors]:
         """Expand a range of rows, and return the successors by owner. This node's own are retained."""
-        partitions = [[NOTHING] * self._nodes]
+        partitions = [[NO_SUCCESSORS] * self._nodes]
         end = min(end, self._expanding.size)
         assert CHUNK % ROWS == 0, "a batch is within one block"
         for offset in range(begin, end, ROWS):
@@ -220,11 +220,11 @@ class SearchNode(SyncedExpansion):
                 worker.steps.fingerprints, worker.steps.buckets, keys, self._nodes
             )
             self._own.append(successors[self._index])
-            successors[self._index] = NOTHING
+            successors[self._index] = NO_SUCCESSORS
             partitions.append(successors)
             self._add_statistics(first)
             self.monitor.check_queued(self.pool.workers)
-        return [joined(successors) for successors in zip(*partitions, strict=True)]
+        return [concatenate_successors(successors) for successors in zip(*partitions, strict=True)]
 
     def submit(self, *successors: Successors) -> None:
         """Add successors that this node owns to the pending table, unless they are visited."""
@@ -245,10 +245,10 @@ class SearchNode(SyncedExpansion):
         return NodeResult(
             self._newest.size,
             self.transitions,
-            self.bounds,
+            self.bounds_reached,
             self.orbits,
-            self.counted(),
-            None if self.stuck is None else self._offset + self.stuck,
+            self.action_counts(),
+            None if self.deadlocked_row is None else self._offset + self.deadlocked_row,
             self.monitor.combinations,
             frozenset(self.monitor.violated),
             self.monitor.witnesses,
@@ -278,7 +278,7 @@ def _append(level: Level, rows: Array) -> None:
         done += count
 
 
-def joined(successors: Iterable[Successors]) -> Successors:
+def concatenate_successors(successors: Iterable[Successors]) -> Successors:
     fingerprints, buckets, keys = zip(*successors, strict=True)
     return np.concatenate(fingerprints), np.concatenate(buckets), np.concatenate(keys)
 

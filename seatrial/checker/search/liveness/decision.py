@@ -33,7 +33,7 @@ from seatrial.checker.search.liveness.fairness import (
     units_of,
 )
 from seatrial.checker.search.liveness.graph import Array, Graph
-from seatrial.checker.search.liveness.lasso import Loops, path
+from seatrial.checker.search.liveness.lasso import LoopBuilder, shortest_path
 from seatrial.checker.search.liveness.stuttering import with_stuttering
 from seatrial.checker.search.liveness.validation import LivenessStatus, validate_lasso
 from seatrial.checker.search.runs import lifted
@@ -41,7 +41,9 @@ from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator
 
-RENAMED = "{}: fairness to individual messages could not be decided on the quotient of the state space"
+UNDECIDED_ON_QUOTIENT = (
+    "{}: fairness to individual messages could not be decided on the quotient of the state space"
+)
 
 
 def check_liveness(
@@ -79,7 +81,7 @@ def check_liveness(
         violated=tuple(sorted(name for name, status in statuses.items() if status == "violated")),
         liveness=statuses,
         untriggered=tuple(name for name, (outcome, _) in outcomes.items() if not outcome.was_triggered),
-        stopped_by=(stopped_by or RENAMED.format(" and ".join(unchecked)))
+        stopped_by=(stopped_by or UNDECIDED_ON_QUOTIENT.format(" and ".join(unchecked)))
         if unchecked
         else result.stopped_by,
         seconds=result.seconds + monotonic() - started,
@@ -139,7 +141,7 @@ def _validated_counterexample(
         return None
     assert validation.status == outcome.status, f"the counterexample is invalid: {validation}"
     assert validation.message is not None
-    return Violation(prop.name, validation.message, run, outcome.loop, validation.returns)
+    return Violation(prop.name, validation.message, run, outcome.loop, validation.loop_difference)
 
 
 def decide(graph: Graph, prop: LivenessProperty, granularity: Grouping = Grouping.ACTIONS) -> LivenessResult:
@@ -147,15 +149,17 @@ def decide(graph: Graph, prop: LivenessProperty, granularity: Grouping = Groupin
     condition = _violation_condition(graph, prop)
     units = units_of(graph, prop.fairness, granularity)
     pruned = _pruned_units(graph, units)
-    component = find_fair_components(graph, units, condition.region, grouping=pruned, visit=condition.visit)
-    found = path(graph, component >= 0, condition.origins, condition.region)
+    component = find_fair_components(graph, units, condition.region, pruned=pruned, visit=condition.visit)
+    found = shortest_path(graph, component >= 0, condition.origins, condition.region)
     if found is not None:
         entry, stem = found
-        loop = Loops(graph, units, component == component[entry], pruned, condition.visit).at(entry)
+        loop = LoopBuilder(graph, units, component == component[entry], pruned, condition.visit).build(entry)
         return LivenessResult("violated", (*stem, *loop), len(stem))
     is_at_bound = np.zeros(graph.size, bool)
     is_at_bound[pruned[:, 0]] = True
-    found = path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided) if len(pruned) else None
+    found = (
+        shortest_path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided) if len(pruned) else None
+    )
     if found is not None:
         return LivenessResult("undetermined", tuple(found[1]))
     return LivenessResult("holds", was_triggered=condition.is_triggered)

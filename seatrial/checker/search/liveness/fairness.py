@@ -120,7 +120,7 @@ def classes_are_fair(graph: Graph, fairness: Fairness) -> bool:
 
 
 def find_fair_components(
-    graph: Graph, units: Units, region: Array, *, grouping: Array, visit: Array | None = None
+    graph: Graph, units: Units, region: Array, *, pruned: Array, visit: Array | None = None
 ) -> Array:
     """Return each state's maximal fair SCC within the mask `region`, as an index or -1.
 
@@ -129,7 +129,7 @@ def find_fair_components(
     """
     sources = graph.sources()
     unit = units.of_action[graph.labels]
-    enabled = _enabled(units, sources, unit, region, grouping)
+    enabled = _enabled(units, sources, unit, region, pruned)
     steps = np.flatnonzero(region[sources] & region[graph.targets])
     fair_component = np.full(graph.size, -1, np.int32)
     undecided = region.copy()

@@ -14,7 +14,9 @@ from seatrial.checker.search.liveness.fairness import NO_UNIT, Units
 from seatrial.checker.search.liveness.graph import Array, Graph
 
 
-def path(graph: Graph, targets: Array, origins: Array, allowed: Array) -> tuple[int, list[int]] | None:
+def shortest_path(
+    graph: Graph, targets: Array, origins: Array, allowed: Array
+) -> tuple[int, list[int]] | None:
     """Return the nearest state in the mask `targets` and its path from the initial state, or None.
 
     The path first reaches one of `origins` through any states, and then stays within the mask `allowed`.
@@ -61,7 +63,7 @@ def _mask(graph: Graph, states: list[int] | Array) -> Array:
     return mask
 
 
-class Loops:
+class LoopBuilder:
     """Builds fair loops within the state mask `component`. Arguments are as in `find_fair_components`."""
 
     def __init__(
@@ -77,7 +79,7 @@ class Loops:
         enabled = np.concatenate([enabled, pruned])
         self.enabled = enabled[np.argsort(enabled[:, 0], kind="stable")]
 
-    def at(self, entry: int) -> list[int]:
+    def build(self, entry: int) -> list[int]:
         """Return the steps of a loop that begins and ends in a state."""
         current = entry
         states, taken, loop = [entry], set[int](), list[int]()

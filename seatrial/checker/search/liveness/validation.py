@@ -60,7 +60,7 @@ class Validation:
     status: LivenessStatus | None
     message: str | None = None
     reason: str | None = None
-    returns: str | None = None
+    loop_difference: str | None = None
     starves: bool = False
 
 

@@ -12,9 +12,9 @@ from seatrial.model.kubernetes.spec import (
     BALANCER,
     Spec,
     apiserver_on,
-    cuttable,
     kubelet_on,
     member_of,
+    partitionable_clients,
     processes_on,
     reads_cache,
 )
@@ -36,13 +36,13 @@ def submissions(spec: Spec) -> Iterator[Action]:
             )
 
 
-def give_ups(spec: Spec) -> Iterator[Action]:
+def request_timeouts(spec: Spec) -> Iterator[Action]:
     if spec.budgets.give_ups:
         parts = ((spec.user.id, events.GiveUp()), (FAULTS, faults.Spend("give_ups")))
         yield Action("give-up", parts, description=say("{} gives up waiting", spec.user.id))
 
 
-def readings(spec: Spec) -> Iterator[Action]:
+def user_reads(spec: Spec) -> Iterator[Action]:
     """Yield the user's linearizable and serializable reads through each API server."""
     if not spec.user_reads:
         return
@@ -72,7 +72,7 @@ def readings(spec: Spec) -> Iterator[Action]:
             yield Action("read", parts, description=say(template, user, apiserver, member))
 
 
-def operations(spec: Spec) -> Iterator[Action]:
+def operator_actions(spec: Spec) -> Iterator[Action]:
     """Yield the operator's actions: back up and restore etcd, stop and start API servers and kubelets."""
     if not spec.operator:
         return
@@ -117,8 +117,8 @@ def hangs(spec: Spec) -> Iterator[Action]:
         )
 
 
-def cuts(spec: Spec) -> Iterator[Action]:
-    for client in cuttable(spec) if spec.budgets.cuts else ():
+def partitions(spec: Spec) -> Iterator[Action]:
+    for client in partitionable_clients(spec) if spec.budgets.cuts else ():
         yield Action("cut", ((FAULTS, faults.CutOff(client)),), description=say("{} is cut off", client))
     for host in spec.severed if spec.budgets.cuts else ():
         parts = ((FAULTS, faults.Spend("cuts")), (ETCD, events.CutMember(host)))
@@ -126,7 +126,7 @@ def cuts(spec: Spec) -> Iterator[Action]:
 
 
 def heals(spec: Spec) -> Iterator[Action]:
-    for client in cuttable(spec) if spec.budgets.cuts else ():
+    for client in partitionable_clients(spec) if spec.budgets.cuts else ():
         description = say("{} is connected again", client)
         yield Action("heal", ((FAULTS, faults.Heal(client)),), description=description)
     for host in spec.severed if spec.budgets.cuts else ():
@@ -134,7 +134,7 @@ def heals(spec: Spec) -> Iterator[Action]:
         yield Action("heal", ((ETCD, events.HealMember(host)),), description=description)
 
 
-def deaths(spec: Spec) -> Iterator[Action]:
+def host_failures(spec: Spec) -> Iterator[Action]:
     for host in spec.mortal if spec.budgets.deaths else ():
         crashes = tuple((process, events.Crash(with_host=True)) for process in processes_on(spec, host))
         members = ((ETCD, events.CrashMember(host)),) if host in spec.topology.member_hosts else ()
@@ -142,7 +142,7 @@ def deaths(spec: Spec) -> Iterator[Action]:
         yield Action("die", parts, description=say("the host {} dies", host))
 
 
-def returns(spec: Spec) -> Iterator[Action]:
+def host_recoveries(spec: Spec) -> Iterator[Action]:
     for host in dict.fromkeys((*spec.mortal, *sorted(spec.dead))) if spec.budgets.returns else ():
         starts = tuple((process, events.Restart()) for process in processes_on(spec, host))
         members = ((ETCD, events.RestartMember(host)),) if host in spec.topology.member_hosts else ()

@@ -12,10 +12,10 @@ from seatrial.model.kubernetes.spec import (
     BALANCER,
     Spec,
     apiserver_on,
-    carry,
     component_on,
     kubelet_on,
     member_of,
+    partition_guard,
     proxy_on,
     reads_cache,
     sessions_of,
@@ -44,25 +44,25 @@ def _static_kinds(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:
     yield "watch", "etcd sends watch events to an API server", _watches(spec)
     yield "list", "a client sends a list request", _lists(spec)
     yield "list-cached", "a client lists from a watch cache", _cached_lists(spec)
-    yield "start", "a container starts", on_nodes.starts(spec)
-    yield "end", "a pod sandbox terminates", on_nodes.ends(spec)
+    yield "start", "a container starts", on_nodes.container_starts(spec)
+    yield "end", "a pod sandbox terminates", on_nodes.sandbox_terminations(spec)
     yield "static-pod", "a kubelet starts a static pod", on_nodes.static_pods(spec)
     yield "renew", "a kubelet renews its node's lease", on_nodes.renewals(spec)
     yield "submit", "a user sends a request", external.submissions(spec)
-    yield "read", "a user reads", external.readings(spec)
-    yield "operate", "an operator takes a backup or restore step", external.operations(spec)
+    yield "read", "a user reads", external.user_reads(spec)
+    yield "operate", "an operator takes a backup or restore step", external.operator_actions(spec)
     yield "probe", "a load balancer health-checks an API server", external.probes(spec)
     yield "restart-container", "a kubelet restarts a container", on_nodes.container_restarts(spec)
-    yield "give-up", "a user's request times out", external.give_ups(spec)
+    yield "give-up", "a user's request times out", external.request_timeouts(spec)
     yield "restart", "a kubelet restarts", on_nodes.kubelet_restarts(spec)
     yield "heal", "a network partition heals", external.heals(spec)
-    yield "return", "a failed host recovers", external.returns(spec)
-    yield "fail", "a container fails", on_nodes.failures(spec)
+    yield "return", "a failed host recovers", external.host_recoveries(spec)
+    yield "fail", "a container fails", on_nodes.container_failures(spec)
     yield "lose-contact", "a worker loses contact with the API servers", on_nodes.lost_contacts(spec)
     yield "crash", "a kubelet crashes", on_nodes.kubelet_crashes(spec)
-    yield "cut", "a worker or an etcd member is partitioned", external.cuts(spec)
+    yield "cut", "a worker or an etcd member is partitioned", external.partitions(spec)
     yield "hang", "an API server hangs", external.hangs(spec)
-    yield "die", "a host fails", external.deaths(spec)
+    yield "die", "a host fails", external.host_failures(spec)
 
 
 # Messages
@@ -77,7 +77,7 @@ def _deliver(spec: Spec, message: Message) -> Action | None:
     else:
         event = Receive(message)
         description = say("{} receives {} from {}", message.destination, message.payload, message.source)
-    parts = (*carry(spec, message.destination), (message.destination, event))
+    parts = (*partition_guard(spec, message.destination), (message.destination, event))
     return Action("deliver", parts, message, description=description)
 
 
@@ -94,7 +94,7 @@ def _admit(spec: Spec, message: Message) -> Action | None:
             description=say("{} itself is asked by {}: {}", ETCD, payload.client, payload),
         )
     parts = (
-        *carry(spec, payload.client),
+        *partition_guard(spec, payload.client),
         (message.destination, events.Admit(message)),
         (ETCD, events.Transact(message, member_of(spec, message.destination))),
     )
@@ -106,7 +106,7 @@ def _turn_away(spec: Spec, message: Message) -> Action | None:
     payload = message.payload
     if not isinstance(payload, Ask) or message.destination in {BALANCER, ETCD}:
         return None
-    parts = (*carry(spec, payload.client), (message.destination, events.TurnAway(message)))
+    parts = (*partition_guard(spec, payload.client), (message.destination, events.TurnAway(message)))
     description = say("{} refuses a request of {}: {}", message.destination, payload.client, payload)
     return Action("turn-away", parts, message, description=description)
 
@@ -155,7 +155,7 @@ def _list(spec: Spec, read: events.Show) -> Action:
     client, apiserver = read.reader, read.via
     parts = (
         (client, events.BeginList(session=read.session)),
-        *carry(spec, client),
+        *partition_guard(spec, client),
         (apiserver, events.Serve()),
         (ETCD, read),
     )
@@ -171,7 +171,7 @@ def _cached_lists(spec: Spec) -> Iterator[Action]:
                     "list-cached",
                     (
                         (client, events.BeginList(is_cached=True, session=session)),
-                        *carry(spec, client),
+                        *partition_guard(spec, client),
                         (apiserver, events.ServeCached(client, role, node, session)),
                     ),
                     description=say("{} lists from the cache of {}", client, apiserver),

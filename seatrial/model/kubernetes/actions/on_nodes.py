@@ -12,10 +12,10 @@ from seatrial.model.kubernetes.spec import (
     Spec,
     Worker,
     apiserver_on,
-    carry,
     kubelet_on,
-    may_be_cut,
+    may_be_partitioned,
     member_of,
+    partition_guard,
     proxy_on,
 )
 from seatrial.model.kubernetes.store.objects import Lease, NodeName, Pod, Role
@@ -37,13 +37,13 @@ def pods_of(spec: Spec) -> tuple[str, ...]:
     return tuple(sorted(names))
 
 
-def starts(spec: Spec) -> Iterator[Action]:
+def container_starts(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec):
         description = say("{} of {} has started on {}", _container_label(worker, number), pod, worker.name)
         yield _kubelet_action(worker, "start", events.StartContainer(pod, number), description)
 
 
-def failures(spec: Spec) -> Iterator[Action]:
+def container_failures(spec: Spec) -> Iterator[Action]:
     for worker, pod, number in _containers(spec) if spec.budgets.failures else ():
         yield Action(
             "fail",
@@ -64,7 +64,7 @@ def container_restarts(spec: Spec) -> Iterator[Action]:
         )
 
 
-def ends(spec: Spec) -> Iterator[Action]:
+def sandbox_terminations(spec: Spec) -> Iterator[Action]:
     for worker in _with_kubelet(spec):
         for pod in (*pods_of(spec), *worker.static):
             yield _kubelet_action(
@@ -91,7 +91,7 @@ def renewals(spec: Spec) -> Iterator[Action]:
             heartbeat = Message(kubelet, apiserver, Ask(Heartbeat(worker.name), kubelet))
             parts = (
                 (kubelet, events.Renew()),
-                *carry(spec, kubelet),
+                *partition_guard(spec, kubelet),
                 (apiserver, events.Admit(heartbeat)),
                 (ETCD, events.Transact(heartbeat, member_of(spec, apiserver))),
             )
@@ -119,7 +119,7 @@ def lost_contacts(spec: Spec) -> Iterator[Action]:
     clients = [kubelet_on(worker.name) for worker in _with_kubelet(spec)]
     clients += [proxy_on(worker.name) for worker in spec.workers if worker.has_proxy]
     for client in clients:
-        if may_be_cut(spec, client):
+        if may_be_partitioned(spec, client):
             yield _lose_contact(client, (faults.IsCutOff(client),))
         may_be_down = set(spec.mortal) | spec.dead
         if set(spec.entrances) <= may_be_down:

@@ -23,12 +23,12 @@ from seatrial.model.kubernetes.control_plane.listing import listing_for
 from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Result
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.store.data import Data, Item
-from seatrial.model.kubernetes.store.objects import Part
+from seatrial.model.kubernetes.store.objects import ProcessState
 from seatrial.model.kubernetes.store.state import Events
 
 
 @frozen(cache_hash=True)
-class Apiserver(Part):
+class Apiserver(ProcessState):
     """An API server's state. `watches` is true while watch events are in flight to it."""
 
     is_up: bool = True

@@ -6,11 +6,11 @@ from seatrial.core.process import Message, Outcome, ProcessId, replace
 from seatrial.model.kubernetes.actions.events import Forward, Probe
 from seatrial.model.kubernetes.control_plane.requests import Payload
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
-from seatrial.model.kubernetes.store.objects import Part
+from seatrial.model.kubernetes.store.objects import ProcessState
 
 
 @frozen(cache_hash=True)
-class Balancer(Part):
+class Balancer(ProcessState):
     """The load balancer's state.
 
     Attributes:

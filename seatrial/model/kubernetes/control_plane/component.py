@@ -9,13 +9,13 @@ from attrs import Factory, frozen
 from seatrial.core.process import Message, Outcome, Receive, replace
 from seatrial.model.kubernetes.actions.events import BeginList, Crash, Restart
 from seatrial.model.kubernetes.control_plane import controllers, scheduler
-from seatrial.model.kubernetes.control_plane.decision import Decide, Remembered, View
+from seatrial.model.kubernetes.control_plane.decision import Reconciler, Remembered, View
 from seatrial.model.kubernetes.control_plane.grants import LEASE_OF
 from seatrial.model.kubernetes.control_plane.observer import unjustified
 from seatrial.model.kubernetes.control_plane.requests import Ask, Listing, Request, Update
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.store.data import Item
-from seatrial.model.kubernetes.store.objects import Leadership, Lease, Part, Role
+from seatrial.model.kubernetes.store.objects import Leadership, Lease, ProcessState, Role
 
 
 @frozen(cache_hash=True)
@@ -36,7 +36,7 @@ class Memory:
 
 
 @frozen(cache_hash=True)
-class Component(Part):
+class Component(ProcessState):
     """A scheduler or controller.
 
     Attributes:
@@ -77,7 +77,7 @@ def on_receive(rules: Kubernetes, component: Component, event: Receive) -> Outco
     if component.elects:
         memory, outgoing = _campaign(rules, component, memory, listing.items)
     if memory.leads:
-        remembered, requests = DECISIONS[component.role](rules, view)
+        remembered, requests = RECONCILERS[component.role](rules, view)
         memory, outgoing = replace(memory, remembered=remembered), outgoing + requests
     flagged = component.unjustified.union(unjustified(component.id, view, previous_lease, outgoing))
     via = event.message.source
@@ -116,7 +116,7 @@ def _campaign(
     return memory, (Update(new_lease, rules.revision_of(item)),)
 
 
-DECISIONS: dict[Role, Decide] = {
+RECONCILERS: dict[Role, Reconciler] = {
     Role.SCHEDULER: scheduler.decide,
     Role.REPLICA_SET: controllers.replica_set,
     Role.STATEFUL_SET: controllers.stateful_set,

@@ -52,4 +52,4 @@ class View:
 Decision = tuple[Remembered, tuple[Request, ...]]
 """A reconcile function's output: the state to keep and the requests to send."""
 
-Decide = Callable[[Kubernetes, View], Decision]
+Reconciler = Callable[[Kubernetes, View], Decision]

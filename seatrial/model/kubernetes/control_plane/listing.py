@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.control_plane.requests import Listing
 from seatrial.model.kubernetes.store.data import Data, Item
 from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Node, NodeName, Pod, Role, Thing
 
-BY_REVISION = (Lease, Endpoints)
+VERSIONED_KINDS = (Lease, Endpoints)
 """Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""
 
 
@@ -27,7 +27,7 @@ def listing_for(
 ) -> Listing:
     """Return the list response for a client with the given role and node."""
     items = frozenset(
-        Item(item.key, visible, item.revision if isinstance(visible, BY_REVISION) else 0)
+        Item(item.key, visible, item.revision if isinstance(visible, VERSIONED_KINDS) else 0)
         for item in data.items
         if (visible := _project(role, node, item.value)) is not None
     )

@@ -25,7 +25,7 @@ from seatrial.model.kubernetes.control_plane.requests import Ask, Ended, Listing
 from seatrial.model.kubernetes.node.runtime import Sandbox, Sandboxes, State, in_order, sandbox_of
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import NodeName, Part, Pod
+from seatrial.model.kubernetes.store.objects import NodeName, Pod, ProcessState
 
 
 @frozen(cache_hash=True)
@@ -40,7 +40,7 @@ class Memory:
 
 
 @frozen(cache_hash=True)
-class Kubelet(Part):
+class Kubelet(ProcessState):
     """The state of a kubelet and its container runtime.
 
     `memory` is None while the kubelet is crashed, `session` is its restart count, `static` names its static

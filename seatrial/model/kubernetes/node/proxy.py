@@ -7,11 +7,11 @@ from seatrial.model.kubernetes.actions.events import BeginList, Crash, LoseConta
 from seatrial.model.kubernetes.control_plane.requests import Listing
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.store.data import values_in
-from seatrial.model.kubernetes.store.objects import Address, Endpoints, Part
+from seatrial.model.kubernetes.store.objects import Address, Endpoints, ProcessState
 
 
 @frozen(cache_hash=True)
-class Proxy(Part):
+class Proxy(ProcessState):
     """kube-proxy's state.
 
     `lists` is true while a list request is pending. `updates` counts rule changes, and `session` is

@@ -11,11 +11,11 @@ from attrs import frozen
 
 from seatrial.core.process import replace
 from seatrial.core.text import joined, say
-from seatrial.model.kubernetes.store.objects import Key, Pod, Value, deleted
+from seatrial.model.kubernetes.store.objects import Key, Pod, Value, describe_deletion
 
 V = TypeVar("V")
 
-WRITES_AT_ONCE = 1 << 12
+CACHE_SIZE = 1 << 12
 """The number of writes to memoize. Most members apply the same writes to the same data."""
 
 
@@ -28,7 +28,7 @@ class Item:
     revision: int
 
     def __str__(self) -> str:
-        return say("{} @{}", self.value or deleted(self.key), self.revision)
+        return say("{} @{}", self.value or describe_deletion(self.key), self.revision)
 
 
 @frozen(cache_hash=True)
@@ -63,7 +63,7 @@ class Data:
         return say("revision {}: {}", self.revision, items or "empty")
 
 
-@lru_cache(WRITES_AT_ONCE)
+@lru_cache(CACHE_SIZE)
 def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
     revision = data.revision + 1
     if isinstance(value, Pod) and not value.uid:

@@ -43,7 +43,7 @@ def on_transact(rules: Kubernetes, store: Store, event: Transact) -> Outcome | N
         appended = replace(leader, tail=Tail(effect.key, effect.value, waiting))
         return _try_commit(rules, store.with_member(appended))
     # A rejection or a no-op reveals the current data, so it counts as a linearizable read.
-    if not rules.may_read(has_tail=False, heard=store.heard_by_leader, members=len(store.members)):
+    if not rules.may_read(has_tail=False, heard=store.reachable_from_leader, members=len(store.members)):
         return None
     return Outcome(store, _respond(waiting, effect))
 
@@ -54,7 +54,7 @@ def on_replicate(rules: Kubernetes, store: Store, event: Replicate) -> Outcome |
         return None
     if not {leader, member} <= set(store.connected):
         return None
-    if member.data == leader.all_it_has:  # the member has already committed this write
+    if member.data == leader.data_on_disk:  # the member has already committed this write
         updated = replace(member, term=leader.term, tail=None)
     else:
         updated = replace(leader, id=member.id)
@@ -170,7 +170,7 @@ def _read(rules: Kubernetes, store: Store, endpoint: str | None, *, is_quorum: b
         leader, reachable = store.member(endpoint), 1  # a stale leader reaches only itself
     else:
         leader = store.leading if _reaches_leader(rules, store, endpoint) else None
-        reachable = store.heard_by_leader
+        reachable = store.reachable_from_leader
     if leader is None:
         return None
     if not rules.may_read(has_tail=leader.tail is not None, heard=reachable, members=len(store.members)):
@@ -184,11 +184,11 @@ def _try_commit(rules: Kubernetes, store: Store) -> Outcome:
     if leader is None or leader.tail is None:
         return Outcome(store)
     replicas = sum(
-        (member.term, member.all_it_has) == (leader.term, leader.all_it_has) for member in store.members
+        (member.term, member.data_on_disk) == (leader.term, leader.data_on_disk) for member in store.members
     )
     if replicas < rules.write_quorum(len(store.members)):
         return Outcome(store)
-    committed = replace(leader, data=leader.all_it_has, tail=None)
+    committed = replace(leader, data=leader.data_on_disk, tail=None)
     return Outcome(store.with_member(committed), _respond(leader.tail.waiting, Result.ACKNOWLEDGED))
 
 

@@ -24,7 +24,7 @@ Key = tuple[str, str]
 """An object's kind and name, which identify it uniquely."""
 
 
-def deleted(key: Key) -> Text:
+def describe_deletion(key: Key) -> Text:
     """Describe the deletion of a key."""
     return say("{} {} deleted", *key)
 
@@ -160,7 +160,7 @@ class Identity:
 
 
 @frozen(cache_hash=True)
-class Part:
+class ProcessState:
     """Base class for the local state of a cluster process."""
 
     id: ProcessId

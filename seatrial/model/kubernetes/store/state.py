@@ -6,7 +6,7 @@ from seatrial.core.process import ProcessId, replace
 from seatrial.core.text import say
 from seatrial.model.kubernetes.control_plane.requests import Payload
 from seatrial.model.kubernetes.store.data import Data
-from seatrial.model.kubernetes.store.objects import Key, Part, Value, deleted
+from seatrial.model.kubernetes.store.objects import Key, ProcessState, Value, describe_deletion
 
 ETCD = ProcessId("etcd")
 
@@ -29,7 +29,7 @@ class Tail:
     waiting: Waiting | None
 
     def __str__(self) -> str:
-        return say("{}, not committed", self.value or deleted(self.key))
+        return say("{}, not committed", self.value or describe_deletion(self.key))
 
 
 @frozen(cache_hash=True)
@@ -53,7 +53,7 @@ class Member:
         return self.term, self.data.revision + (self.tail is not None)
 
     @property
-    def all_it_has(self) -> Data:
+    def data_on_disk(self) -> Data:
         """Its data with the uncommitted write applied."""
         return self.data if self.tail is None else self.data.put(self.tail.key, self.tail.value)
 
@@ -64,7 +64,7 @@ class Member:
 
 
 @frozen(cache_hash=True)
-class Store(Part):
+class Store(ProcessState):
     """The etcd cluster. `leader` stays in place until it crashes or another member is elected.
 
     `unaware` holds stale leaders: partitioned members that were replaced but still act as the leader.
@@ -93,7 +93,7 @@ class Store(Part):
         return tuple(member for member in self.members if member.is_up and not member.is_cut)
 
     @property
-    def heard_by_leader(self) -> int:
+    def reachable_from_leader(self) -> int:
         """How many members the leader reaches, itself included."""
         leader = self.leading
         return 1 if leader is not None and leader.is_cut else len(self.connected)

@@ -7,8 +7,8 @@ variables and conjuncts are passed to Z3 and affect its running time.
 
 from seatrial.core.lemma import Induction
 from seatrial.properties.raft.proof.invariant import INVARIANT
-from seatrial.properties.raft.proof.refinement import MODEL
-from seatrial.properties.raft.proof.relations import CONSTANTS, RELATIONS, SORTS, first, quorums_meet
+from seatrial.properties.raft.proof.refinement import ABSTRACTION
+from seatrial.properties.raft.proof.relations import CONSTANTS, RELATIONS, SORTS, initial_state, quorums_meet
 from seatrial.properties.raft.proof.safety import CONCLUSIONS, PRESERVED
 from seatrial.properties.raft.proof.steps import STEPS
 
@@ -24,10 +24,10 @@ RAFT_IS_SAFE = Induction(
     fixed={"member": "nq"},
     relations=RELATIONS,
     axioms=(quorums_meet,),
-    initial=first,
+    initial=initial_state,
     steps=STEPS,
     invariant=INVARIANT,
     conclusions=CONCLUSIONS,
     preserved=PRESERVED,
-    abstraction=MODEL,
+    abstraction=ABSTRACTION,
 )

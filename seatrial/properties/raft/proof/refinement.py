@@ -24,10 +24,10 @@ from seatrial.model.raft.messages import (
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Log, Role, Server, last_index
 from seatrial.properties.raft.proof.formatting import format_state, is_realistic
-from seatrial.properties.raft.proof.relations import is_in
+from seatrial.properties.raft.proof.relations import is_current_term
 
 Domains = Mapping[str, Sequence[Any]]
-Taken = tuple[str, Mapping[str, Any]]
+StepCall = tuple[str, Mapping[str, Any]]
 
 NOTHING = "nothing"
 
@@ -79,7 +79,7 @@ def _server_constraints(s: Any, server: Server) -> Constraints:
     durable, volatile = server.durable, server.volatile
     n, t, end = s.of("n", server.id), s.of("t", durable.current_term), s.of("i", last_index(durable.log))
     formulas = {
-        "its current term": is_in(s, n, t),
+        "its current term": is_current_term(s, n, t),
         "its vote": s.forall(lambda o: ~s.voted(n, t, o))
         if durable.voted_for is None
         else s.voted(n, t, s.of("n", durable.voted_for)),
@@ -176,7 +176,7 @@ def _append_constraints(s: Any, t: Any, payload: AppendEntries) -> Constraints:
     return formulas
 
 
-def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[Taken]:
+def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[StepCall]:
     """Yield the abstract steps that correspond to a server's handling of one event."""
     after: Server = outcome.local
     log, end = before.durable.log, last_index(before.durable.log)
@@ -210,7 +210,7 @@ def _grants(payload: Any) -> bool:
     return isinstance(payload, RequestVoteResponse) and payload.vote_granted
 
 
-def _append_steps(m: str, old: Log, new: Log, payload: AppendEntries) -> Iterator[Taken]:
+def _append_steps(m: str, old: Log, new: Log, payload: AppendEntries) -> Iterator[StepCall]:
     """Yield an `append` step if AppendEntries changed the follower's log."""
     end = payload.prev_log_index + len(payload.entries)
     if new != old:
@@ -219,7 +219,7 @@ def _append_steps(m: str, old: Log, new: Log, payload: AppendEntries) -> Iterato
         yield "append", {"m": m, "t": payload.term, "j": k - 1, "k": k, "i": end}
 
 
-def _commit_steps(before: Server, after: Server) -> Iterator[Taken]:
+def _commit_steps(before: Server, after: Server) -> Iterator[StepCall]:
     """Yield the steps of a server whose commit index grows."""
     if before.volatile is None or after.volatile is None:
         return
@@ -230,4 +230,4 @@ def _commit_steps(before: Server, after: Server) -> Iterator[Taken]:
         yield "apply", {"n": n, "t": t, "i": index}
 
 
-MODEL = Abstraction(domains, domain_constraints, constraints, steps, format_state, is_realistic)
+ABSTRACTION = Abstraction(domains, domain_constraints, constraints, steps, format_state, is_realistic)

@@ -46,7 +46,7 @@ def quorums_meet(s: Any) -> Formula:
     return s.forall(lambda q, r: s.exists(lambda n: s.member(n, q) & s.member(n, r)))
 
 
-def first(s: Any) -> Updates:
+def initial_state(s: Any) -> Updates:
     """Return the initial state: every server is in term 0 with only the sentinel entry in its log."""
 
     def entry(t: Any, i: Any, u: Any, x: Any) -> Formula:
@@ -63,11 +63,11 @@ def first(s: Any) -> Updates:
     }
 
 
-def is_in(s: Any, n: Any, t: Any) -> Formula:
+def is_current_term(s: Any, n: Any, t: Any) -> Formula:
     """Return the formula that t is the current term of n."""
     return s.reached(n, t) & ~s.left(n, t)
 
 
-def last(s: Any, n: Any, i: Any, u: Any, x: Any) -> Formula:
+def is_last_entry(s: Any, n: Any, i: Any, u: Any, x: Any) -> Formula:
     """Return the formula that the last entry of n has index i, term u and value x."""
     return s.log(n, i, u, x) & s.forall(lambda j: ~s.has(n, j) | (j <= i))

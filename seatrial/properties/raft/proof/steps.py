@@ -6,7 +6,7 @@ See `relations` for the vocabulary. n and m are servers, t to w terms, i to k in
 from typing import Any
 
 from seatrial.core.lemma import Formula, Transition, Updates, implies, same, step
-from seatrial.properties.raft.proof.relations import is_in, last
+from seatrial.properties.raft.proof.relations import is_current_term, is_last_entry
 
 
 def _advance_term(s: Any, n: Any, t: Any) -> Updates:
@@ -17,7 +17,7 @@ def _advance_term(s: Any, n: Any, t: Any) -> Updates:
 
 
 def _leads(s: Any, n: Any, t: Any) -> Formula:
-    return is_in(s, n, t) & s.exists(lambda q: s.led(n, t, q))
+    return is_current_term(s, n, t) & s.exists(lambda q: s.led(n, t, q))
 
 
 @step("{n} advances to term {t}")
@@ -32,7 +32,7 @@ def stand(s: Any, n: Any, t: Any, i: Any, u: Any, x: Any) -> Transition:
     return Transition(
         {
             "{n} has not reached term {t}": ~s.reached(n, t),
-            "the log of {n} ends at {i}": last(s, n, i, u, x),
+            "the log of {n} ends at {i}": is_last_entry(s, n, i, u, x),
         },
         {
             **_advance_term(s, n, t),
@@ -46,10 +46,10 @@ def vote(s: Any, m: Any, n: Any, t: Any, i: Any, u: Any, j: Any, w: Any, x: Any)
     """A server votes for a candidate of its term."""
     return Transition(
         {
-            "{m} is in term {t}": is_in(s, m, t),
+            "{m} is in term {t}": is_current_term(s, m, t),
             "{n} requested votes with its last log index and term": s.asked(n, t, i, u),
             "{m} voted for nobody else in term {t}": s.forall(lambda o: implies(s.voted(m, t, o), o == n)),
-            "the log of {m} ends at {j}": last(s, m, j, w, x),
+            "the log of {m} ends at {j}": is_last_entry(s, m, j, w, x),
             "the log of {n} is at least as up to date as that of {m}": (w < u) | ((w == u) & (j <= i)),
         },
         {"voted": lambda o, v, p: s.voted(o, v, p) | ((o == m) & (v == t) & (p == n))},
@@ -61,9 +61,9 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any) -> Transition:
     """A candidate becomes leader with the votes of a quorum."""
     return Transition(
         {
-            "{n} is in term {t}": is_in(s, n, t),
+            "{n} is in term {t}": is_current_term(s, n, t),
             "{n} has not already won this term": s.forall(lambda r: ~s.led(n, t, r)),
-            "the log of {n} matches its vote request": s.asked(n, t, i, u) & last(s, n, i, u, x),
+            "the log of {n} matches its vote request": s.asked(n, t, i, u) & is_last_entry(s, n, i, u, x),
             "a quorum voted for {n}": s.forall(lambda m: implies(s.member(m, q), s.voted(m, t, n))),
         },
         {
@@ -104,7 +104,7 @@ def append(
 
     return Transition(
         {
-            "{m} is in term {t}": is_in(s, m, t),
+            "{m} is in term {t}": is_current_term(s, m, t),
             "{m} and the leader have an entry at {j}": s.log(m, j, u, x) & s.book(t, j, w, y),
             "both entries have the same term": u == w,
             "the leader has an entry at {i}": s.book(t, i, v, z),
@@ -132,7 +132,7 @@ def confirm(s: Any, m: Any, t: Any, i: Any, u: Any, x: Any, w: Any, y: Any) -> T
     """A follower that has the leader's entry at i acknowledges the log up to i."""
     return Transition(
         {
-            "{m} is in term {t}": is_in(s, m, t),
+            "{m} is in term {t}": is_current_term(s, m, t),
             "{m} and the leader have an entry at {i}": s.log(m, i, u, x) & s.book(t, i, w, y),
             "both entries have the same term": u == w,
         },
@@ -161,7 +161,7 @@ def apply(s: Any, n: Any, t: Any, i: Any, u: Any, c: Any) -> Transition:
     """A server applies entries that match its leader's log and that this or an earlier leader committed."""
     return Transition(
         {
-            "{n} is in term {t}": is_in(s, n, t),
+            "{n} is in term {t}": is_current_term(s, n, t),
             "the log of {n} matches the leader's up to {i}": s.acked(n, t, i),
             "a leader of term {t} or before committed an entry": s.counted(u, c) & (u <= t),
             "{i} is not after that entry": i <= c,

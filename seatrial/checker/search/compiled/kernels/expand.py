@@ -64,11 +64,11 @@ from seatrial.checker.search.compiled.kernels.program import (
 from seatrial.checker.search.compiled.kernels.steps import canonical_fingerprint, filter_sends, try_action
 
 # Indices into `WorkItem.counters`.
-LEFT = 0  # rows still to expand
+REMAINING = 0  # rows still to expand
 FOUND = 1  # steps generated
 BOUNDS = 2  # mask of the bounds reached
 ORBITS = 3  # states represented, counting all symmetric ones
-STUCK = 4  # the first deadlocked row, or -1
+DEADLOCKED = 4  # the first deadlocked row, or -1
 MISSED = 5  # reactions missing from the tables
 TOO_WIDE = 6  # message slots required, if the rows are too narrow
 PRUNED = 7  # steps pruned by a bound
@@ -120,16 +120,16 @@ def expand(p, rows, work, begin, end, steps, watched):
         steps_end, flags = _take_all(p, source, messages, distinct, found, work, steps, watched)
         if flags & RETRY:
             counters[PRUNED] = pruned
-            remaining[counters[LEFT]] = r
-            counters[LEFT] += 1
+            remaining[counters[REMAINING]] = r
+            counters[REMAINING] += 1
             continue
         counters[FOUND] = steps_end
         counters[ORBITS] += orbit_size
-        if not flags & ENABLED and (counters[STUCK] < 0 or r < counters[STUCK]):
+        if not flags & ENABLED and (counters[DEADLOCKED] < 0 or r < counters[DEADLOCKED]):
             while found < steps_end and not p.actions[steps.action_ids[found], PROGRESS]:
                 found += 1
             if found == steps_end:
-                counters[STUCK] = r
+                counters[DEADLOCKED] = r
     return end
 
 

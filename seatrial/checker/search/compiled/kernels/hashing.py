@@ -6,7 +6,7 @@ import numpy as np
 
 from seatrial.checker.jit.decorators import inline
 from seatrial.checker.jit.dispatch import kernel
-from seatrial.checker.jit.primitives import LINE, equal_in_line, lowest_bit, prefetch, scratch
+from seatrial.checker.jit.primitives import WORDS_PER_LINE, equal_in_line, lowest_bit, prefetch, scratch
 from seatrial.checker.search.compiled.kernels.program import GOLDEN, HALF, LOWER_HALF, ONE, ZERO
 
 PREFETCH_DISTANCE = 24
@@ -74,7 +74,7 @@ def add_key(keys, key):
 @inline
 def home_slot(bucket, key):
     """Return the first slot of the cache line at which probing for a fingerprint starts."""
-    return np.int64((key & LOWER_HALF) * np.uint64(len(bucket)) >> HALF) & -LINE
+    return np.int64((key & LOWER_HALF) * np.uint64(len(bucket)) >> HALF) & -WORDS_PER_LINE
 
 
 @inline
@@ -88,7 +88,7 @@ def look_up(bucket, key):
         bits = equal_in_line(bucket, slot, key) | equal_in_line(bucket, slot, ZERO)
         if bits:
             return slot + lowest_bit(bits)
-        slot = slot + LINE if slot + LINE < len(bucket) else 0
+        slot = slot + WORDS_PER_LINE if slot + WORDS_PER_LINE < len(bucket) else 0
         if slot == home:
             return -1
 
@@ -141,11 +141,11 @@ def rehash(old, new, first, last):
     """Copy the buckets in ``range(first, last)`` into a larger table."""
     for index in range(first, last):
         source, bucket = old[index], new[index]
-        for i in range(0, len(bucket), LINE):
+        for i in range(0, len(bucket), WORDS_PER_LINE):
             bucket[i] = ZERO  # reading a fresh page before writing it would cause two page faults
         # Stride across cache lines: a vector load just after a store to the same line stalls.
-        for offset in range(LINE):
-            for i in range(offset, len(source), LINE):
+        for offset in range(WORDS_PER_LINE):
+            for i in range(offset, len(source), WORDS_PER_LINE):
                 bucket[look_up(bucket, source[i])] = source[i]  # copying 0 to an empty slot is harmless
 
 

@@ -15,9 +15,9 @@ from seatrial.checker.search.compiled.kernels.macro_step import (
     DELAYED,
     END,
     HISTORY_HEADER,
-    LATE,
-    ORIGIN,
+    PARENT,
     TAKEN,
+    TOTAL_DELAYED,
     advance_choices,
     queue_state_checks,
     run_macro_step,
@@ -69,7 +69,7 @@ def _begin(p, step, classes, level, source):
         step.classes[j] = classes.local_states[level[source, j], 0]
     for i in range(HISTORY_HEADER):
         step.history[i] = level[source, width + i]
-    step.history[ORIGIN], step.history[TAKEN] = source, 0
+    step.history[PARENT], step.history[TAKEN] = source, 0
     step.counts[END] = p.processes
     while step.counts[END] < width and level[source, step.counts[END]] >= 0:
         step.counts[END] += 1
@@ -98,7 +98,7 @@ def _abstract_hash(p, step, classes, column, salt):
 @inline
 def _add_successor(p, step, classes, depth, visited, successors):
     """Add the current row to `successors`, unless it was visited or is equivalent to one at this depth."""
-    state = _abstract_hash(p, step, classes, 1, np.uint64(step.history[LATE]))
+    state = _abstract_hash(p, step, classes, 1, np.uint64(step.history[TOTAL_DELAYED]))
     abstract_state = _abstract_hash(p, step, classes, 0, np.uint64(depth) * GOLDEN)
     if visited.table[find_slot(visited.table, state)] != ZERO:
         return

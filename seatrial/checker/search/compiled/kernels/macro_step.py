@@ -32,7 +32,7 @@ from seatrial.checker.search.compiled.kernels.walk import mix64
 MAX_ACTIONS = 32
 """Limit per macro step. Messages still in flight after that are lost."""
 
-LATE, LOST, ORIGIN, TAKEN, HISTORY_HEADER = range(5)
+TOTAL_DELAYED, LOST, PARENT, TAKEN, HISTORY_HEADER = range(5)
 """History header: messages delayed and lost in the whole run, the parent's index in its level, and the number
 of actions since the parent. Their ids follow the header."""
 
@@ -207,13 +207,13 @@ def run_macro_step(p, step, action_id, index, destinations, max_late, has_urgent
     while p.processes + step.counts[DELAYED] < step.counts[END]:
         index = p.processes + step.counts[DELAYED]
         process = destinations[step.row[0, index]]
-        can_delay = step.history[LATE] < max_late and not has_urgent
+        can_delay = step.history[TOTAL_DELAYED] < max_late and not has_urgent
         is_undecided = step.reached[process] == 0
         # The alternatives, in order: deliver, disconnect the destination, delay.
         chosen = _choose(step, 1 + is_undecided + can_delay)
         if can_delay and chosen == 1 + is_undecided:
             step.counts[DELAYED] += 1
-            step.history[LATE] += 1
+            step.history[TOTAL_DELAYED] += 1
             continue
         if is_undecided:
             step.reached[process] = 1

@@ -4,20 +4,20 @@ from collections.abc import Callable
 
 import numpy as np
 
-from seatrial.checker.jit.primitives import LINE
+from seatrial.checker.jit.primitives import WORDS_PER_LINE
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import INITIAL_SLOTS, MAX_LOAD, Array, empty_buckets
 from seatrial.checker.search.compiled.kernels.program import BUCKETS
 
-OLD = np.uint64(2**64 - 1)
+DUPLICATE = np.uint64(2**64 - 1)
 """Replaces the step key of a pending state that turns out to be a duplicate."""
 
 BATCH_SIZE = 64
 """Buckets per chunk."""
 
-NOTHING: Array = np.zeros((BUCKETS, LINE), np.uint64)
+EMPTY_TABLE: Array = np.zeros((BUCKETS, WORDS_PER_LINE), np.uint64)
 
-Offered = tuple[Array, Array, Array, int]
+CandidateBatch = tuple[Array, Array, Array, int]
 """Fingerprints, their buckets, the keys of the steps that reach them, and their count."""
 
 
@@ -32,23 +32,23 @@ class Candidates:
         self.fingerprints: Array = empty_buckets(slots)
         self.min_keys: Array = np.empty_like(self.fingerprints)
 
-    def submit(self, visited: Array, batch: Offered, base: int = 0) -> None:
+    def submit(self, visited: Array, batch: CandidateBatch, base: int = 0) -> None:
         """Add the successors that are not in `visited`, offsetting their keys by `base`."""
         needed = self.used + batch[-1]
         while needed > MAX_LOAD * self.fingerprints.size or not self._put(visited, batch, base):
             old = [self._chunk(begin) for begin in range(0, BUCKETS, BATCH_SIZE)]
             self._allocate(2 * self.fingerprints.shape[1])
-            all_fit = all(self._put(NOTHING, chunk) for chunk in old)
+            all_fit = all(self._put(EMPTY_TABLE, chunk) for chunk in old)
             assert all_fit, "the capacity has doubled"
 
-    def _put(self, visited: Array, batch: Offered, base: int = 0) -> bool:
+    def _put(self, visited: Array, batch: CandidateBatch, base: int = 0) -> bool:
         new = int(kernels.add_pending(visited, self.fingerprints, self.min_keys, *batch, base))
         self.used += new if new >= 0 else -1 - new
         return new >= 0
 
     def discard(self, fingerprints: Array, buckets: Array) -> None:
         """Discard states that are known to be visited."""
-        kernels.discard_pending(self.fingerprints, self.min_keys, fingerprints, buckets, OLD)
+        kernels.discard_pending(self.fingerprints, self.min_keys, fingerprints, buckets, DUPLICATE)
 
     def deduplicate(self, on_new: Callable[[Array, Array], None]) -> Array:
         """Pass the remaining states to `on_new` in chunks, clear the table, and return their sorted keys."""
@@ -63,12 +63,12 @@ class Candidates:
         self._allocate(slots if self.used * 8 > self.fingerprints.size else max(slots // 2, INITIAL_SLOTS))
         return keys[:new]
 
-    def _chunk(self, begin: int) -> Offered:
+    def _chunk(self, begin: int) -> CandidateBatch:
         """Return the remaining states in the chunk of buckets that starts at `begin`."""
         fingerprints, min_keys = (
             table[begin : begin + BATCH_SIZE] for table in (self.fingerprints, self.min_keys)
         )
-        is_new = (fingerprints != 0) & (min_keys != OLD)
+        is_new = (fingerprints != 0) & (min_keys != DUPLICATE)
         buckets = np.arange(begin, begin + BATCH_SIZE, dtype=np.uint16)
         count = np.count_nonzero(is_new, axis=1)
         return (

@@ -19,20 +19,20 @@ import numpy.typing as npt
 
 from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
-from seatrial.checker.search.compiled.fingerprints import Numbers
+from seatrial.checker.search.compiled.fingerprints import HashPair
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, NO_MESSAGE, ORDINAL_BITS
 from seatrial.checker.search.compiled.limits import MAX_CANDIDATES, check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.candidates import Candidates
-from seatrial.checker.search.compiled.store.levels import CHUNK, Level, Origins
-from seatrial.checker.search.compiled.store.memory import NONE, StateStore
+from seatrial.checker.search.compiled.store.levels import CHUNK, Level, PredecessorLog
+from seatrial.checker.search.compiled.store.memory import NO_KEYS, StateStore
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import WorkerPool
-from seatrial.checker.search.records import StoreMark
+from seatrial.checker.search.records import StoreRecord
 from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
 
-ALL = 2**62
+UNLIMITED_MEMORY = 2**62
 """A memory limit that is never reached, so that the store does not spill."""
 
 CHUNK_SIZE = 1 << 20
@@ -66,7 +66,7 @@ class Log:
         self.size, self._checksum = saved
         self._written = self.size
         self._buffer: list[Array] = []
-        if self._checksum != sum(_sum(chunk) for chunk in self.pieces(0)) % 2**64:
+        if self._checksum != sum(_sum(chunk) for chunk in self.chunks(0)) % 2**64:
             raise directory.damaged(f"{name} has the wrong checksum")
 
     def append(self, values: Array) -> None:
@@ -107,12 +107,12 @@ class Log:
             raise self._directory.damaged(f"{self.name} is too short")
         return values
 
-    def starts_like(self, other: "Log", count: int) -> bool:
+    def has_same_prefix(self, other: "Log", count: int) -> bool:
         """Return whether the first `count` items of both columns are equal."""
         ranges = ((offset, min(count, offset + CHUNK_SIZE)) for offset in range(0, count, CHUNK_SIZE))
         return all(np.array_equal(self.read(*span), other.read(*span)) for span in ranges)
 
-    def pieces(self, begin: int) -> Iterator[Array]:
+    def chunks(self, begin: int) -> Iterator[Array]:
         """Yield the items from `begin` on, in chunks."""
         for offset in range(begin, self.size, CHUNK_SIZE):
             yield self.read(offset, min(self.size, offset + CHUNK_SIZE))
@@ -141,7 +141,9 @@ class DiskStore(StateStore):
         """Load the checkpoint without changing any file. Raises WrongUsage if a file is damaged."""
         super().__init__()
         directory = self.checkpoint
-        self.saved: Any = None if directory.mark is None else directory.parse(directory.mark, StoreMark)
+        self.saved: Any = (
+            None if directory.resume_point is None else directory.parse(directory.resume_point, StoreRecord)
+        )
         self._columns: dict[str, Log] = {}
         # The file names are part of the checkpoint format.
         self._fingerprints, self._buckets = (
@@ -155,7 +157,7 @@ class DiskStore(StateStore):
         )
         self._journals: list[tuple[Log, array[int]]] = []
         self.parents = self._column("parents", np.uint32)
-        self.predecessors = Origins(self.parents, self._column("ordinals", np.uint16))
+        self.predecessors = PredecessorLog(self.parents, self._column("ordinals", np.uint16))
         if self.saved is not None:
             self.predecessors.starts = [*self.saved["starts"]]
             names = [level["name"] for level in self.saved["levels"]]
@@ -188,7 +190,7 @@ class DiskStore(StateStore):
 
     def _chunks(self, begin: int) -> Iterator[tuple[Array, Array]]:
         for fingerprints, buckets in zip(
-            self._fingerprints.pieces(begin), self._buckets.pieces(begin), strict=True
+            self._fingerprints.chunks(begin), self._buckets.chunks(begin), strict=True
         ):
             if buckets.max() >= BUCKETS:  # kernels do no bounds checking
                 raise self.checkpoint.damaged("a bucket is out of range")
@@ -248,7 +250,7 @@ class DiskStore(StateStore):
 
     def deduplicate(self) -> Array:
         if self._pending is None or not self._pending.used:
-            return NONE
+            return NO_KEYS
         for fingerprints, buckets in self._chunks(self._in_memory):
             self._pending.discard(fingerprints, buckets)
         return self._pending.deduplicate(self._append_visited)
@@ -259,7 +261,7 @@ class DiskStore(StateStore):
         self._queries.append(np.concatenate([[len(keys)], keys]))
 
     def queries(self) -> Iterator[Array]:
-        stored, offset = np.concatenate([np.empty(0, np.int64), *self._queries.pieces(0)]), 0
+        stored, offset = np.concatenate([np.empty(0, np.int64), *self._queries.chunks(0)]), 0
         while offset < len(stored):
             if not 0 < stored[offset] < len(stored) - offset:
                 raise self.checkpoint.damaged("questions has an invalid length")
@@ -275,14 +277,14 @@ class DiskStore(StateStore):
         """Return the number and the sum of the fingerprints, neither of which depends on their order."""
         return self._fingerprints.sync()
 
-    def numbers(self) -> list[Numbers]:
+    def stored_hashes(self) -> list[HashPair]:
         """Return the stored journal of `ValueHasher`."""
         values = self._hashes.read(0, self._hashes.size).tolist()
         return [*zip(values[::2], values[1::2], strict=False)]
 
     def arguments(self) -> Iterator[int]:
         """Yield the stored journal of `PropertyMonitor`."""
-        return chain.from_iterable(chunk.tolist() for chunk in self._arguments.pieces(0))
+        return chain.from_iterable(chunk.tolist() for chunk in self._arguments.chunks(0))
 
     def restore_level(self, record: Any, tables: Tables, done: int = 0) -> Level:
         """Return a stored level, of which the first `done` rows are no longer needed.
@@ -299,7 +301,7 @@ class DiskStore(StateStore):
         ):
             raise self.checkpoint.damaged(f"a level in {record['name']} has an invalid shape")
         check_width(tables.system, width - processes)
-        level = Level.at(record, self._column(record["name"], np.int32), self._max_blocks(width))
+        level = Level.restore(record, self._column(record["name"], np.int32), self._max_blocks(width))
         if not all(_are_states(block[:used], tables) for _, block, used in level.blocks() if used):
             raise self.checkpoint.damaged(f"{record['name']} has a row that is not a state")
         return level
@@ -315,7 +317,7 @@ class DiskStore(StateStore):
         for column, journal in self._journals:
             column.append(np.array(journal, journal.typecode))
             del journal[:]
-        records = [level.mark() for level in levels]
+        records = [level.save() for level in levels]
         needed = {self._rows.name, *(record["name"] for record in records)}
         self._columns = {
             name: column
@@ -323,7 +325,7 @@ class DiskStore(StateStore):
             if name in needed or not ROWS_FILE.fullmatch(name)
         }
         # The previous checkpoint must stay valid until it is replaced.
-        needed.update(self.checkpoint.mark["logs"] if self.checkpoint.mark else ())
+        needed.update(self.checkpoint.resume_point["logs"] if self.checkpoint.resume_point else ())
         for path in [*self.checkpoint.path.iterdir()]:
             if ROWS_FILE.fullmatch(path.name) and path.name not in needed:
                 with suppress(OSError):  # the next checkpoint tries again

@@ -23,7 +23,7 @@ class Column(Protocol):
     def read(self, begin: int, end: int) -> Array: ...
 
 
-class InMemory:
+class MemoryColumn:
     """A column in memory."""
 
     name = ""
@@ -138,7 +138,7 @@ class Level:
         block = self.column.read(begin, begin + rows * width).reshape(rows, width)
         return block if width == self.width else resized(block, (rows, self.width), -1)
 
-    def mark(self) -> dict[str, Any]:
+    def save(self) -> dict[str, Any]:
         """Write all rows that were not freed to the column, and return a record for `restore`."""
         if self._saved[0] != self.size:
             # Full blocks keep their earlier location, so little is written twice.
@@ -150,7 +150,7 @@ class Level:
         return {"name": name, "width": self.width, "size": self.size, "blocks": self._saved[1]}
 
     @classmethod
-    def at(cls, record: dict[str, Any], column: Column, max_blocks: int) -> "Level":
+    def restore(cls, record: dict[str, Any], column: Column, max_blocks: int) -> "Level":
         """Restore a level from a record that `save` returned."""
         level = cls(record["width"], column, max_blocks)
         level.size, level._spilled = record["size"], [*map(tuple, record["blocks"])]
@@ -162,7 +162,7 @@ class Level:
         return level
 
 
-class Origins:
+class PredecessorLog:
     """The parent and the action that discovered each state except the initial one, in six bytes.
 
     A state is identified by its depth and its index in that level. An action is identified by its *ordinal*,

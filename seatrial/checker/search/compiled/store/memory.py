@@ -13,12 +13,12 @@ import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
-from seatrial.checker.search.compiled.store.levels import InMemory, Level, Origins
+from seatrial.checker.search.compiled.store.levels import Level, MemoryColumn, PredecessorLog
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import WorkerPool
 from seatrial.core.encoding import Json
 
-NONE: Array = np.empty(0, np.uint64)
+NO_KEYS: Array = np.empty(0, np.uint64)
 
 
 class StateStore:
@@ -33,7 +33,7 @@ class StateStore:
 
     def __init__(self) -> None:
         self.visited = Visited()
-        self.predecessors = Origins(InMemory(), InMemory())
+        self.predecessors = PredecessorLog(MemoryColumn(), MemoryColumn())
 
     @property
     def is_full(self) -> bool:
@@ -64,12 +64,12 @@ class StateStore:
         Returns True if the new ones are now flagged in `Worker.fresh`, or False if they await `deduplicate`.
         """
         del first  # needed only when deduplication is deferred
-        pool.admit(self.visited)
+        pool.insert_successors(self.visited)
         return True
 
     def deduplicate(self) -> Array:
         """Return the sorted keys of the pending steps that reach new states."""
-        return NONE
+        return NO_KEYS
 
     def record_queries(self, keys: Array) -> None:
         """Record a batch of model queries, as the keys that `Tables.fill` returns."""

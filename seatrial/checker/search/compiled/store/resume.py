@@ -18,7 +18,7 @@ from seatrial.checker.search.budget import raise_if_interrupted
 from seatrial.checker.search.checkpoint import FORMAT, Checkpoint, DamagedCheckpointError
 from seatrial.checker.search.compiled.store.disk import DiskStore
 from seatrial.checker.search.compiled.store.levels import Level
-from seatrial.checker.search.records import SearchMark
+from seatrial.checker.search.records import SearchRecord
 from seatrial.core.errors import ModelError, WrongUsage
 
 if TYPE_CHECKING:
@@ -39,7 +39,7 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
     checkpoint = store.checkpoint
     assert isinstance(checkpoint, Checkpoint)
     while store.saved:
-        record = store.saved["search"] = checkpoint.parse(store.saved["search"], SearchMark)
+        record = store.saved["search"] = checkpoint.parse(store.saved["search"], SearchRecord)
         _, depth, *_ = record["counts"]
         if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < depth + 2:
             raise checkpoint.damaged("a level is missing")
@@ -63,7 +63,7 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
 def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
     """Repeat the stored search's model queries. Return whether the tables are the same."""
     tables, first = search.tables, search.system.initial()
-    tables.hasher.adopt(store.numbers())
+    tables.hasher.adopt(store.stored_hashes())
     try:
         tables.row_of(first, len(first.locals))
         for pairs in store.queries():
@@ -84,11 +84,13 @@ def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
 
 
 def _restore(search: "Exploration", store: DiskStore, record: Any) -> tuple[Level, Level, int]:
-    if record.get("shared") and not search.has_nodes:
+    if record.get("shared") and not search.can_distribute:
         raise WrongUsage(f"{store.checkpoint.path} holds a search on a cluster. Add --cluster to resume it.")
     if len(record["taken"]) != len(search.tables.actions):
         raise store.checkpoint.damaged("the counts of actions do not match the actions")
-    search.transitions, search.depth, search.bounds, search.orbits, search.stuck = record["counts"]
+    search.transitions, search.depth, search.bounds_reached, search.orbits, search.deadlocked_row = record[
+        "counts"
+    ]
     search.taken, search.seconds_before = np.array(record["taken"], np.int64), record["seconds"]
     *earlier, current, following = store.saved["levels"]
     if current["width"] != following["width"] or record["done"] > current["size"]:
@@ -156,7 +158,7 @@ class Baseline:
                 reason = OTHER_VALUES
         # Renaming a message can reorder a level. Its first rows are then other states, with other totals.
         if reason and (
-            not self.done or self._parents.starts_like(self._store.parents, self._complete_states() - 1)
+            not self.done or self._parents.has_same_prefix(self._store.parents, self._complete_states() - 1)
         ):
             raise self._checkpoint.refuse(reason)
         self._checkpoint.finish_rebuild()

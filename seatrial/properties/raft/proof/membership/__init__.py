@@ -4,13 +4,13 @@ from attrs import evolve
 
 from seatrial.properties.raft.proof import RAFT_IS_SAFE
 from seatrial.properties.raft.proof.membership.invariant import INVARIANT
-from seatrial.properties.raft.proof.membership.refinement import MODEL
+from seatrial.properties.raft.proof.membership.refinement import ABSTRACTION
 from seatrial.properties.raft.proof.membership.relations import (
     CONSTANTS,
     FIXED,
     RELATIONS,
     SORTS,
-    first,
+    initial_state,
     one_configuration,
     quorums_meet,
 )
@@ -26,9 +26,9 @@ SINGLE_CHANGE_IS_SAFE = evolve(
     fixed=FIXED,
     relations=RELATIONS,
     axioms=(quorums_meet, one_configuration),
-    initial=first,
+    initial=initial_state,
     steps=STEPS,
     invariant=INVARIANT,
-    abstraction=MODEL,
+    abstraction=ABSTRACTION,
     scenario="raft-single-change-of-four",
 )

@@ -13,7 +13,7 @@ from typing import Any
 
 from seatrial.core.lemma import Formula, conjunct, implies
 from seatrial.properties.raft.proof import invariant as raft
-from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet, no_later
+from seatrial.properties.raft.proof.membership.relations import earlier, intersect, no_later, same_position
 from seatrial.properties.raft.proof.safety import election_safety
 
 # Configurations
@@ -26,7 +26,7 @@ def changes_rest_on_a_commit(s: Any) -> Formula:
         lambda t, i, k, u, j: implies(
             s.based(t, i, k),
             s.counted(t, k)
-            & ((k < i) | alike(t, i, s.zero, s.start))
+            & ((k < i) | same_position(t, i, s.zero, s.start))
             & implies(s.uses(t, u, j), (u == t) & (i <= j)),
         )
     )
@@ -41,7 +41,7 @@ def each_rests_on_something(s: Any) -> Formula:
 @conjunct(cites="§5.2")
 def quorums_of_one_meet(s: Any) -> Formula:
     """Any two quorums of one configuration intersect."""
-    return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), meet(s, q, r)))
+    return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), intersect(s, q, r)))
 
 
 @conjunct(cites="dissertation §4.1; the lemma single-change-keeps-intersection")
@@ -49,7 +49,7 @@ def quorums_of_neighbours_meet(s: Any) -> Formula:
     """Every quorum of a configuration intersects every quorum of its predecessor."""
     return s.forall(
         lambda t, i, u, j, q, r: implies(
-            s.replaced(t, i, u, j) & s.quorum(t, i, q) & s.quorum(u, j, r), meet(s, q, r)
+            s.replaced(t, i, u, j) & s.quorum(t, i, q) & s.quorum(u, j, r), intersect(s, q, r)
         )
     )
 
@@ -89,7 +89,7 @@ def configurations_follow_each_other(s: Any) -> Formula:
     return s.forall(
         lambda t, i, k, u, w, x, y, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.book(t, k, w, y) & s.under(y, v1, j1) & (i <= k),
-            alike(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
+            same_position(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
         )
     )
 
@@ -117,7 +117,7 @@ def leaders_use_one(s: Any) -> Formula:
             (u <= t)
             & raft.has_log(s, t)
             & raft.has_log(s, u)
-            & implies(s.uses(t, v, j), alike(u, i, v, j))
+            & implies(s.uses(t, v, j), same_position(u, i, v, j))
             & implies(s.uses(u, v, j), no_later(u, i, v, j))
             & implies(s.led(n, t, q) & ~s.left(n, t), s.has(n, i)),
         )
@@ -130,7 +130,7 @@ def leaders_use_the_latest(s: Any) -> Formula:
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.uses(t, v1, j1),
-            alike(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
+            same_position(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
         )
     )
 
@@ -154,8 +154,8 @@ def elected_by_one(s: Any) -> Formula:
             s.began(t, u, i),
             raft.has_log(s, t)
             & ((u < t) | (t == s.zero))
-            & implies(s.began(t, v, j), alike(u, i, v, j))
-            & implies(s.uses(t, v, j), alike(u, i, v, j) | (v == t)),
+            & implies(s.began(t, v, j), same_position(u, i, v, j))
+            & implies(s.uses(t, v, j), same_position(u, i, v, j) | (v == t)),
         )
     )
 
@@ -174,7 +174,7 @@ def elected_by_the_latest(s: Any) -> Formula:
     return s.forall(
         lambda t, i, u, x, v, j, v1, j1: implies(
             s.book(t, i, u, x) & s.under(x, v, j) & s.began(t, v1, j1) & (u != t),
-            alike(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
+            same_position(v, j, v1, j1) | (earlier(v, j, v1, j1) & (u <= v1) & (i < j1)),
         )
     )
 

@@ -26,14 +26,14 @@ from seatrial.properties.raft.proof.membership.formatting import format_state
 Position = tuple[int, int]
 """The term and index of a configuration entry. (0, 0) is the initial configuration."""
 
-FIRST: Position = (0, 0)
+INITIAL_POSITION: Position = (0, 0)
 
 
 def domains(system: System) -> raft.Domains:
     """Return the values of each sort in a system whose initial configuration contains all servers."""
     domains = dict(raft.domains(system))
     subsets = _subsets(domains["server"])
-    positions = [FIRST, *product(domains["term"][1:], domains["index"][1:])]
+    positions = [INITIAL_POSITION, *product(domains["term"][1:], domains["index"][1:])]
     # The first value is the sentinel's, which is not tagged.
     values = [_tagged_name(value, position) for value in domains["value"][1:] for position in positions]
     configurations = [_tagged_name(None, position) for position in positions[1:]]
@@ -98,7 +98,7 @@ def _configuration_at(log: Log, index: int) -> Position:
     configurations = (
         offset for offset in range(index, 0, -1) if isinstance(log[offset - 1].value, Configuration)
     )
-    return next(((log[offset - 1].term, offset) for offset in configurations), FIRST)
+    return next(((log[offset - 1].term, offset) for offset in configurations), INITIAL_POSITION)
 
 
 def _tag_entry(log: Log, index: int) -> Entry:
@@ -176,7 +176,7 @@ def _entry_constraints(s: Any, request: AppendEntries) -> Constraints:
         if isinstance(value, Configuration):
             formulas[say("the members in the entry at {}", index)] = _defines_quorums(s, entry, index)
             value, sent = None, (entry.term, index)
-        before = [FIRST, *product(range(1, entry.term + 1), range(1, request.prev_log_index + 1))]
+        before = [INITIAL_POSITION, *product(range(1, entry.term + 1), range(1, request.prev_log_index + 1))]
         formulas[say("the entry at {}", index)] = reduce(
             or_,
             (
@@ -187,7 +187,7 @@ def _entry_constraints(s: Any, request: AppendEntries) -> Constraints:
     return formulas
 
 
-def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[raft.Taken]:
+def steps(before: Server, event: Event, outcome: Outcome) -> Iterator[raft.StepCall]:
     """Yield the abstract steps that correspond to a server's handling of one event."""
     after: Server = outcome.local
     old, new = before.durable.log, after.durable.log
@@ -222,4 +222,4 @@ def _change_arguments(before: Server, log: Log, index: int) -> Mapping[str, Any]
     }
 
 
-MODEL = Abstraction(domains, domain_constraints, constraints, steps, format_state, is_realistic)
+ABSTRACTION = Abstraction(domains, domain_constraints, constraints, steps, format_state, is_realistic)

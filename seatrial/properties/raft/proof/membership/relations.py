@@ -44,7 +44,7 @@ def earlier(t: Any, i: Any, u: Any, j: Any) -> Formula:
     return (t < u) | ((t == u) & (i < j))
 
 
-def alike(t: Any, i: Any, u: Any, j: Any) -> Formula:
+def same_position(t: Any, i: Any, u: Any, j: Any) -> Formula:
     """Return the formula (t, i) == (u, j)."""
     return (t == u) & (i == j)
 
@@ -54,7 +54,7 @@ def no_later(t: Any, i: Any, u: Any, j: Any) -> Formula:
     return (t < u) | ((t == u) & (i <= j))
 
 
-def meet(s: Any, q: Any, r: Any) -> Formula:
+def intersect(s: Any, q: Any, r: Any) -> Formula:
     """Return the formula that two quorums intersect."""
     return s.exists(lambda n: s.member(n, q) & s.member(n, r))
 
@@ -62,25 +62,25 @@ def meet(s: Any, q: Any, r: Any) -> Formula:
 @conjunct(cites="§5.2; the lemma majorities-intersect")
 def quorums_meet(s: Any) -> Formula:
     """Any two quorums of the same member set intersect."""
-    return s.forall(lambda g, q, r: implies(s.elects(q, g) & s.elects(r, g), meet(s, q, r)))
+    return s.forall(lambda g, q, r: implies(s.elects(q, g) & s.elects(r, g), intersect(s, q, r)))
 
 
 @conjunct(cites="dissertation §4.1")
 def one_configuration(s: Any) -> Formula:
     """Each entry is under at most one configuration, and the sentinel is under the initial one."""
     return s.under(s.nothing, s.zero, s.start) & s.forall(
-        lambda x, t, i, u, j: implies(s.under(x, t, i) & s.under(x, u, j), alike(t, i, u, j))
+        lambda x, t, i, u, j: implies(s.under(x, t, i) & s.under(x, u, j), same_position(t, i, u, j))
     )
 
 
-def first(s: Any) -> Updates:
+def initial_state(s: Any) -> Updates:
     """Return Raft's initial state, with the initial configuration in effect."""
 
     def is_first(t: Any, i: Any) -> Formula:
-        return alike(t, i, s.zero, s.start)
+        return same_position(t, i, s.zero, s.start)
 
     return {
-        **raft.first(s),
+        **raft.initial_state(s),
         "quorum": lambda t, i, q: is_first(t, i) & s.elects(q, s.initial),
         "based": lambda t, i, j: is_first(t, i) & (j == s.start),
         "uses": lambda t, u, i: (t == s.zero) & is_first(u, i),

@@ -6,12 +6,12 @@ from attrs import evolve
 
 from seatrial.core.lemma import Formula, Transition, Updates, implies, step
 from seatrial.properties.raft.proof import steps as raft
-from seatrial.properties.raft.proof.membership.relations import alike, earlier, meet
+from seatrial.properties.raft.proof.membership.relations import earlier, intersect, same_position
 
 
 def _adjacent(s: Any, t: Any, i: Any, u: Any, j: Any) -> Formula:
     """Return the formula that two configurations are equal or one replaced the other."""
-    return alike(t, i, u, j) | s.replaced(t, i, u, j) | s.replaced(u, j, t, i)
+    return same_position(t, i, u, j) | s.replaced(t, i, u, j) | s.replaced(u, j, t, i)
 
 
 def _extend(transition: Transition, conditions: Any, updates: Updates) -> Transition:
@@ -32,8 +32,8 @@ def lead(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: Any)
             "the quorum belongs to this configuration": s.quorum(v, j, q),
         },
         {
-            "uses": lambda w, v1, i1: s.uses(w, v1, i1) | ((w == t) & alike(v1, i1, v, j)),
-            "began": lambda w, v1, i1: s.began(w, v1, i1) | ((w == t) & alike(v1, i1, v, j)),
+            "uses": lambda w, v1, i1: s.uses(w, v1, i1) | ((w == t) & same_position(v1, i1, v, j)),
+            "began": lambda w, v1, i1: s.began(w, v1, i1) | ((w == t) & same_position(v1, i1, v, j)),
             "missed_by": lambda w, i1, y, w1: (
                 s.missed_by(w, i1, y, w1) | ((w1 == t) & (w < t) & ~s.lost(w, i1, w, y) & ~s.log(n, i1, w, y))
             ),
@@ -96,16 +96,18 @@ def change_members(
             "the entry at {k} was committed": s.counted(w, k) & (w <= t) & s.log(n, k, w, y),
             "no configuration came after it": s.under(y, v, j) & s.uses(t, v, j),
             "all old and new quorums intersect": s.forall(
-                lambda q, r: implies(s.quorum(v, j, q) & s.elects(r, g), meet(s, q, r))
+                lambda q, r: implies(s.quorum(v, j, q) & s.elects(r, g), intersect(s, q, r))
             ),
             "the new entry holds the configuration": s.under(x, t, i),
         },
         {
-            "uses": lambda t1, u1, i1: ((t1 != t) & s.uses(t1, u1, i1)) | ((t1 == t) & alike(u1, i1, t, i)),
-            "quorum": lambda t1, i1, q: s.quorum(t1, i1, q) | (alike(t1, i1, t, i) & s.elects(q, g)),
-            "based": lambda t1, i1, k1: s.based(t1, i1, k1) | (alike(t1, i1, t, i) & (k1 == k)),
+            "uses": lambda t1, u1, i1: (
+                ((t1 != t) & s.uses(t1, u1, i1)) | ((t1 == t) & same_position(u1, i1, t, i))
+            ),
+            "quorum": lambda t1, i1, q: s.quorum(t1, i1, q) | (same_position(t1, i1, t, i) & s.elects(q, g)),
+            "based": lambda t1, i1, k1: s.based(t1, i1, k1) | (same_position(t1, i1, t, i) & (k1 == k)),
             "replaced": lambda t1, i1, v1, j1: (
-                s.replaced(t1, i1, v1, j1) | (alike(t1, i1, t, i) & alike(v1, j1, v, j))
+                s.replaced(t1, i1, v1, j1) | (same_position(t1, i1, t, i) & same_position(v1, j1, v, j))
             ),
         },
     )
@@ -139,12 +141,12 @@ def commit(s: Any, n: Any, t: Any, q: Any, i: Any, u: Any, x: Any, v: Any, j: An
         },
         {
             "counted_by": lambda w, c, v1, j1: (
-                s.counted_by(w, c, v1, j1) | (alike(w, c, t, i) & alike(v1, j1, v, j))
+                s.counted_by(w, c, v1, j1) | (same_position(w, c, t, i) & same_position(v1, j1, v, j))
             ),
             "passed": lambda w, u1, i1: s.passed(w, u1, i1) | overtakes(w, u1, i1),
             "passed_by": lambda w, u1, i1, w1, c: (
                 s.passed_by(w, u1, i1, w1, c)
-                | (overtakes(w, u1, i1) & ~s.passed(w, u1, i1) & alike(w1, c, t, i))
+                | (overtakes(w, u1, i1) & ~s.passed(w, u1, i1) & same_position(w1, c, t, i))
             ),
         },
     )

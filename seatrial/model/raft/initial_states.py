@@ -11,7 +11,7 @@ from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout, SendAppendEntries
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value, Volatile
 
-Reign = tuple[ServerId, Sequence[tuple[ServerId, ...]]]
+ScriptedTerm = tuple[ServerId, Sequence[tuple[ServerId, ...]]]
 """A term's leader and, for each entry it appends, the peers that receive the entry."""
 
 
@@ -28,7 +28,7 @@ def with_entry(system: System, leader: ServerId) -> System:
     return _start_from(system, _replicate(system, state, leader, _peers(system, leader)))
 
 
-def with_dead(system: System, dead: Iterable[ServerId]) -> System:
+def with_crashed(system: System, dead: Iterable[ServerId]) -> System:
     """Crash the given servers."""
     state = system.initial()
     for server in dead:
@@ -67,7 +67,7 @@ def with_promotion(
     return _start_from(system, _crash(system, _send_round(system, state, leader, others), leader))
 
 
-def with_logs(system: System, terms: Iterable[Reign]) -> System:
+def with_logs(system: System, terms: Iterable[ScriptedTerm]) -> System:
     """Elect the given leaders in successive terms and replicate their entries. The last stays leader."""
     state, requests = system.initial(), 0
     for leader, receivers in terms:
