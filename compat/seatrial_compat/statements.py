@@ -22,9 +22,11 @@ class _StandIn(type):
 
 
 class Scenario(core.Scenario, metaclass=_StandIn):
-    """A scenario for which an unreached witness is reported but is no failure."""
+    """A scenario that takes `promises`, and for which an unreached witness is reported but is no failure."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
+        if "promises" in kwargs:
+            kwargs["liveness"] = kwargs.pop("promises")
         super().__init__(*map(_frozen, args), **{key: _frozen(value) for key, value in kwargs.items()})
 
     def at(self, values: Mapping[str, Any]) -> core.Scenario:

@@ -53,7 +53,7 @@ STORY = (
         "entry rejects them. Two logs that share an entry are therefore identical up to it.",
         ("logs-are-their-leaders", "log-matching"),
         "append",
-        "these are of the same term",
+        "both entries have the same term",
     ),
     Chapter(
         "A follower deletes only conflicting entries",

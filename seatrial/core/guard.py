@@ -212,16 +212,19 @@ def _checked_measure(bound: Bound) -> Callable[[Local], int]:
 
 
 def _outcome_problem(system: System, outcome: object) -> str | None:
-    """Return why a result of ``react`` is invalid, or None if it is valid."""
+    """Return why a result of ``react`` is invalid, or None if it is valid.
+
+    Stored traces and generated tests contain these messages, so do not reword them.
+    """
     if not isinstance(outcome, Outcome):
         text = _short_repr(outcome)
-        return f"react returned {text}; return an Outcome, or None if the event is not enabled"
+        return f"react returned {text} (expected an Outcome, or None if the event is not enabled)"
     sends: object = outcome.sends
     if not isinstance(sends, tuple):
-        return f"the outcome's sends are {_short_repr(sends)}; use a tuple of messages"
+        return f"the outcome's sends are {_short_repr(sends)} (expected a tuple of messages)"
     for message in sends:
         if not isinstance(message, Message) and not _is_delivered(system, message):
-            return f"it sends {_short_repr(message)}; send a Message"
+            return f"it sends {_short_repr(message)} (expected a Message)"
     for value in (outcome.local, *sends):
         problem = unhashable_reason(value)
         if problem is not None:
@@ -245,7 +248,9 @@ def unhashable_reason(value: object) -> str | None:
     try:
         hash(value)
     except TypeError as error:
-        return f"{type(value).__name__} cannot be part of a state: {error}; use frozen values and tuples"
+        return (
+            f"{type(value).__name__} cannot be part of a state: {error} (expected frozen values and tuples)"
+        )
     return None
 
 

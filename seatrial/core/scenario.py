@@ -238,7 +238,6 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     said="stored_payload",
     statements="all_properties",
     shown="display_values",
-    promises="liveness",
 )
 @frozen
 class Scenario:
@@ -331,6 +330,11 @@ class Scenario:
     def all_properties(self) -> tuple[AnyProperty, ...]:
         """The safety properties, witnesses and liveness properties, including ``no-failure``."""
         return (*self.properties, no_failure, *self.liveness)
+
+    @property
+    def promises(self) -> tuple[LivenessProperty, ...]:
+        """An alias of `liveness`, from the first release."""
+        return self.liveness
 
     @property
     def has_property(self) -> bool:

@@ -55,6 +55,6 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
 
 
 def _timeout(traceback: TracebackType | None) -> TimeoutError:
-    return CallTimeoutError(f"it did not return within {MAX_CALL_SECONDS:g} seconds").with_traceback(
+    return CallTimeoutError(f"it does not end within {MAX_CALL_SECONDS:g} seconds").with_traceback(
         traceback
     )

@@ -15,7 +15,9 @@ VIOLATED = 12
 def driver() -> None:
     """Build and test drivers for real Raft implementations.
 
-    A driver is a program that lets a search run real code instead of the model. See docs/real-code.md.
+    A driver is a program that lets a search run real code instead of the model.
+
+    See docs/real-code.md.
     """
 
 

@@ -277,7 +277,7 @@ def test_user_mutant_is_loaded_by_import_path() -> None:
 
 def test_user_mutant_requires_a_scenario_with_a_protocol() -> None:
     scenario = evolve(dining.scenario, protocol=None)
-    with pytest.raises(WrongUsage, match="must be a subclass of its protocol, but it has none"):
+    with pytest.raises(WrongUsage, match="declares no protocol class"):
         find_mutant(scenario, "dining:LeftFirst")
 
 

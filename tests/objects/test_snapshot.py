@@ -285,7 +285,7 @@ def test_cycles() -> None:
     ],
 )
 def test_unsupported_type_is_named_in_the_error(value: Any, message: str) -> None:
-    with pytest.raises(ModelError, match=f"^{message}.*no snapshot can be taken; use numbers"):
+    with pytest.raises(ModelError, match=f"^{message}.*cannot be part of the state; use numbers"):
         freeze(value)
 
 

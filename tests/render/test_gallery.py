@@ -19,13 +19,13 @@ from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.render.html.bilingual import Bilingual
-from seatrial.checker.render.text.lines import counted
 from seatrial.checker.teaching.course import load_course, match_pictures
 from seatrial.checker.teaching.gallery import CAPTIONS, build_gallery, exercise_html
 from seatrial.checker.trace.file import load, trace_id
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
+from seatrial.core.plural import plural
 from seatrial.locale import translated
 
 Run = Callable[..., CliResult]
@@ -125,7 +125,7 @@ def test_index_lists_mutants() -> None:
         trace, exhibit = zoo_trace(name), EXHIBITS[name]
         assert exhibit.test.mutant.description in index.text
         label = f"{trace.property} {translated(trace.property, 'zh-TW')}"
-        assert f"{label} · {counted(len(trace.actions), 'step')}" in index.text
+        assert f"{label} · {plural(len(trace.actions), 'step')}" in index.text
         assert trace.finding[1:] in index.text, "the first letter may be capitalized"
     sections = re.findall(r'<h2 id="room-\d+">(?:<span [^>]*>)?([^<]+)', page)
     assert ("Bugs in granting and counting Raft votes", "Claims") == (sections[0], sections[-2])

@@ -45,7 +45,7 @@ def fail(*_):
 
 
 def break_numba(monkeypatch):
-    monkeypatch.setitem(sys.modules, f"{kernels.__name__}.portable", None)
+    monkeypatch.setitem(sys.modules, "seatrial.checker.jit.portable", None)
 
 
 def without_measurements(value):

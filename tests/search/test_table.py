@@ -134,7 +134,7 @@ def test_unknown_witness_is_rejected() -> None:
 
 
 def test_unknown_parameter_is_rejected() -> None:
-    with pytest.raises(WrongUsage, match="no parameter of raft 'members'"):
+    with pytest.raises(WrongUsage, match="raft has no parameter 'members'"):
         confirm_rows(with_search(RAFT, {"members": 3}, "entry-committed"))
 
 
