@@ -370,7 +370,7 @@ class _Compiled(CoreScenario):
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}
         own = [name for name in (*vars(protocol), *protocol.__annotations__) if not name.startswith("__")]
         own += [name for name, value in vars(protocol).items() if _is_written_by_user(value)]
-        changed = [name for name in own if name in known]
+        changed = [name for name in own if name in known or name == "restart"]  # an optional hook
         if not changed:
             raise TypeError("it overrides nothing; override a method or a field of its base class")
         return Mutant(name, description_of(protocol), "", protocol, rule=changed[0])

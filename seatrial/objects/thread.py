@@ -19,7 +19,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.marks import definitions_of, mode_of
 from seatrial.objects.origin import original_code
 from seatrial.objects.survey import ModelSurvey
-from seatrial.objects.threads.loans import Lending, Redeeming, register_shared
+from seatrial.objects.threads.loans import SharedReferenceEncoder, SharedReferenceResolver, register_shared
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
 from seatrial.objects.threads.syntax import generated_name, thread_error
 from seatrial.objects.values import Unset
@@ -76,7 +76,10 @@ def make_thread(cls: type) -> None:
 
 
 def link_threads(processes: Collection[object], shared: type, survey: ModelSurvey) -> None:
-    """Give the threads of a system what depends on the whole model: shared fields and helpers' labels."""
+    """Give the threads of a system what depends on the whole model: shared fields and helpers' labels.
+
+    `survey` lists the classes and functions that the model can reach.
+    """
     register_shared((process for process in processes if isinstance(process, shared)), survey)
     bases = {base for process in processes for base in type(process).__mro__}
     for step in (step for base in bases for step in _steps(base) if step.delegates):
@@ -125,7 +128,7 @@ def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
     def step(process: Any) -> Any:
         if _IS_RUNNING.get():  # as in ``yield from super().run()``
             return method(process)
-        values, redeem = vars(process), Redeeming().convert
+        values, redeem = vars(process), SharedReferenceResolver().convert
         saved = {name: redeem(values[key]) for name, key in fields.items() if values[key] is not UNSET}
         values.update(dict.fromkeys(fields.values(), UNSET))
         del redeem  # it would keep dead closures alive
@@ -136,7 +139,7 @@ def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
             _IS_RUNNING.reset(token)
         if label not in stops and (label != DONE or kept):
             raise ModelError(f"a helper yields the reserved or unknown label {label!r}; rename or remove it")
-        lending = Lending(process)
+        lending = SharedReferenceEncoder(process)
         values.update({fields[name]: lending.convert(value) for name, value in kept.items()}, at=label)
         lending.refuse_generators()
         return None

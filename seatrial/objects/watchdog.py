@@ -55,6 +55,4 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
 
 
 def _timeout(traceback: TracebackType | None) -> TimeoutError:
-    return CallTimeoutError(f"it does not end within {MAX_CALL_SECONDS:g} seconds").with_traceback(
-        traceback
-    )
+    return CallTimeoutError(f"it does not end within {MAX_CALL_SECONDS:g} seconds").with_traceback(traceback)

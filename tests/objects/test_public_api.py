@@ -6,6 +6,7 @@ from types import ModuleType
 
 import pytest
 
+import seatrial
 from seatrial import (
     CheckFailed,
     Fuzz,
@@ -136,3 +137,22 @@ def test_mutation_tests_match_whole_property_names(monkeypatch):
     assert ["violated", "violated"] == [
         run_mutation_test(entry).verdict for entry in zoo_entries("cell:counters")
     ]
+
+
+def test_a_mutant_may_add_the_restart_hook():
+    class Bank(seatrial.Process):
+        balance: seatrial.Durable[int] = 1
+
+    class Forgetful(Bank):
+        def restart(self):
+            self.balance = 0
+
+    @seatrial.scenario
+    def bank():
+        return seatrial.System(bank=Bank(), crashes=1)
+
+    @bank.always
+    def solvent(bank: Bank):
+        return bank.balance == 1
+
+    assert len(seatrial.check(bank, mutant=Forgetful, violates=solvent).trace.actions) == 1

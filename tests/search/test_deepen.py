@@ -186,7 +186,7 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> No
     assert result.code == 12
     assert "VIOLATED: election-safety." in result.out
     assert "in-flight 3" in result.out
-    assert "no violation up to: in-flight 2 (other parameters as above)\n" in result.out
+    assert "smaller bounds without a violation: in-flight 2 (other parameters as above)\n" in result.out
     assert "500 random runs looked further ahead" in result.out
 
 

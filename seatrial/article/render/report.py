@@ -17,6 +17,7 @@ def claims_json(results: Sequence[ClaimResult], formatter: Formatter) -> Json:
                 "statement": formatter(result.claim.statement),
                 "verdict": result.verdict.value,
                 "reason": formatter.reason(result),
+                # For the claim as stated, under an added assumption, and in its corrected form.
                 "evidence": {
                     "as_said": [evidence_json(item, formatter) for item in result.as_said],
                     "under_condition": [evidence_json(item, formatter) for item in result.under_condition],
@@ -59,6 +60,7 @@ def correction_json(result: ClaimResult) -> Json:
             holds = is_true or not all(item.supports_claim for item in result.as_said)
         if holds:
             is_partial = any(item.mutant_skipped for item in support)
+            # "the right rules" are the unmutated ones; "these rules" include any selected mutant.
             holds, rules = (None, "the right rules") if is_partial else (True, "these rules")
     return {"correct_holds": holds, "correct_by": rules}
 

@@ -48,7 +48,9 @@ class _Command(click.Command):
 
 @click.command(cls=_Command)
 @click.argument("name")
-@click.option("--like", required=True, metavar="SYSTEM", help="The example to copy, from the list below.")
+@click.option(
+    "--like", default="lease-lock", metavar="EXAMPLE", help="The example to copy. [default: lease-lock]"
+)
 def new(name: str, like: str) -> int:
     """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
     if like not in examples():

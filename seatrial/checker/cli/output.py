@@ -68,6 +68,8 @@ def publish(
         on_screen, is_document=output is None and (is_document or form in TRACE_FORMATS)
     )
     in_file = render(form or "json", is_file=True) if output else on_screen
+    if output and form is None and output.suffix.lower() in {".html", ".md", ".dot", ".txt"}:
+        print_error(f"warning: {output} will contain JSON; add --format to choose another format")
     if in_file is None:
         print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
     elif output:

@@ -47,8 +47,7 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
     if missing:
         raise WrongUsage(
             f"{source} needs a module that is not part of seatrial, and its code would run (if you trust "
-            f"it, add{import_options(missing)}); the path of its file works too, "
-            "if the module's name is the same"
+            f"it, add{import_options(missing)}); --import also takes the path of that module's file"
         )
     for module, attribute in references:
         # Not hasattr(): a module's __getattr__ may import other modules.

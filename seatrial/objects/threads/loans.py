@@ -61,7 +61,7 @@ class _Conversion:
         raise NotImplementedError
 
 
-class Lending(_Conversion):
+class SharedReferenceEncoder(_Conversion):
     """Replaces references to shared fields with loans, after a step."""
 
     def __init__(self, process: object) -> None:
@@ -108,7 +108,7 @@ class Lending(_Conversion):
         return value
 
 
-class Redeeming(_Conversion):
+class SharedReferenceResolver(_Conversion):
     """Replaces loans with the objects that they stand for, before a step."""
 
     def _replace(self, value: Any) -> Any:

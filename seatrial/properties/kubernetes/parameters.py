@@ -45,6 +45,8 @@ DESCRIPTIONS = {
     "requests": "user requests",
 }
 
+EXTERNAL_MEMBERS = "external etcd hosts; with 0, each control-plane node runs a member (stacked)"
+
 ENABLES = {
     "deaths": ("host-died", "unacknowledged-write-lost", "elect", "return"),
     "returns": ("unacknowledged-write-lost",),
@@ -129,7 +131,7 @@ def scenario(
             if key in NAMES
             else Parameter(
                 key,
-                DESCRIPTIONS[key],
+                EXTERNAL_MEMBERS if key == "members" and "control-planes" in defaults else DESCRIPTIONS[key],
                 value,
                 minimums.get(key, 0),
                 MAXIMUMS.get(key),

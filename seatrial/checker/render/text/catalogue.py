@@ -108,7 +108,10 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         f"Liveness properties ({usage})": listing["liveness"],
         f"Witnesses ({usage})": [prop for prop in properties if prop["kind"] == "sometimes"],
         "Mutants (seatrial check SCENARIO --mutant NAME)": listing["mutants"],
-        "Lemmas (seatrial prove NAME)": listing["lemmas"],
+        "Lemmas (seatrial prove NAME)": [
+            lemma | {"sentence": f"(false) {lemma['sentence']}"} if lemma["expected"] == "refuted" else lemma
+            for lemma in listing["lemmas"]
+        ],
         "Tables (seatrial table NAME)": listing["tables"],
         EXAMPLES_TITLE: [{"name": name, "sentence": ""} for name in listing["examples"]],
     }
@@ -117,7 +120,10 @@ def _brief_lines(listing: Json) -> Iterator[str]:
         if not items:
             continue
         yield title
-        for name, description in dict.fromkeys((item["name"], item["sentence"]) for item in items):
+        descriptions: dict[str, str] = {}
+        for item in items:  # scenarios may word the same property differently
+            descriptions.setdefault(item["name"], item["sentence"])
+        for name, description in descriptions.items():
             label = f"  {name:{NAME_WIDTH}}  "
             available = width - len(label) if width else len(description)
             yield (label + shorten(description, max(available, 1), placeholder="…")).rstrip()

@@ -95,6 +95,9 @@ def _coverage_lines(report: Report) -> Iterator[str]:
         yield f"{hint}if it is not meant to occur, pass --never {report.unexercised[0]}"
     if result.taken:
         yield f"actions taken: {', '.join(f'{kind} {count:,}' for kind, count in result.taken.items())}"
+    exempt = [kind for kind, count in result.taken.items() if not count and kind not in report.unexercised]
+    if exempt and result.verdict is Verdict.HOLDS:
+        yield f"not required to occur here: {', '.join(exempt)}"
     yield from _rule_coverage(report)
 
 
@@ -131,7 +134,7 @@ def _deepening_lines(report: Report) -> Iterator[str]:
 
     clean = "; or ".join(map(differences, deepened.clean)) or "nothing"
     following = "" if deepened.next is None else f"; next: {differences(deepened.next)}"
-    yield f"no violation up to: {clean}{following} (other parameters as above)"
+    yield f"smaller bounds without a violation: {clean}{following} (other parameters as above)"
     runs = f", and {deepened.random_runs:,} random runs looked further ahead" if deepened.random_runs else ""
     yield f"the bounds were widened step by step{runs} (--no-deepen ends after the first search)"
     if report.trace is not None and report.result.stopped_by is not None:

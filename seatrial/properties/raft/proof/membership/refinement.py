@@ -2,6 +2,9 @@
 
 In the proof, an entry's value determines its configuration; in the model, the preceding log does. Each value
 is therefore tagged with its configuration before the mapping for plain Raft is applied.
+
+`s` is a symbolic state. Its relations, such as ``book`` and ``under``, and the one-letter names of sorts and
+variables are defined in `relations`, in this package and in its parent.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
