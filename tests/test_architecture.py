@@ -28,7 +28,7 @@ MAY_IMPORT = {
     "model": {"core", "model"},
     "properties": {"core", "locale", "model", "properties"},
     "real": {"core", "model", "properties", "real"},
-    "checker": {"core", "locale", "checker"},
+    "checker": {"aliases", "core", "locale", "checker"},
     "article": set(PACKAGES),
 }
 """The packages that each package may import."""

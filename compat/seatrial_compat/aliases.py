@@ -123,7 +123,7 @@ MODULES = {
     "properties.kubernetes_scenarios": "properties.kubernetes.scenarios",
     "properties.kubernetes_sights": "properties.kubernetes.reachability",
     "properties.kubernetes_store": "properties.kubernetes.store",
-    "properties.kubernetes_store_scenarios": "properties.kubernetes.store_scenarios",
+    "properties.kubernetes_store_scenarios": "properties.kubernetes.scenarios",
     "properties.kubernetes_traffic": "properties.kubernetes.traffic",
     "properties.membership_lemmas": "properties.lemmas.membership",
     "properties.ongaro": "properties.ongaro.scenario",

@@ -28,6 +28,7 @@ from seatrial.core.local import LocalName
 from seatrial.core.migrations import MOVED_MODULES
 from seatrial.core.modules import is_path, prefer_current_directory, split_reference
 from seatrial.core.modules import load_module as load_module  # noqa: PLC0414  # re-exported
+from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
 
@@ -304,6 +305,7 @@ def real_implementations() -> Mapping[str, str]:
     }
 
 
+@renamed(code="suffix")
 def is_command(suffix: str) -> bool:
     """Return whether the part of a scenario name after ``@`` is a driver command."""
     return " " in suffix or "/" in suffix or "\\" in suffix
@@ -341,6 +343,7 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
     return found
 
 
+@renamed(thing="value")
 def scenario_of(value: Any) -> Any:
     """Compile a ``@scenario`` function. Any other value is returned unchanged."""
     return value.as_scenario() if _is_decorated(value) else value

@@ -190,6 +190,7 @@ def _check_arguments(protocol: type, rule: str) -> None:
         ) from None
 
 
+@renamed(thing="documented")
 def description_of(documented: object) -> str:
     """Return the first paragraph of an object's docstring on one line."""
     return " ".join((inspect.getdoc(documented) or "").split("\n\n")[0].split())

@@ -76,8 +76,8 @@ def test_list_prints_one_line_per_item(run: Run) -> None:
     *sections, _hint = run("list").out.split("\n\n")
     names = [line.split()[0] for section in sections for line in section.splitlines()[1:]]
     kinds = ("scenarios", "properties", "liveness", "mutants", "lemmas", "tables")
-    items = {(kind, item["name"], item["sentence"]) for kind in kinds for item in listing[kind]}
-    assert sorted([*(name for _, name, _ in items), *listing["examples"]]) == sorted(names)
+    items = {(kind, item["name"]) for kind in kinds for item in listing[kind]}
+    assert sorted([*(name for _, name in items), *listing["examples"]]) == sorted(names)
     assert re.search(r"^  raft-election +Three servers elect a leader, ", sections[0], re.MULTILINE)
 
 

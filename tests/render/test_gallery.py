@@ -271,9 +271,7 @@ def test_lesson_exercise() -> None:
     page = json.loads(decompress(b64decode(packed)))
     assert (page["goal"]["property"], page["goal"]["back"]) == (lesson.task.goal, lesson.page)
     assert page["texts"][page["goal"]["description"]] == [lesson.task.text.english, lesson.task.text.chinese]
-    with pytest.raises(
-        WrongUsage, match="no property to reach on the page of raft-election 'entry-committed'"
-    ):
+    with pytest.raises(WrongUsage, match="raft-election has no property or witness 'entry-committed'"):
         exercise_html(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
 
 

@@ -25,6 +25,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.migrations import to_format_v1
 from seatrial.core.property import Property, PropertyKind
+from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.text import say
@@ -40,6 +41,7 @@ class NotPossible(WrongUsage):
     """
 
 
+@renamed(is_sight="is_reachability")
 @frozen
 class Replay:
     """The result of `replay`.
