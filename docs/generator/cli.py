@@ -1,6 +1,7 @@
 """Generate the command reference and the lists of JSON fields in docs/cli.md."""
 
 import json
+import re
 from collections.abc import Iterator
 from contextlib import chdir
 from tempfile import TemporaryDirectory
@@ -37,7 +38,10 @@ def commands() -> Iterator[str]:
 def _help(parent: click.Context, name: str) -> Iterator[str]:
     command = parent.command.get_command(parent, name)
     context = command.context_class(command, parent, name)
-    yield f"### {context.command_path}\n\n```text\n{context.get_help()}\n```\n"
+    # Every command has --help. Click caches its spelling from the first context, so it is left out.
+    text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
+    text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
+    yield f"### {context.command_path}\n\n```text\n{text}\n```\n"
     if isinstance(command, click.Group):
         for subcommand in command.list_commands(context):
             yield from _help(context, subcommand)

@@ -11,7 +11,7 @@ from seatrial.real.driver import join_command, split_command
 VIOLATED = 12
 
 
-@click.group(context_settings={"help_option_names": ["-h", "--help"]})
+@click.group()
 def driver() -> None:
     """Build and test drivers for real Raft implementations.
 
