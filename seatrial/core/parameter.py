@@ -21,8 +21,8 @@ MAX_SIZE = 10_000
 RESERVED_NAMES = frozenset({
     "checkpoint", "cluster", "coverage", "deadlock", "deepen", "engine", "format", "help", "lang", "late",
     "max-depth", "max-memory", "max-states", "mutant", "never", "no-deepen", "no-fairness", "output",
-    "property", "real", "real-version", "resume", "run", "runs", "seed", "set", "steps", "strategy",
-    "symmetry", "time-limit", "weight", "workers",
+    "property", "real", "real-version", "recovery-steps", "resume", "run", "runs", "seed", "set", "steps",
+    "strategy", "symmetry", "time-limit", "weight", "workers",
 })  # fmt: skip
 """Command-line options. A parameter with one of these names is passed with ``--set``."""
 

@@ -105,6 +105,7 @@ class ActionKind:
         fault: Whether deadlock detection ignores its actions. Implied for those that spend a fault budget of
             `seatrial.core.faults`.
         required: Make the verdict vacuous if no such action is taken, even if the kind is empty.
+        repair: Whether its actions undo faults, as a restart does. The fuzzer takes them to heal a system.
 
     Raises:
         WrongUsage: If `static` is not a tuple, or both `urgent` and `waits_for_urgent` are set.
@@ -123,6 +124,7 @@ class ActionKind:
     waits_for_urgent: bool = False
     fault: bool = False
     required: bool = False
+    repair: bool = False
 
     def __attrs_post_init__(self) -> None:
         check_tuple(f"actions of the kind {self.name}", self.static)
@@ -306,10 +308,12 @@ class System:
         messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
         state = GlobalState(tuple(after), messages)
         if self.quotient is not None:
-            pruned_by = self._exceeded(self.quotient.normalize(state))
+            pruned_by = self.exceeded(state)
         return state, pruned_by + self.network.exceeded(messages)
 
-    def _exceeded(self, state: GlobalState) -> ExceededBounds:
+    def exceeded(self, state: GlobalState) -> ExceededBounds:
+        """Return the bounds that a state's processes exceed; with a quotient, those of its representative."""
+        state = state if self.quotient is None else self.quotient.normalize(state)
         return tuple(dict.fromkeys(name for local in state.locals for name in exceeded(self.bounds, local)))
 
     @renamed(world="state")

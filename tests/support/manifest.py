@@ -58,7 +58,7 @@ def searches() -> Iterator[tuple[str, str | None, str | None]]:
     Mutants that only a macro-step search finds are omitted: at their bounds, the correct protocol cannot be
     searched exhaustively.
     """
-    yield from ((scenario.name, None, None) for scenario in scenarios())
+    yield from ((scenario.name, None, None) for scenario in scenarios() if scenario.expected != "incomplete")
     yield from (
         (entry.found_as, entry.name, entry.test.killed_by) for entry in zoo_entries() if entry.is_exhaustible
     )

@@ -6,7 +6,7 @@ from seatrial.model.kubernetes.mutants import control, node
 from seatrial.model.kubernetes.mutants import store as store_mutants
 from seatrial.properties.kubernetes import access, liveness, pods, reachability, store, traffic
 from seatrial.properties.kubernetes import scenarios as clusters
-from seatrial.properties.kubernetes.store_scenarios import INTRUDER, RESTORE
+from seatrial.properties.kubernetes.scenarios import INTRUDER, RESTORE
 
 RESTORED_SNAPSHOT = Question(
     "restored-snapshot",

@@ -5,8 +5,8 @@ from seatrial.article.evidence.readings import NewClusterOfOne, WipedDisk
 from seatrial.article.question import Question, line
 from seatrial.article.studies.study import Row
 from seatrial.model.raft.quorum import majority, tolerated
+from seatrial.properties.kubernetes.scenarios import WRITES
 from seatrial.properties.kubernetes.store import acknowledged_survives
-from seatrial.properties.kubernetes.store_scenarios import WRITES
 from seatrial.properties.raft import pre_vote, safety
 from seatrial.properties.raft.liveness_scenarios import PROGRESS
 from seatrial.properties.raft.operations import REPLACED, REPLACED_ONE

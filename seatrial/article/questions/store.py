@@ -11,8 +11,7 @@ from seatrial.model.kubernetes.topology import external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes import liveness as kubernetes
 from seatrial.properties.kubernetes import reachability, store
-from seatrial.properties.kubernetes.scenarios import TOPOLOGY
-from seatrial.properties.kubernetes.store_scenarios import DEPOSED, RETRY
+from seatrial.properties.kubernetes.scenarios import DEPOSED, RETRY, TOPOLOGY
 from seatrial.properties.lemmas import quorum, topology
 from seatrial.properties.raft import liveness
 from seatrial.properties.raft import reachability as raft

@@ -60,7 +60,7 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
 
             cluster(Spec(stacked(3), plan=(Create(Pod("web")),), budgets=Budgets(revisions=1)))
     """
-    rules = protocol(tuple(_identities(spec)), spec.replicas, spec.addresses)
+    rules = make_rules(spec, protocol)
     states = tuple(_initial_states(spec))
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
@@ -90,6 +90,12 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
 
 def _highest_revision(store: Store) -> int:
     return max(revision for _, revision in (member.position for member in store.members))
+
+
+def make_rules(spec: Spec, protocol: type[Kubernetes]) -> Kubernetes:
+    """Instantiate a protocol class for a cluster."""
+    rules = protocol(tuple(_identities(spec)), spec.replicas, spec.addresses)
+    return replace(rules, shares_leases=spec.shares_leases)
 
 
 def _identities(spec: Spec) -> Iterator[Identity]:

@@ -7,7 +7,7 @@ The first paragraph of a rule's docstring appears in reports. Some parameters ex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Any
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.rule import rule
@@ -29,6 +29,7 @@ class Kubernetes:
         identities: The clients that hold a certificate.
         replicas: The ReplicaSet's desired number of pods.
         addresses: The number of pod addresses per node.
+        shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
 
     Example:
         Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::
@@ -41,6 +42,7 @@ class Kubernetes:
     identities: tuple[Identity, ...] = ()
     replicas: int = 1
     addresses: int = 2
+    shares_leases: bool = field(default=False, kw_only=True)
 
     # etcd
 
@@ -213,7 +215,9 @@ class Kubernetes:
     @rule(cites="client-go, tools/leaderelection")
     def leads(self, lease: Lease | None, me: ProcessId) -> bool:
         """A component acts as the leader if it held the lease in its latest list response."""
-        return lease is not None and lease.holder == me
+        return lease is not None and (
+            lease.holder == me or (self.shares_leases and lease.is_held_on_host_of(me))
+        )
 
     # The controllers
 

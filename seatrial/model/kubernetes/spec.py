@@ -97,6 +97,8 @@ class Spec:
         cut_off: Whether all workers are permanently partitioned from the control plane.
         dead: The hosts that are down initially.
         budgets: The bounds on writes and faults.
+        partitions_kubelets: Whether kubelets can be partitioned even if the cluster has proxies.
+        shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
 
     Example:
         ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``
@@ -128,6 +130,8 @@ class Spec:
     cut_off: bool = False
     dead: frozenset[str] = frozenset()
     budgets: Budgets = Budgets()
+    partitions_kubelets: bool = False
+    shares_leases: bool = False
 
     @property
     def entrances(self) -> tuple[str, ...]:
@@ -201,9 +205,10 @@ def sessions_of(spec: Spec, client: ProcessId) -> range:
 
 
 def partitionable_clients(spec: Spec) -> tuple[ProcessId, ...]:
-    """Return the clients that may be partitioned: the proxies if any, otherwise the kubelets."""
+    """Return the clients that may be partitioned. By default these are the proxies, or else the kubelets."""
     proxies = tuple(proxy_on(worker.name) for worker in spec.workers if worker.has_proxy)
-    return proxies or tuple(kubelet_on(node) for node in spec.nodes)
+    kubelets = tuple(kubelet_on(node) for node in spec.nodes)
+    return (*kubelets, *proxies) if spec.partitions_kubelets else proxies or kubelets
 
 
 def partition_guard(spec: Spec, client: ProcessId) -> tuple[tuple[ProcessId, Event], ...]:

@@ -150,9 +150,9 @@ def _kinds(
         restarts = tuple(
             _local_action(server, "restart", Restart(), say("{} restarts", server)) for server in servers
         )
-        yield ActionKind("restart", "a crashed server starts again", restarts)
+        yield ActionKind("restart", "a crashed server starts again", restarts, repair=True)
     if cuttable:
-        yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in cuttable))
+        yield ActionKind("heal", "a cut link is healed", tuple(_heal(link) for link in cuttable), repair=True)
     if bounds.duplicates:
         yield ActionKind("duplicate", "a message arrives, and stays in flight", for_message=_duplicate)
     if bounds.losses:

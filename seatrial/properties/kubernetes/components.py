@@ -24,7 +24,7 @@ def leads_by_the_lease(component: Component) -> PropertyResult:
     if not component.elects or memory is None or not memory.leads:
         return None
     holder = memory.lease.holder if memory.lease is not None else "nobody"
-    if holder == component.id:
+    if memory.lease is not None and memory.lease.is_held_on_host_of(component.id):
         return None
     return say("{} acts as the leader, but the lease that it saw is held by {}", component.id, holder)
 

@@ -24,6 +24,7 @@ from seatrial.model.kubernetes.store.objects import NodeName, Role
 from seatrial.model.kubernetes.store.state import ETCD
 
 FAULT_KINDS = frozenset({"fail", "crash", "cut", "hang", "die"})
+REPAIR_KINDS = frozenset({"restart", "heal", "return"})
 
 
 def kinds_of(spec: Spec) -> Iterator[ActionKind]:
@@ -34,7 +35,9 @@ def kinds_of(spec: Spec) -> Iterator[ActionKind]:
     for name, description, actions in _static_kinds(spec):
         candidates = tuple(actions)
         if candidates:
-            yield ActionKind(name, description, candidates, fault=name in FAULT_KINDS)
+            yield ActionKind(
+                name, description, candidates, fault=name in FAULT_KINDS, repair=name in REPAIR_KINDS
+            )
 
 
 def _static_kinds(spec: Spec) -> Iterator[tuple[str, str, Iterable[Action]]]:

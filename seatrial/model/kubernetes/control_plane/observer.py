@@ -42,7 +42,7 @@ def _unexpired(
     for lease in values_in(view.items, Lease):
         if (
             lease.name == new_lease.name
-            and lease.holder != component
+            and not lease.is_held_on_host_of(component)
             and (previous_lease is None or previous_lease != lease)
         ):
             yield say("take {}", lease.name)

@@ -79,6 +79,10 @@ class Lease:
     holder: ProcessId
     renewals: int = 0
 
+    def is_held_on_host_of(self, process: ProcessId) -> bool:
+        """Return whether the holder runs on the same host as a process. Their ids end with the host."""
+        return self.holder.partition("-")[2] == process.partition("-")[2]
+
     @property
     def key(self) -> Key:
         return ("lease", self.name)

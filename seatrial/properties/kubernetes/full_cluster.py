@@ -1,0 +1,195 @@
+"""The whole cluster, with every modelled component and with etcd on Raft. Too large to exhaust: fuzz it."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from seatrial.core.faults import ENVIRONMENT, Environment
+from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.core.process import Message
+from seatrial.core.property import PropertyResult, Shape, sometimes
+from seatrial.core.scenario import Description, Fields, Scenario
+from seatrial.core.system import System
+from seatrial.core.text import say
+from seatrial.model.kubernetes.control_plane.requests import Create, Payload
+from seatrial.model.kubernetes.full_cluster import full_cluster
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.node.runtime import in_order
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
+from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, ProcessState, Role, Thing, Value
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.topology import Topology, external, stacked
+from seatrial.model.raft.state import Server
+from seatrial.properties.kubernetes import access, components, pods, store, traffic
+from seatrial.properties.kubernetes import reachability as witnesses
+from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
+from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
+from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
+from seatrial.properties.raft import reachability as raft_witnesses
+from seatrial.properties.raft import safety as raft_safety
+from seatrial.properties.raft.description import RAFT_DESCRIPTION
+
+SPARE_POD_NAMES = 4
+"""Names for replacement pods. Each adds actions at every node."""
+
+
+def failover_and_pods(state: ProcessState) -> ProcessState:
+    """Project a local state onto pod sandboxes, evictions and the first change of etcd's leader."""
+    if not isinstance(state, ReplicatedStore):
+        return pods.running_pods(state)
+    newest = max(state.members, key=lambda member: member.data.revision)
+    has_eviction = any(pod.evicted for pod in newest.data.values(Pod))
+    return ReplicatedStore(state.id, (), failover=state.failover if has_eviction else None)
+
+
+@sometimes(Shape.ONE, ReplicatedStore)
+def etcd_fails_over(etcd: ReplicatedStore) -> PropertyResult:
+    """A second etcd leader takes over the requests."""
+    return None if etcd.failover is None else say("{} takes over the requests", etcd.leader)
+
+
+@sometimes(Shape.STEP, ReplicatedStore)
+def pod_evicted_after_failover(before: ReplicatedStore, after: ReplicatedStore) -> PropertyResult:
+    """A pod is evicted after a change of etcd's leader."""
+    return None if before.failover is None else witnesses.pod_evicted(before, after)
+
+
+@sometimes(Shape.ALL, ProcessState, projection=failover_and_pods)
+def pod_replaced_after_failover(states: tuple[ProcessState, ...]) -> PropertyResult:
+    """A pod is evicted, and a replacement that was created after a change of etcd's leader runs."""
+    failover = next((state.failover for state in states if isinstance(state, ReplicatedStore)), None)
+    if failover is None:
+        return None
+    for kubelet in (state for state in states if isinstance(state, Kubelet)):
+        for sandbox in in_order(kubelet.sandboxes):
+            if sandbox.is_running and sandbox.uid > failover:  # a pod's uid is the revision that created it
+                return say("{} starts to run on {}", sandbox.pod, kubelet.node)
+    return None
+
+
+class FullClusterDescription(KubernetesDescription):
+    """Describes the Raft servers and their messages as the Raft scenarios do."""
+
+    def is_background(self, identity: str) -> bool:
+        return identity == ENVIRONMENT or super().is_background(identity)
+
+    def summary(self, local: Any) -> str | None:
+        return self._for(local).summary(local)
+
+    def fields(self, local: Any) -> Fields | None:
+        return self._for(local).fields(local)
+
+    def is_down(self, local: Any) -> bool:
+        return self._for(local).is_down(local)
+
+    def message(self, message: Message) -> str | None:
+        return (
+            super().message(message)
+            if isinstance(message.payload, Payload)
+            else RAFT_DESCRIPTION.message(message)
+        )
+
+    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
+        links = (link for local in local_states if isinstance(local, Environment) for link in local.cut_links)
+        return [*super().cuts(local_states), *sorted(links, key=sorted)]
+
+    def _for(self, local: Any) -> Description:
+        return RAFT_DESCRIPTION if isinstance(local, Server | Environment) else KUBERNETES_DESCRIPTION
+
+
+def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
+    """A Service's two pods run on two of three workers, while a user creates and reads objects."""
+    nodes = (W1, W2, W3)
+    stored: tuple[Value, ...] = (
+        Pod("p1", 1, W1, address(W1)),
+        Pod("p2", 2, W2, address(W2)),
+        Endpoints("web", frozenset({address(W1), address(W2)})),
+        *(Node(node, capacity=2) for node in nodes),
+        *map(lease, nodes),
+    )
+    runs = {W1: (("p1", 1),), W2: (("p2", 2),)}
+    return Spec(
+        topology=topology,
+        workers=tuple(Worker(node, capacity=2, runs=runs.get(node, ()), has_proxy=True) for node in nodes),
+        components=(Role.SCHEDULER, Role.REPLICA_SET, Role.NODE_LIFECYCLE, Role.ENDPOINTS),
+        elects=True,
+        shares_leases=True,
+        replicas=2,
+        stored=stored,
+        plan=tuple(Create(Thing(name)) for name in "abc"),
+        user_reads=True,
+        balancer=True,
+        checks_health=True,
+        mortal=(*topology.hosts, *nodes),
+        partitions_kubelets=True,
+        budgets=Budgets(
+            revisions=len(stored) + SPARE_POD_NAMES,
+            deaths=values["deaths"],
+            returns=values["returns"],
+            cuts=values["cuts"],
+            failures=values["failures"],
+            give_ups=3,
+        ),
+    )
+
+
+def _scenario(name: str, summary: str, topology: Topology) -> Scenario:
+    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+        spec = _spec(topology, values)
+        return full_cluster(
+            spec, terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
+        )
+
+    return Scenario(
+        name=name,
+        summary=summary,
+        parameters=(
+            Parameter("terms", "the highest term", 12, minimum=1, maximum=MAX_SIZE),
+            Parameter("batches", "log entries, each with a batch of write requests", 100, maximum=MAX_SIZE),
+            Parameter("deaths", DESCRIPTIONS["deaths"], 4, enables=("host-died", "return")),
+            Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100),
+            Parameter("cuts", DESCRIPTIONS["cuts"], 4),
+            Parameter("failures", DESCRIPTIONS["failures"], 1),
+        ),
+        build=build,
+        properties=(
+            raft_safety.election_safety,
+            raft_safety.log_matching,
+            raft_safety.leader_completeness,
+            raft_safety.state_machine_safety,
+            access.apiserver_between,
+            store.quorum_read_is_current,
+            pods.at_most_one,
+            pods.addresses_unique,
+            pods.node_within_capacity,
+            pods.bound_once,
+            pods.unbound_never_runs,
+            pods.nothing_is_left_behind,
+            pods.silence_stops_nothing,
+            components.lease_is_taken_when_expired,
+            components.leads_by_the_lease,
+            components.suspicion_has_a_reason,
+            components.service_is_of_the_living,
+            components.no_pod_goes_to_a_tainted_node,
+            traffic.check_tells_the_truth,
+            traffic.forwards_to_the_living,
+            raft_witnesses.leader_replaced,
+            store.write_acknowledged,
+            witnesses.host_died,
+            etcd_fails_over,
+            pod_evicted_after_failover,
+            pod_replaced_after_failover,
+        ),
+        protocol=Kubernetes,
+        expected="incomplete",
+        description=FullClusterDescription(),
+        never=("turn-away", "lose-contact"),
+    )
+
+
+FULL_CLUSTERS = (
+    _scenario("kubernetes-stacked", "A whole cluster with stacked etcd on Raft, for fuzzing.", stacked(3)),
+    _scenario(
+        "kubernetes-external", "A whole cluster with external etcd on Raft, for fuzzing.", external(3, 3)
+    ),
+)
