@@ -15,6 +15,7 @@ from attrs import evolve
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -168,8 +169,6 @@ class Frontier:
 
 def run_lookahead(case: Case, wider: Values, seed: int, memory: int | None) -> LookaheadResult | None:
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
-    from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415  # only where it is used
-
     wider_case = Budget(Limits(memory=memory)).call(
         partial(case_of, case.scenario, case.name, wider, case.mutant)
     )

@@ -109,7 +109,7 @@ def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
             )
             for ends in combinations(processes, 2)
         ]
-        kinds.append(ActionKind(kind, f"a link {phrase}", tuple(actions)))
+        kinds.append(ActionKind(kind, f"a link {phrase}", tuple(actions), repair=event is Heal))
     return kinds
 
 
@@ -136,5 +136,5 @@ def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKi
     repair = Action("reunite", ((system.environment, Reunite()),), description="the partition heals")
     return [
         ActionKind("partition", "the network separates two groups", tuple(actions)),
-        ActionKind("reunite", str(repair), (repair,)),
+        ActionKind("reunite", str(repair), (repair,), repair=True),
     ]

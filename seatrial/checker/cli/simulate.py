@@ -23,9 +23,9 @@ from seatrial.checker.cli.options import (
 )
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import format_simulation_progress, progress_line
-from seatrial.checker.search.checkpoint import CheckpointOpener
+from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
 
-STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
+STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
 
 
 @click.command(cls=LimitedCommand)
@@ -35,17 +35,20 @@ STRATEGIES = ["kinds", "uniform", "swarm", "calm"]
 @click.option(
     "--strategy",
     type=click.Choice(STRATEGIES, case_sensitive=False),
-    default=STRATEGIES[0],
-    help="How to choose actions. kinds: each action kind is equally likely. uniform: each enabled action is "
-    "equally likely. swarm: like uniform, but each run omits some kinds. calm: run only the macro-step "
-    "search. [default: kinds]",
+    help="How to choose actions. failures: macro steps under partitions, crashes and delays, as in pytest. "
+    "kinds, uniform, swarm: plain random walks. calm: only the macro-step search. [default: failures]",
 )
 @click.option(
     "--late",
     type=LATE,
-    default=1,
     metavar="N",
-    help="Let the macro-step search delay up to N messages. [default: 1]",
+    help="After the runs, search over macro steps with up to N delayed messages. [default: no search with "
+    "the strategy failures, otherwise 1]",
+)
+@click.option(
+    "--recovery-steps",
+    type=STEPS,
+    help="End each run by repairing all faults and taking up to N fair steps, then check liveness.",
 )
 @click.option(
     "--weight", "weights", type=WEIGHT, multiple=True, help="Make an action kind X times as likely."
@@ -66,8 +69,9 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     runs: int,
     steps: int,
     seed: int,
-    strategy: str,
-    late: int,
+    strategy: str | None,
+    late: int | None,
+    recovery_steps: int | None,
     weights: tuple[tuple[str, float], ...],
     time_limit: float | None,
     max_memory: int | None,
@@ -80,20 +84,30 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
-    The runs are followed by a macro-step search, which treats an action and all the message deliveries that
-    it causes as one step. Neither is exhaustive, so the verdict is never HOLDS.
+    Random runs are not exhaustive, so the verdict is never HOLDS.
 
-    Exit codes: 12 a property is violated; 14 a required witness, property or action cannot occur; 20 no
-    violation was found; 130 interrupted; 2 invalid usage.
+    Exit codes: 12 a property is violated; 13 a liveness property is violated; 14 a required witness, property
+    or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.
     """
     # Imported late to keep --help fast.
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.checker.render.text.simulation import render_simulation  # noqa: PLC0415
 
+    strategy = strategy or _stored_strategy() or "failures"
+    late = 1 if late is None and strategy != "failures" else late
     search_only = strategy == "calm"
     sampling = Strategy.KINDS if search_only else Strategy(strategy)
-    plan = Plan(0 if search_only else runs, steps, seed, sampling, dict(weights), time_limit, late)
+    plan = Plan(
+        0 if search_only else runs,
+        steps,
+        seed,
+        sampling,
+        dict(weights),
+        time_limit,
+        late,
+        recovery_steps or 0,
+    )
     with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):
         report = run_simulation(
             scenario,
@@ -108,3 +122,12 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
         )
     publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)
     return report.exit_code
+
+
+def _stored_strategy() -> str | None:
+    """Return the strategy of the checkpoint to resume, since the default has changed between releases."""
+    directory = click.get_current_context().params["resume"]
+    if directory is None or not (directory / HEADER_FILE).is_file():
+        return None
+    strategy = read_header(directory)["of"].get("strategy")
+    return strategy if strategy in STRATEGIES else None

@@ -4,29 +4,38 @@ A failing run is shrunk, printed, and saved as a trace for ``seatrial replay``.
 `seatrial.checker.fuzzing.state_machine` generates the runs.
 """
 
+import sys
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from difflib import get_close_matches
+from math import inf
 from pathlib import Path
 from typing import ClassVar, TypeVar
 
+from attrs import evolve
 from hypothesis import HealthCheck, Phase
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.stateful import run_state_machine_as_test
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import applicable_kinds, check_never, confirm_vacuity, find_unexercised
+from seatrial.checker.clock import clock
+from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
 from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.fuzzing.state_machine import Run, Violated, make_state_machine
+from seatrial.checker.fuzzing.state_machine import NotRecovered, Run, Violated, make_state_machine
+from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
+from seatrial.checker.render.text.recovery import render_unmet
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.trace.file import make_trace, serialize
 from seatrial.checker.trace.library import TRACES
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
+from seatrial.core.catalogue import property_name
 from seatrial.core.cleanup import with_cleanup
 from seatrial.core.encoding import Json
-from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.core.errors import CheckFailed, SeatrialError, WrongUsage, unknown_name
 from seatrial.core.local import LocalName
 from seatrial.core.scenario import Scenario
 from seatrial.core.text import listed
@@ -34,13 +43,12 @@ from seatrial.core.text import listed
 E = TypeVar("E", bound=BaseException)
 
 SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow,)
-"""Drawing each message executes a model step, which Hypothesis would report as slow data generation."""
+"""A rule executes many model steps, which Hypothesis would report as slow."""
 
 SKIPPED_PHASES = (Phase.shrink, Phase.explain)
 """Hypothesis phases replaced by `seatrial.checker.fuzzing.shrink`.
 
-Hypothesis shrinks its sequence of choices, but removing one choice changes which messages the later ones
-select. Removing actions directly is much faster and gives runs that are at least as short.
+Hypothesis could only shrink the seeds of its rules, whereas a short trace needs single actions removed.
 """
 
 
@@ -55,13 +63,18 @@ class Fuzz:
         mutant: A mutant class or name, to fuzz instead of the correct protocol.
         traces: The directory in which counterexamples are saved.
         never: Names of witnesses, properties and action kinds that need not occur.
-        rests: Per action kind, the longest cooldown after it is used, in Hypothesis steps.
-        bursts: Per action kind, the maximum number of actions in one Hypothesis step.
+        reaches: Names of witnesses that some run must reach.
+        weights: Per action kind, a factor for how likely it is. 0 disables it.
+        recovery_steps: If set, every run ends by repairing all faults and taking up to this many fair steps.
+            A liveness property that is still unmet fails the test.
+        rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
+        bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile.
         fuzzed: Coverage statistics, set by the test and shown in pytest's summary.
 
     Raises:
-        CheckFailed: A run violates a property, or a required witness, property or action cannot occur.
+        CheckFailed: A run violates a property or does not recover, no run reaches a witness in `reaches`, or
+            a required witness, property or action cannot occur.
         WrongUsage: A setting or the model is invalid.
 
     Example:
@@ -74,6 +87,9 @@ class Fuzz:
     mutant: ClassVar[type | str | None] = None
     traces: ClassVar[Path | str] = TRACES
     never: ClassVar[Collection[str]] = ()
+    reaches: ClassVar[Collection[str]] = ()
+    weights: ClassVar[Mapping[str, float]] = {}
+    recovery_steps: ClassVar[int] = 0
     rests: ClassVar[Mapping[str, int]] = {}
     bursts: ClassVar[Mapping[str, int]] = {}
     settings: ClassVar[Settings | None] = None
@@ -82,7 +98,7 @@ class Fuzz:
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
-        _fuzz(type(self))
+        _fuzz(type(self), TIME_BUDGET.get())
 
     # Makes Hypothesis's pytest plugin report statistics for this test.
     test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
@@ -93,7 +109,7 @@ SETTINGS = tuple(Fuzz.__annotations__)
 
 
 @with_cleanup
-def _fuzz(fuzz: type[Fuzz]) -> None:
+def _fuzz(fuzz: type[Fuzz], seconds: float | None) -> None:
     """Validate a test class and run it. Usage errors are re-raised without Hypothesis's notes."""
     __tracebackhide__ = True
     for name in vars(fuzz):
@@ -103,7 +119,7 @@ def _fuzz(fuzz: type[Fuzz]) -> None:
     if fuzz.scenario is None:
         raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz; set scenario = my_scenario in the class")
     try:
-        _run(fuzz, make_case(fuzz.scenario, fuzz.parameters, fuzz.mutant))
+        _run(fuzz, make_case(fuzz.scenario, fuzz.parameters, fuzz.mutant), seconds)
     except (WrongUsage, BaseExceptionGroup) as failure:
         # Hypothesis reports an impure rule as a flaky test, which is an exception group.
         usage_error = next(_find_exceptions(WrongUsage, failure), None)
@@ -112,36 +128,77 @@ def _fuzz(fuzz: type[Fuzz]) -> None:
         raise WrongUsage(str(usage_error)) from None
 
 
-def _run(fuzz: type[Fuzz], case: Case) -> None:
+class _OutOfTime(BaseException):
+    """Ends a test at its time budget. Hypothesis would take an `Exception` for a failure."""
+
+
+def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
     """Run the state machine, and attach a shrunk trace to each violation that it raises."""
     __tracebackhide__ = True
-    check_never(case, fuzz.never)
+    _validate(fuzz, case)
     runs: list[Run] = []
+    deadline = inf if seconds is None else clock.now() + seconds
+
+    def on_run_end(run: Run) -> None:
+        nonlocal deadline
+        runs.append(evolve(run, actions=()))
+        if isinstance(sys.exception(), SeatrialError):  # Hypothesis still has to replay this failure
+            deadline = inf
+        if clock.now() >= deadline:
+            raise _OutOfTime
+
     machine = make_state_machine(
         case.system,
         case.checked,
         name=f"{fuzz.__module__}.{fuzz.__qualname__}",
         rests=fuzz.rests,
         bursts=fuzz.bursts,
-        on_run_end=runs.append,
+        on_run_end=on_run_end,
+        weights=fuzz.weights,
+        liveness=case.liveness,
+        recovery_steps=fuzz.recovery_steps,
     )
     current = fuzz.settings or Settings()
     settings = Settings(
         current,
+        max_examples=current.max_examples if seconds is None else sys.maxsize,
         deadline=None,
         suppress_health_check={*current.suppress_health_check, *SUPPRESSED_HEALTH_CHECKS},
         phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
     )
     try:
         with case.checking_determinism():
-            run_state_machine_as_test(machine, settings=settings)
-            _assert_not_vacuous(case, runs, machine.inspector.evaluated, fuzz.never)
-    except (Violated, BaseExceptionGroup) as failure:
+            with suppress(_OutOfTime):
+                run_state_machine_as_test(machine, settings=settings)
+            _assert_not_vacuous(case, runs, machine.table.inspector.evaluated, fuzz.never)
+    except (Violated, NotRecovered, BaseExceptionGroup) as failure:
         for violated in _find_exceptions(Violated, failure):
             _attach_trace(case, violated, Path(fuzz.traces))
+        for unrecovered in _find_exceptions(NotRecovered, failure):
+            unrecovered.__notes__ = [render_unmet(unrecovered.unmet)]
         raise failure.with_traceback(None) from None
     finally:
         fuzz.fuzzed = _statistics(case, runs, fuzz.never)
+    if missed := sorted({*map(property_name, fuzz.reaches)} - _reached(runs)):
+        raise CheckFailed(f"no run reached {listed(missed)}; fuzz for longer, or raise the scenario's bounds")
+
+
+def _validate(fuzz: type[Fuzz], case: Case) -> None:
+    """Raise WrongUsage if a setting does not fit the scenario."""
+    check_never(case, fuzz.never)
+    check_weights(case.system, fuzz.weights, case.name)
+    if isinstance(fuzz.reaches, str):
+        raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
+    witnesses = [prop.name for prop in case.checked if prop.is_witness]
+    for name in map(property_name, fuzz.reaches):
+        if name not in witnesses:
+            raise unknown_name("witness", name, witnesses, owner=case.name)
+    if type(fuzz.recovery_steps) is not int or fuzz.recovery_steps < 0:
+        raise WrongUsage(
+            f"invalid recovery_steps: {fuzz.recovery_steps!r}; use a number of steps, such as 500"
+        )
+    if fuzz.recovery_steps:
+        check_has_liveness(case, "recovery_steps")
 
 
 def _assert_not_vacuous(
@@ -170,7 +227,7 @@ def _statistics(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapp
     return {
         "scenario": case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}",
         "runs": len(runs),
-        "steps": sum(len(run.actions) for run in runs),
+        "steps": _taken(runs).total(),
         "reached": sorted(reached),
         "not reached": sorted(witnesses - reached),
         "taken": sorted(taken),
@@ -183,13 +240,14 @@ def _reached(runs: Sequence[Run]) -> frozenset[str]:
 
 
 def _taken(runs: Sequence[Run]) -> Counter[str]:
-    return Counter(action.kind for run in runs for action in run.actions)
+    return sum((run.taken for run in runs), Counter[str]())
 
 
 def _attach_trace(case: Case, violated: Violated, directory: Path) -> None:
     """Shrink a violation, save its trace, and attach the trace and replay command to the exception."""
-    prop = next(prop for prop in case.checked if prop.name == violated.violation.property)
-    violated.violation = shrink(case.system, prop, violated.violation)
+    if violated.violation.loop is None:  # a lasso is already shrunk
+        prop = next(prop for prop in case.checked if prop.name == violated.violation.property)
+        violated.violation = shrink(case.system, prop, violated.violation, case.checked)
     trace = make_trace(case.name, case.parameters, case.mutant, case.system, violated.violation)
     directory.mkdir(parents=True, exist_ok=True)
     path = directory / f"{trace.id}.json"

@@ -2,10 +2,14 @@
 
 from collections.abc import Mapping
 from enum import Enum
+from math import inf
 
 from attrs import Factory, frozen
 
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.search.verdict import Violation
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.renamed import renamed
 from seatrial.core.system import GlobalState, System
 
@@ -16,8 +20,10 @@ LOW_WEIGHT = 0.1
 class Strategy(Enum):
     """How the actions of a run are drawn."""
 
+    FAILURES = "failures"
+    """Macro steps under partitions, crashes and delays, as in `Fuzz`. See `explorer`."""
     KINDS = "kinds"
-    """Each kind of action is as likely as any other, however many actions it has."""
+    """A plain random walk. Each kind of action is as likely as any other, however many actions it has."""
     UNIFORM = "uniform"
     """Each enabled action is as likely as any other."""
     SWARM = "swarm"
@@ -29,24 +35,42 @@ class Plan:
     """The settings of a simulation.
 
     Attributes:
-        runs: The number of random walks.
+        runs: The number of runs.
         steps: The maximum length of each.
         seed: The random seed.
         strategy: How actions are drawn.
-        weights: Relative weights by action kind. Other kinds alternate between 1 and `default_weights` from
-            run to run.
+        weights: Relative weights by action kind. In a plain random walk, other kinds alternate between 1 and
+            `default_weights` from run to run.
         seconds: The time limit.
         late: If no run fails, macro-step searches follow with 0 to `late` delayed messages. None disables
             them.
+        recovery_steps: The maximum length of the recovery check after each run, or 0 for none.
     """
 
     runs: int = 10_000
     steps: int = 200
     seed: int = 0
-    strategy: Strategy = Strategy.KINDS
+    strategy: Strategy = Strategy.FAILURES
     weights: Mapping[str, float] = Factory(dict)
     seconds: float | None = None
     late: int | None = 1
+    recovery_steps: int = 0
+
+
+def check_weights(system: System, weights: Mapping[str, float], scenario: str) -> None:
+    """Raise WrongUsage unless each weight is a non-negative number for one of the system's action kinds."""
+    kinds = [kind.name for kind in system.kinds]
+    for kind, weight in weights.items():
+        if kind not in kinds:
+            raise unknown_name("action kind", kind, kinds, owner=scenario)
+        if type(weight) not in {int, float} or not 0 <= weight < inf:
+            raise WrongUsage(f"invalid weight for {kind}: {weight!r}; use a non-negative number")
+
+
+def check_has_liveness(case: Case, option: str) -> None:
+    """Raise WrongUsage if a recovery check would have nothing to check."""
+    if not case.liveness:
+        raise WrongUsage(f"{option} checks liveness properties, but {case.name} has none to check; remove it")
 
 
 def default_weights(system: System) -> dict[str, float]:
@@ -92,7 +116,8 @@ class Simulation:
         kinds: The number of actions taken, by kind.
         witnesses: The number of runs that reached each witness.
         asked: The names of the properties that were evaluated.
-        failed_run: The zero-based index of the run that produced `violation`.
+        failed_run: The zero-based index of the run that produced `violation` or `unmet`.
+        unmet: The liveness property that a recovery check left unmet, if any.
     """
 
     runs: int
@@ -105,3 +130,4 @@ class Simulation:
     failed_run: int | None = None
     stopped_by: str | None = None
     interrupted: bool = False
+    unmet: Unmet | None = None

@@ -1,16 +1,20 @@
-"""A pytest plugin that adds `seatrial.Fuzz` coverage to the terminal summary, one line per scenario.
+"""The pytest plugin for `seatrial.Fuzz`: the option ``--fuzz-time``, and coverage in the terminal summary.
 
 pytest loads this module wherever seatrial is installed, so it must not import an engine or Hypothesis.
 Statistics are attached to test reports, so they also arrive from pytest-xdist workers.
 """
 
 import sys
-from collections.abc import Iterable, Mapping
+from argparse import ArgumentTypeError
+from collections.abc import Generator, Iterable, Mapping
+from contextlib import suppress
+from math import ceil, inf
 from typing import Any
 
 import pytest
 
 from seatrial import aliases
+from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 
 PROPERTY = "seatrial-fuzzed"
 """The key of the statistics in test reports and JUnit files."""
@@ -20,6 +24,44 @@ PROPERTY = "seatrial-fuzzed"
 def pytest_load_initial_conftests() -> None:
     """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
     aliases.install()
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.getgroup("seatrial").addoption(
+        "--fuzz-time",
+        type=_duration,
+        metavar="TIME",
+        help="fuzz for this long in total, such as 90 or 10m, shared equally by the Fuzz tests",
+    )
+
+
+def _duration(text: str) -> float:
+    from seatrial.checker.cli.quantities import parse_seconds  # noqa: PLC0415  # only with the option
+
+    with suppress(ValueError):
+        if 0 < (seconds := parse_seconds(text)) < inf:
+            return seconds
+    raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
+
+
+def _is_fuzz_test(item: pytest.Item) -> bool:
+    fuzz, cls = sys.modules.get("seatrial.checker.fuzzing.fuzz"), getattr(item, "cls", None)
+    is_fuzz_class = fuzz is not None and cls is not None and issubclass(cls, fuzz.Fuzz)
+    return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
+    """Give a `Fuzz` test its share of ``--fuzz-time``. Each pytest-xdist worker has the whole time."""
+    seconds = item.config.getoption("fuzz_time")
+    if seconds is None or not _is_fuzz_test(item):
+        return (yield)
+    workers = getattr(item.config, "workerinput", {}).get("workercount", 1)
+    token = TIME_BUDGET.set(seconds / ceil(sum(map(_is_fuzz_test, item.session.items)) / workers))
+    try:
+        return (yield)
+    finally:
+        TIME_BUDGET.reset(token)
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -1,11 +1,10 @@
 """Run a random simulation and build its report. Used by ``seatrial simulate``.
 
-Random runs are followed by macro-step searches, which treat an action and all the message deliveries that
-it causes as one step. A failing run is shrunk, and a breadth-first search up to its length then either
-finds a shorter run or proves that there is none.
+A failing run is shrunk, and a breadth-first search up to its length then either finds a shorter run or proves
+that there is none. On request, macro-step searches follow the runs.
 """
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
 
@@ -14,8 +13,17 @@ from attrs import evolve, frozen
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.construction import unbuilt_case, while_building
-from seatrial.checker.fuzzing.plan import MacroStepResult, Plan, Simulation, default_weights
+from seatrial.checker.fuzzing.plan import (
+    MacroStepResult,
+    Plan,
+    Simulation,
+    Strategy,
+    check_has_liveness,
+    check_weights,
+    default_weights,
+)
 from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -25,6 +33,7 @@ from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import (
     INTERRUPTED,
+    LIVENESS_VIOLATED,
     Limits,
     ProgressCallback,
     Verdict,
@@ -33,7 +42,7 @@ from seatrial.checker.search.verdict import (
 )
 from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.errors import WrongUsage
 from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 
@@ -93,7 +102,8 @@ class SimulationReport:
     @property
     def default_weights(self) -> Mapping[str, float]:
         """The default weights applied in every second run, for action kinds without an explicit weight."""
-        if self.simulation.stopped_by and not self.simulation.runs:  # calling the model might hang
+        may_hang = self.simulation.stopped_by and not self.simulation.runs
+        if may_hang or self.plan.strategy is Strategy.FAILURES:
             return {}
         weights = default_weights(self.case.system)
         return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
@@ -106,7 +116,8 @@ class SimulationReport:
     def exit_code(self) -> int:
         if self.trace is None and self.interrupted:
             return INTERRUPTED
-        return self.verdict.exit_code
+        is_lasso = self.trace is not None and self.trace.loop is not None
+        return LIVENESS_VIOLATED if is_lasso else self.verdict.exit_code
 
     def as_json(self) -> Json:
         """Return the report as one JSON object."""
@@ -138,6 +149,14 @@ class SimulationReport:
                 }
                 for search in self.macro_searches
             ],
+            "unmet": None
+            if simulation.unmet is None
+            else {
+                "property": simulation.unmet.property,
+                "message": simulation.unmet.message,
+                "fair_steps": simulation.unmet.fair_steps,
+                "steps": list(map(str, simulation.unmet.actions)),
+            },
             "failed_run": simulation.failed_run,
             "found_steps": shortened and shortened.found,
             "shrunk_steps": shortened and shortened.shrunk,
@@ -170,9 +189,12 @@ def simulate(
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
-    if case.liveness and property is not None:
+    if plan.recovery_steps:
+        check_has_liveness(case, "--recovery-steps")
+    elif case.liveness and property is not None:
         raise WrongUsage(
-            f"{property} is a liveness property, which finite runs cannot violate; use seatrial check"
+            f"{property} is a liveness property, which finite runs cannot violate; use seatrial check, "
+            "or add --recovery-steps"
         )
     if case.witness is not None:
         raise WrongUsage(
@@ -180,10 +202,7 @@ def simulate(
             "use seatrial check to see such a run"
         )
     check_never(case, never)
-    kinds = [kind.name for kind in case.system.kinds]
-    for kind in plan.weights:
-        if kind not in kinds:
-            raise unknown_name("action kind", kind, kinds, owner=case.name)
+    check_weights(case.system, plan.weights, case.name)
     shortened, trace = None, None
     identity: dict[str, Json] = {
         "scenario": case.name,
@@ -193,6 +212,7 @@ def simulate(
         "seed": plan.seed,
         "strategy": plan.strategy.value,
         "weights": {**plan.weights},
+        "recovery steps": plan.recovery_steps,
         **case.scenario.display_values(case.parameters),
     }
     with (
@@ -210,12 +230,13 @@ def simulate(
         unexercised = unexercised if simulation.runs else ()
         if (
             found is None
+            and simulation.unmet is None
             and not simulation.interrupted
             and not any(search.interrupted for search in searches)
         ):
             missing, found = confirm_vacuity(case, unexercised, never)
         if found is not None:
-            violation, shortened = _shorten(case, found, memory)
+            violation, shortened = _shorten(case, found, memory) if found.loop is None else (found, None)
             trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
         if checkpoint is not None:
             checkpoint.record_verdict("incomplete" if trace is None else "violated")
@@ -233,25 +254,19 @@ def _explore(
 
     With a time limit, the searches start after a third of it, and the walks resume if they finish early.
     """
-    # Imported late because the kernels are slow to load.
-    from seatrial.checker.fuzzing.walks import walk  # noqa: PLC0415
-    from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
-
     memory = budget.memory
     searches: tuple[MacroStepResult, ...] | None = None
 
-    def after_batch(count_witnesses: Callable[[], Mapping[str, int]]) -> bool:
+    def after_batch(witnesses: Mapping[str, int]) -> bool:
         nonlocal searches
         if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
             return False
-        if any(count_witnesses().get(prop.name) for prop in case.secondary):
+        if any(witnesses.get(prop.name) for prop in case.secondary):
             return True  # leave time for the second walk below
         if searches is None:
             searches = _run_macro_searches(case, plan, budget, on_progress)
         return any(search.violation or search.interrupted for search in searches)
 
-    if not is_cached("walk"):
-        walk(case.system, case.checked, Plan(runs=1, steps=1), memory=memory)
     simulation = walk(
         case.system,
         case.without_secondary().checked,
@@ -260,6 +275,7 @@ def _explore(
         checkpoint,
         memory=memory,
         after_batch=after_batch,
+        liveness=case.liveness,
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
@@ -270,7 +286,7 @@ def _explore(
         for name, runs in simulation.witnesses.items()
         if name not in case.scenario.independent_properties
     }
-    if searches is None and simulation.violation is None and not simulation.interrupted:
+    if searches is None and simulation.failed_run is None and not simulation.interrupted:
         searches = _run_macro_searches(case, plan, budget, on_progress)
     return evolve(simulation, witnesses=witnesses), searches or ()
 
@@ -279,12 +295,13 @@ def _run_macro_searches(
     case: Case, plan: Plan, budget: Budget, on_progress: ProgressCallback
 ) -> tuple[MacroStepResult, ...]:
     """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
-    from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
-    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415  # as above
-
-    searches: list[MacroStepResult] = []
     if plan.late is None or not any(kind.for_message for kind in case.system.kinds):
         return ()
+    # Imported late because the kernels are slow to load.
+    from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
+    from seatrial.checker.search.compiled.macro_search import search_macro_steps  # noqa: PLC0415
+
+    searches: list[MacroStepResult] = []
     if not is_cached("expand_macro_steps"):
         search_macro_steps(case.system, (), 0, Limits(states=1))
     for late in range(plan.late + 1):

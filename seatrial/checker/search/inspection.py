@@ -50,10 +50,10 @@ class Inspector:
         """The names of the properties evaluated at least once."""
         self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
         self._check_locals = cache(self._evaluate_locals)
-        self.of_local = cache(self._evaluate_local)
+        self.of_local = cache(self.evaluate_local)
         self.of_pair = cache(self._evaluate_pair)
         self.of_message = cache(self._evaluate_message)
-        self.of_local_step = cache(self._evaluate_step)
+        self.of_local_step = cache(self.evaluate_step)
 
     def of_state(self, state: GlobalState) -> Observations:
         """Evaluate the state and message properties on a global state."""
@@ -99,33 +99,31 @@ class Inspector:
             observations += self.of_all((prop,), local_states)
         return self._sorted(observations)
 
-    def _evaluate_local(self, local: Local) -> Observations:
+    def evaluate_local(self, local: Local) -> Observations:
         if self._raise_model_errors and isinstance(local, Refusal):
             raise_if_interrupted()
             raise WrongUsage(local.error)
-        observations = self._evaluate(self._by_shape[Shape.ONE], (local,), local)
-        return observations + self._evaluate(self._reflexive, (local,), local, local)
+        observations = self.evaluate(self._by_shape[Shape.ONE], (local,), local)
+        return observations + self.evaluate(self._reflexive, (local,), local, local)
 
     def _evaluate_pair(self, a: Local, b: Local) -> Observations:
-        return self._evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
+        return self.evaluate(self._by_shape[Shape.PAIR], (a, b), a, b)
 
-    def _evaluate_step(self, before: Local, after: Local) -> Observations:
+    def evaluate_step(self, before: Local, after: Local) -> Observations:
         properties = [
             prop for prop in self._by_shape[Shape.STEP] if not (prop.skips and prop.skips(before, after))
         ]
-        return self._evaluate(properties, (before, after), before, after)
+        return self.evaluate(properties, (before, after), before, after)
 
     def _evaluate_message(self, message: Message) -> Observations:
-        return self._evaluate(self._by_shape[Shape.MESSAGE], (message.payload,), message)
+        return self.evaluate(self._by_shape[Shape.MESSAGE], (message.payload,), message)
 
     def of_all(self, properties: Sequence[Property], local_states: tuple[Local, ...]) -> Observations:
         """Evaluate properties that take all processes of one class. Skip them if there are none."""
         matching = tuple(local for local in local_states if isinstance(local, properties[0].of))
-        return self._evaluate(properties, matching, matching) if matching else ()
+        return self.evaluate(properties, matching, matching) if matching else ()
 
-    def _evaluate(
-        self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any
-    ) -> Observations:
+    def evaluate(self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any) -> Observations:
         """Call each property whose type matches all `subjects`. An exception counts as a violation."""
         observations, subject_type, applies = [], None, False
         for prop in properties:

@@ -8,6 +8,7 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
+from seatrial.checker.render.text.recovery import render_unmet
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.narrative import Narrative
@@ -26,6 +27,8 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
     yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
     for remark in report.case.scenario.remarks(report.case.parameters):
         yield from paragraph(remark, "  ")
+    if simulation.unmet is not None:
+        yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"
     if report.trace is not None:
         yield f"\n{render_trace(report.trace, report.case.scenario, narrative)}\n\nStatistics:"
     yield from paragraph(
@@ -47,9 +50,12 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
             f"pass --never {report.unexercised[0]}",
             "  ",
         )
-    if report.case.liveness and report.trace is None:
+    if report.case.liveness and report.trace is None and simulation.unmet is None:
         names = ", ".join(prop.name for prop in report.case.liveness)
-        yield from paragraph(f"not checked (liveness properties are about infinite runs): {names}", "  ")
+        status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
+        if report.plan.recovery_steps:
+            status = "not found unmet after any recovery (bounded evidence, not a proof)"
+        yield from paragraph(f"{status}: {names}", "  ")
     if report.shortened is not None:
         yield from paragraph(_describe_shrinking(report), "  ")
 
@@ -91,6 +97,8 @@ def _verdict(report: SimulationReport) -> str:
         if report.found_by_macro_steps:
             where = "the macro-step search"
         return f"VIOLATED: {report.trace.property}, in {where}."
+    if report.simulation.unmet is not None:
+        return f"INCOMPLETE. In run {report.simulation.failed_run}, {report.simulation.unmet}."
     if report.verdict is Verdict.VACUOUS:
         return f"VACUOUS. No run violated a property, but this never occurred: {listed(report.unexercised)}."
     reason = f" ({report.simulation.stopped_by})" if report.simulation.stopped_by else ""

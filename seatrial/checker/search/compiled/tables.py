@@ -159,10 +159,6 @@ class Tables:
         """Return the names of the bounds in a mask."""
         return tuple(sorted(name for name, bit in self.bound_bits.items() if mask & bit))
 
-    def outcome_step(self, outcome: int) -> tuple[int, int]:
-        """Return the local states before and after an outcome."""
-        return self._outcome_before[outcome], int(self.program.outcomes[outcome, NEXT_LOCAL])
-
     def watched_steps(self, outcomes: list[int]) -> list[int]:
         """Return packed (before, after) local state ids for the outcomes that a step property applies to."""
         before = np.array([self._outcome_before[outcome] for outcome in outcomes], np.int64)

@@ -26,7 +26,6 @@ from seatrial.checker.search.compiled.kernels.hashing import (
 from seatrial.checker.search.compiled.kernels.macro_search import expand_macro_steps
 from seatrial.checker.search.compiled.kernels.paths import nearest
 from seatrial.checker.search.compiled.kernels.steps import precompute
-from seatrial.checker.search.compiled.kernels.walk import walk
 
 __all__ = [
     "add_pending",
@@ -48,5 +47,4 @@ __all__ = [
     "put_in_map",
     "put_keys",
     "rehash",
-    "walk",
 ]

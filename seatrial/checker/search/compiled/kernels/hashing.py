@@ -29,6 +29,14 @@ class KeySetArrays(NamedTuple):
 
 
 @inline
+def mix64(number):
+    """Scramble a 64-bit integer with the SplitMix64 finalizer."""
+    number = (number ^ (number >> np.uint64(30))) * np.uint64(0xBF58476D1CE4E5B9)
+    number = (number ^ (number >> np.uint64(27))) * np.uint64(0x94D049BB133111EB)
+    return number ^ (number >> np.uint64(31))
+
+
+@inline
 def pack_key(high, low):
     """Pack two 32-bit integers into a nonzero key."""
     return np.uint64((high << 32 | low) + 1)

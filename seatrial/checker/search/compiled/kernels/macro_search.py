@@ -9,7 +9,7 @@ import numpy as np
 
 from seatrial.checker.jit.decorators import inline
 from seatrial.checker.jit.dispatch import kernel
-from seatrial.checker.search.compiled.kernels.hashing import add_key, find_slot
+from seatrial.checker.search.compiled.kernels.hashing import add_key, find_slot, mix64
 from seatrial.checker.search.compiled.kernels.macro_step import (
     CHOICES,
     DELAYED,
@@ -34,7 +34,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     ZERO,
 )
 from seatrial.checker.search.compiled.kernels.steps import urgent_enabled
-from seatrial.checker.search.compiled.kernels.walk import mix64
 
 MAX_CHOICES = 31
 """Limit per macro step. A choice takes two bits, so that all of them fit in an int64."""

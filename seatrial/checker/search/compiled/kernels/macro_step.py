@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from seatrial.checker.jit.decorators import inline
-from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, pack_key
+from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, mix64, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     CONSUMED,
     DISABLED,
@@ -27,7 +27,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     UNKNOWN,
 )
 from seatrial.checker.search.compiled.kernels.steps import filter_sends, try_action
-from seatrial.checker.search.compiled.kernels.walk import mix64
 
 MAX_ACTIONS = 32
 """Limit per macro step. Messages still in flight after that are lost."""

@@ -1,4 +1,4 @@
-"""Apply one action to one encoded state. The search and random-walk kernels share these helpers."""
+"""Apply one action to one encoded state. The breadth-first and macro-step kernels share these helpers."""
 
 import numpy as np
 

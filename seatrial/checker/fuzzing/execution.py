@@ -1,0 +1,228 @@
+"""Execute actions one at a time on a `Table`, checking the properties after each, with cheap rewinding."""
+
+from collections.abc import Iterator
+from typing import NamedTuple, Optional
+
+from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.errors import CheckFailed
+from seatrial.core.system import GlobalState
+
+History = Optional[tuple[Move, "History"]]  # noqa: UP045  # `|` cannot follow a forward reference
+"""The moves so far as a linked list, latest first, so that snapshots share their common prefix."""
+
+Effect = tuple[tuple[Node, ...], tuple[Packet, ...], bool]
+"""The local states after a move, the messages that it sends, and whether a local state exceeds a bound."""
+
+
+class Violated(CheckFailed):
+    """A state or a step of a fuzzed run violated a property."""
+
+    def __init__(self, violation: Violation) -> None:
+        super().__init__(violation)
+        self.violation = violation
+
+    def __str__(self) -> str:
+        return f"{self.violation.property}: {self.violation.message}"
+
+
+class Snapshot(NamedTuple):
+    """A point of an execution to which it can be rewound."""
+
+    nodes: tuple[Node, ...]
+    in_flight: dict[Packet, int]
+    history: History
+    depth: int
+    reached: int
+
+
+class Execution:
+    """A run from the initial state, with the semantics of `System.step`. It never exceeds a bound.
+
+    Attributes:
+        nodes: The local state of each process.
+        in_flight: The number of copies of each message, oldest first. It is replaced, never modified.
+        depth: The number of moves from the initial state.
+        reached: The witnesses that those moves reached, as a bit mask.
+        ever_reached: The same, including moves that were undone.
+        taken: For each action kind, the number of moves taken, including those that were undone.
+        is_blocked: Set when the messages in flight block a move, by filling the network or by being urgent.
+    """
+
+    def __init__(self, table: Table) -> None:
+        self.table, self._system, self._network = table, table.system, table.system.network
+        self._urgent = [index for index, kind in enumerate(self._system.kinds) if kind.urgent]
+        self.nodes = table.initial
+        self.in_flight: dict[Packet, int] = {}
+        self.history: History = None
+        self.depth = self.reached = self.ever_reached = self.steps = 0
+        self.taken = [0] * len(self._system.kinds)
+        self.is_blocked = self.is_violated = False
+        for node in self.nodes:
+            self._record(table.check_local(node) if node.result is None else node.result)
+        for node in self.nodes:
+            self._record(self._check_views(node, (None,) * len(node.views)))
+
+    def reset_counts(self) -> None:
+        """Start counting `taken` and `ever_reached` afresh."""
+        self.taken, self.ever_reached = [0] * len(self.taken), 0
+
+    def snapshot(self) -> Snapshot:
+        return Snapshot(self.nodes, self.in_flight, self.history, self.depth, self.reached)
+
+    def restore(self, snapshot: Snapshot) -> None:
+        self.nodes, self.in_flight, self.history, self.depth, self.reached = snapshot
+        self.is_violated = bool(self.reached & VIOLATION)
+
+    def moves(self) -> list[Move]:
+        """Return the moves from the initial state."""
+        moves, history = [], self.history
+        while history is not None:
+            move, history = history
+            moves.append(move)
+        return moves[::-1]
+
+    def taken_by_name(self) -> dict[str, int]:
+        return {kind.name: count for kind, count in zip(self._system.kinds, self.taken, strict=True)}
+
+    def violation(self) -> Violation:
+        """Describe the current violation. This repeats the run on the `System`, which confirms it."""
+        return self.table.inspector.violation_of(self._system, [move.action for move in self.moves()])
+
+    def candidates(self, kind: int) -> list[Move]:
+        """Return the moves of one kind that may be enabled."""
+        if self._system.kinds[kind].for_message is None:
+            return self.table.static[kind]
+        return [move for packet in self.in_flight if (move := self.table.message_move(packet, kind))]
+
+    def all_candidates(self) -> Iterator[Move]:
+        for kind in range(len(self.taken)):
+            yield from self.candidates(kind)
+
+    def effect(self, move: Move) -> Effect | None:
+        """Return the effect of a move without taking it, or None if it is disabled."""
+        if move.packet is not None and move.packet not in self.in_flight:
+            return None
+        nodes = self.nodes
+        sends: tuple[Packet, ...] = ()
+        passed, is_pruned = PASSED, False
+        for process, event in move.parts:
+            node = nodes[process]
+            if event == PASSED:
+                event = passed  # noqa: PLW2901
+            try:
+                reaction = node.reactions[event]
+            except KeyError:
+                reaction = self.table.react(node, event)
+            if reaction is None:
+                return None
+            after, sent, passed, is_out_of_bounds = reaction
+            if after is not node:
+                nodes = (*nodes[:process], after, *nodes[process + 1 :])
+            sends += sent
+            is_pruned |= is_out_of_bounds
+        if move.waits and any(self.effect(other) for kind in self._urgent for other in self.candidates(kind)):
+            self.is_blocked = True
+            return None
+        return nodes, sends, is_pruned
+
+    def network_after(self, move: Move, effect: Effect) -> dict[Packet, int] | None:
+        """Return the messages in flight after an enabled move, or None if the move exceeds a bound."""
+        nodes, sends, is_pruned = effect
+        network, in_flight = self._network, self.in_flight
+        if is_pruned and self._system.quotient is None:
+            return None
+        if move.packet is not None and move.action.consumes:
+            in_flight = in_flight.copy()
+            if (copies := in_flight[move.packet]) > 1:
+                in_flight[move.packet] = copies - 1
+            else:
+                del in_flight[move.packet]
+        elif sends:
+            in_flight = in_flight.copy()
+        for packet in sends:
+            copies = in_flight[packet] = in_flight.get(packet, 0) + 1 if network.bag else 1
+            if network.copies is not None and copies > network.copies:
+                return None
+        if sends and network.capacity is not None and sum(in_flight.values()) > network.capacity:
+            self.is_blocked = True
+            return None
+        if self._system.quotient is not None and self._system.exceeded(self._state(nodes, in_flight)):
+            return None
+        return in_flight
+
+    def take(self, move: Move) -> tuple[Packet, ...] | None:
+        """Take a move, and return the messages that it sends. Return None if it is disabled or pruned."""
+        effect = self.effect(move)
+        return None if effect is None else self.apply(move, effect)
+
+    def apply(self, move: Move, effect: Effect) -> tuple[Packet, ...] | None:
+        """Like `take`, for a move whose effect is already known."""
+        in_flight = self.network_after(move, effect)
+        if in_flight is None:
+            return None
+        before, (nodes, sends, _) = self.nodes, effect
+        self.nodes, self.in_flight, self.history = nodes, in_flight, (move, self.history)
+        self.depth += 1
+        self.steps += 1
+        self.taken[move.kind] += 1
+        result = 0 if nodes is before else self._check_change(move, before)
+        for packet in sends:
+            if packet.result is None:
+                packet.result = self.table.mask(self.table.inspector.of_message(packet.value))
+            result |= packet.result
+        if result:
+            self._record(result)
+        return sends
+
+    def _record(self, result: int) -> None:
+        self.reached |= result
+        self.ever_reached |= result
+        self.is_violated = bool(self.reached & VIOLATION)
+
+    def _check_change(self, move: Move, before: tuple[Node, ...]) -> int:
+        """Evaluate the properties that the processes of a move can have changed."""
+        table, nodes, result = self.table, self.nodes, 0
+        changed = [
+            (before[process], node)
+            for process, _ in move.parts
+            if (node := nodes[process]) is not before[process]
+        ]
+        for old, new in changed:
+            result |= table.check_local(new) if new.result is None else new.result
+            step_result = old.step_results.get(new)
+            if step_result is None:
+                step_result = table.mask(table.inspector.evaluate_step(old.value, new.value))
+                old.step_results[new] = step_result
+            result |= step_result
+        for old, new in changed:
+            if new.views != old.views:
+                result |= self._check_views(new, old.views)
+        return result
+
+    def _check_views(self, node: Node, old_views: tuple[object, ...]) -> int:
+        """Evaluate the pair and global properties for which a process looks different now."""
+        table, nodes, result = self.table, self.nodes, 0
+        for index, view in enumerate(node.views):
+            if view is old_views[index]:
+                continue
+            group = table.groups[index]
+            if not group.is_pair:
+                key = tuple([other.views[index] for other in nodes])
+                if (known := group.results.get(key)) is None:
+                    values = tuple([other.value for other in nodes])
+                    known = group.results[key] = table.mask(table.inspector.of_all(group.properties, values))
+                    table.size += 1
+                result |= known
+            elif view is not None:
+                for other in nodes:
+                    if other is not node and (other_view := other.views[index]) is not None:
+                        if (known := view.pairs.get(other_view)) is None:
+                            known = table.check_pair(group, node.value, other.value)
+                            view.pairs[other_view] = other_view.pairs[view] = known
+                        result |= known
+        return result
+
+    def _state(self, nodes: tuple[Node, ...], in_flight: dict[Packet, int]) -> GlobalState:
+        messages = tuple(packet.value for packet, copies in in_flight.items() for _ in range(copies))
+        return self._system.global_state(tuple(node.value for node in nodes), messages)

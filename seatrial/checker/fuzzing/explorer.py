@@ -1,0 +1,312 @@
+"""The exploration strategy of `Fuzz` and ``seatrial simulate``. It knows no protocol.
+
+Uniformly random steps stay shallow: timeouts and faults spend their budgets before there is anything to
+break. The explorer therefore works at three scales:
+
+- A *turn* is a macro step, such as one process acting behind a partition until the network is quiet.
+- A *run* is a few turns under one kind of failure, with its own random weights (swarm testing).
+- Each run starts from the initial state or from a snapshot of an earlier run, where budgets are unspent.
+
+Turns consist of ordinary actions, so traces shrink and replay as usual. A partition needs no fault budget,
+because it only delays messages. The runs depend on nothing but the random generator. The rates were tuned on
+the mutants of ``benchmarks/fuzzing.py``.
+"""
+
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from random import Random
+
+from seatrial.checker.fuzzing.execution import Effect, Execution, Snapshot
+from seatrial.checker.fuzzing.scheduler import OutOfStepsError, Scheduler
+from seatrial.checker.fuzzing.table import Move, Node
+
+FAILURES = ("partition", "flap", "isolate", "duplicate", "crash_and_restart", "delay", "reorder", "heal")
+"""The methods of `Explorer` that perform a run."""
+
+TURNS_FROM_START, MIN_TURNS = 5, 3
+"""The turns of a run that starts from the initial state, and of one that starts deep in an earlier run."""
+
+RESTART_RATE, CONTINUE_RATE = 0.5, 0.15
+"""How often a run starts from the initial state, and where the last one ended. Others start in between."""
+
+SWARM_WEIGHTS = (0.1, 1, 3)
+"""Each run draws one of these factors for each action kind."""
+
+Turn = Callable[[], None]
+
+
+class Explorer:
+    """Performs runs on an execution. Each public method is one run, and raises `Violated` if it finds a bug.
+
+    Args:
+        execution: The execution, in its initial state.
+        random: The source of all choices.
+        weights: By action kind, a factor for how likely it is.
+        max_steps: The limit on the steps that a run takes, and on its distance from the initial state.
+    """
+
+    def __init__(
+        self,
+        execution: Execution,
+        random: Random,
+        weights: Mapping[str, float] | None = None,
+        max_steps: int = 100_000,
+    ) -> None:
+        self.execution, self.random = execution, random
+        self._scheduler = Scheduler(execution, random, weights or {}, max_steps)
+        self._table = table = execution.table
+        kinds = range(len(table.static))
+        self._faults = [kind for kind in kinds if any(move.is_fault for move in table.static[kind])]
+        self._repairs = [kind for kind in kinds if table.system.kinds[kind].repair]
+        self._routine = [kind for kind in kinds if kind not in self._faults]
+        unusual = {*self._faults, *self._repairs}
+        self._actors = [process for process, own in enumerate(table.owned) if own.keys() - unusual]
+        self._actor = len(table.owned) - 1
+        self._peers: dict[int, None] = {}
+        """The processes that have been sent a message, in a reproducible order."""
+        self._snapshots = [execution.snapshot()]
+        self._furthest = self._snapshots[0]
+        """The first snapshot with the most witnesses."""
+
+    def partition(self) -> None:
+        """Let processes take turns acting with only half of their peers."""
+        self._begin(swarm=False)
+        self._play(self._isolated_turn)
+
+    def flap(self) -> None:
+        """Like `partition`, but the partition also changes within a turn."""
+        self._begin(swarm=False)
+        self._flap_rate = 0.3
+        self._play(self._isolated_turn)
+
+    def isolate(self) -> None:
+        """Like `partition`, but a process may be cut off from any number of its peers."""
+        self._begin(swarm=False)
+        self._uneven_rate = 0.4
+        self._play(self._isolated_turn)
+
+    def duplicate(self) -> None:
+        """Like `partition`, but messages are duplicated for as long as the model allows."""
+        self._begin(swarm=False)
+        self._scheduler.duplicate_rate = 0.4
+        self._play(self._isolated_turn)
+
+    def crash_and_restart(self) -> None:
+        """Inject the model's own faults between turns, and repair some of them."""
+        self._begin(advance_rate=0.2)
+        self._fault_rate = 0.6
+        if self.random.random() < 0.5:  # a long outage
+            for kind in self._repairs:
+                self._scheduler.weights[kind] *= 0.01
+        self._play(
+            self.random.choice(
+                (self._isolated_turn, self._prompt_turn, self._prompt_turn, self._round_robin_turn)
+            )
+        )
+
+    def delay(self) -> None:
+        """Delay some messages, and keep trying what happens if they arrive now."""
+        self._begin()
+        is_partitioned = self.random.random() < 0.5
+        self._scheduler.delay_rate = self.random.choice((0.1, 0.25) if is_partitioned else (0, 0, 0.1))
+        self._scheduler.delays_stale = self.random.random() < 0.7
+        self._probe_rate = 1.0
+        if is_partitioned:
+            self._scheduler.duplicate_rate = self.random.choice((0, 0.4))
+            self._play(self._isolated_turn)
+        else:
+            self._play(self.random.choice((self._prompt_turn, self._racing_turn)), length=2)
+
+    def reorder(self) -> None:
+        """Interleave single steps of all processes, to find races."""
+        self._begin()
+        self._fault_rate = self.random.choice((0, 0.4))
+        self._play(self._racing_turn)
+
+    def heal(self) -> None:
+        """Repair all faults, deliver the delayed messages, and continue on a fast network."""
+        self._begin(advance_rate=0.6)
+        with suppress(OutOfStepsError):
+            self._repair()
+            self._scheduler.deliver_all(self.execution.in_flight)
+        self._play(self.random.choice((self._prompt_turn, self._round_robin_turn)))
+
+    # Runs
+
+    def _begin(self, *, swarm: bool = True, advance_rate: float = 0.0) -> None:
+        """Rewind, and draw the settings of a run. `advance_rate` is the chance of starting furthest ahead."""
+        random, snapshots = self.random, self._snapshots
+        draw = random.random()
+        if random.random() < advance_rate:
+            snapshots[1:] = [self._furthest]
+        elif draw < RESTART_RATE:
+            del snapshots[1:]
+        elif draw < 1 - CONTINUE_RATE:
+            del snapshots[random.randint(1, len(snapshots)) :]
+        self.execution.restore(snapshots[-1])
+        self._scheduler.begin_run(
+            [
+                weight * random.choice(SWARM_WEIGHTS) if swarm else weight
+                for weight in self._scheduler.user_weights
+            ]
+        )
+        self._fault_rate = self._flap_rate = self._uneven_rate = 0.0
+        self._probe_rate = 0.15
+        self._turn_length = random.choice((1, 3, 6)) * len(self._table.owned)
+
+    def _play(self, turn: Turn, length: int = 1) -> None:
+        """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""
+        random, execution = self.random, self.execution
+        turns_left = length * max(MIN_TURNS, TURNS_FROM_START + 1.0 - len(self._snapshots))
+        with suppress(OutOfStepsError):
+            while turns_left > 0:
+                if execution.is_blocked:
+                    self._drain()
+                before = execution.snapshot()
+                has_fault = random.random() < self._fault_rate and self._inject_fault()
+                turn()
+                if execution.nodes != before.nodes and random.random() < self._probe_rate:
+                    self._probe()
+                if has_fault or _is_visible(before, execution.nodes):
+                    self._snapshots.append(execution.snapshot())
+                    if execution.reached.bit_count() > self._furthest.reached.bit_count():
+                        self._furthest = self._snapshots[-1]
+                    turns_left -= 1
+                elif turn != self._isolated_turn:
+                    turns_left -= 2
+                else:
+                    if execution.nodes != before.nodes and random.random() < 0.8:  # it only spent budgets
+                        execution.restore(before)
+                    turns_left -= 0.34
+
+    # Turns
+
+    def _isolated_turn(self) -> None:
+        """One process acts a few times. Its side of a partition answers at once; other messages wait."""
+        random, execution = self.random, self.execution
+        if not self._actors:
+            self._racing_turn()
+            return
+        self._actor = actor = random.choice(
+            [other for other in self._actors if other != self._actor] or self._actors
+        )
+        own = self._table.owned[actor]
+        quota = {kind: random.randrange(4) for kind in own if kind not in self._faults}
+        # Moves that only send messages have a quota of their own, and are tried once per local state.
+        sends_left = random.choice((0, 0, 1, 12, 12))
+        sent_from: dict[Move, Node] = {}
+        unreachable: Collection[int] | None = None
+
+        def is_useful(move: Move, effect: Effect) -> bool:
+            if effect[0] is not execution.nodes:
+                return quota[move.kind] > 0
+            return sends_left > 0 and sent_from.get(move) is not execution.nodes[actor]
+
+        before = execution.nodes
+        while taken := self._scheduler.take_any([k for k in quota if quota[k] or sends_left], own, is_useful):
+            move, sent = taken
+            if execution.nodes is before:
+                sent_from[move] = before[actor]
+                sends_left -= 1
+            else:
+                quota[move.kind] -= 1
+            self._peers |= dict.fromkeys([packet.destination for packet in sent])
+            if sent and (unreachable is None or random.random() < self._flap_rate):
+                others = [peer for peer in self._peers if peer != actor]
+                size = (
+                    random.randint(0, len(others))
+                    if random.random() < self._uneven_rate
+                    else len(others) // 2
+                )
+                unreachable = random.sample(others, size)
+            self._scheduler.deliver_all(sent, unreachable or ())
+            before = execution.nodes
+
+    def _prompt_turn(self) -> None:
+        """Any processes act, and the messages of each action are delivered before the next."""
+        for _ in range(self.random.randint(1, self._turn_length)):
+            taken = self._scheduler.take_any(self._routine, accept=lambda move, _: not move.is_fault)
+            if taken is None:
+                return
+            self._scheduler.deliver_all(taken[1])
+            self._probe_sometimes()
+
+    def _round_robin_turn(self) -> None:
+        """Every process does each thing that it can, in rounds. Large systems need this to make progress."""
+        random, scheduler = self.random, self._scheduler
+        for _ in range(random.randint(1, 2 + len(self._actors) // 2)):
+            for actor in random.sample(self._actors, len(self._actors)):
+                own = self._table.owned[actor]
+                for kind in own:
+                    if kind in self._faults or random.random() >= 3 * scheduler.weights[kind]:
+                        continue
+                    if taken := scheduler.take_any((kind,), own):
+                        scheduler.deliver_all(taken[1])
+            scheduler.deliver_all(self.execution.in_flight)
+
+    def _racing_turn(self) -> None:
+        """Any actions happen in any order, including deliveries, losses and duplicates."""
+        for _ in range(self.random.randint(1, 2 * self._turn_length)):
+            if self._scheduler.take_any(self._routine) is None:
+                return
+            self._probe_sometimes()
+
+    # Faults and delayed messages
+
+    def _inject_fault(self) -> bool:
+        """Take a fault, often at the process that acted last. Return whether there was one."""
+        own, take_any, execution = self._table.owned[self._actor], self._scheduler.take_any, self.execution
+        if not (self.random.random() < 0.5 and take_any(sorted(own.keys() & self._faults), own)):
+            # Of a few faults, prefer the one that leaves the system the most to do.
+            start, outcomes = execution.snapshot(), []
+            for _ in range(3):
+                execution.restore(start)
+                if take_any(self._faults) is None:
+                    return False
+                outcomes.append((self._count_enabled_kinds(), execution.snapshot()))
+            execution.restore(max(outcomes, key=lambda outcome: outcome[0])[1])
+        if self.random.random() < 0.3:
+            self._repair()
+        return True
+
+    def _count_enabled_kinds(self) -> int:
+        return sum(any(map(self.execution.effect, self._table.static[kind])) for kind in self._routine)
+
+    def _repair(self) -> None:
+        for _ in range(sum(len(self._table.static[kind]) for kind in self._repairs)):
+            if self._scheduler.take_any(self._repairs) is None:
+                return
+
+    def _drain(self) -> None:
+        """Deliver or lose the delayed messages, because they keep other actions from happening."""
+        self._scheduler.delayed.clear()
+        self._scheduler.delays_stale = False
+        for packet in self.execution.in_flight:
+            if self.random.random() < 0.5 or not self._scheduler.lose(packet):
+                self._scheduler.deliver_all((packet,))
+        self.execution.is_blocked = False
+
+    def _probe(self) -> None:
+        """Deliver some waiting messages and undo that, so that each gets many chances to arrive late."""
+        execution, random = self.execution, self.random
+        here, to_anyone = execution.snapshot(), random.random() < 0.5
+        waiting = [packet for packet in execution.in_flight if to_anyone or packet.destination == self._actor]
+        for packet in random.sample(waiting, min(6, len(waiting))):
+            self._scheduler.deliver(packet)
+        execution.restore(here)
+
+    def _probe_sometimes(self) -> None:
+        if self._scheduler.delayed and self.random.random() < 0.3:
+            here = self.execution.snapshot()
+            delayed = [packet for packet in here.in_flight if packet in self._scheduler.delayed]
+            for packet in self.random.sample(delayed, min(3, len(delayed))):
+                self._scheduler.deliver(packet)
+                self.execution.restore(here)
+
+
+def _is_visible(before: Snapshot, nodes: tuple[Node, ...]) -> bool:
+    """Return whether anything that the properties of several processes read has changed."""
+    return any(
+        old.views != new.views if new.views else old is not new
+        for old, new in zip(before.nodes, nodes, strict=True)
+    )

@@ -1,0 +1,175 @@
+"""Recovery checks: repair all faults, schedule fairly, and see whether the liveness properties are met.
+
+A finite run cannot violate a liveness property, so an unmet goal is only bounded evidence. The exception is
+a schedule that returns to an earlier state: if that loop is fair, it is a real counterexample.
+"""
+
+from collections.abc import Hashable, Iterator, Sequence
+from random import Random
+
+from attrs import frozen
+
+from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.table import Move, Node
+from seatrial.checker.search.inspection import goal_argument
+from seatrial.checker.search.liveness.validation import is_obligation, validate_lasso
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
+from seatrial.core.system import Action, System
+
+
+@frozen
+class Unmet:
+    """A liveness property whose goal did not hold at the end of a recovery. It may still hold later.
+
+    `actions` is the whole run, of which the last `fair_steps` were the recovery.
+    """
+
+    property: str
+    message: str
+    actions: tuple[Action, ...]
+    fair_steps: int
+
+    def __str__(self) -> str:
+        return (
+            f"{self.property} is still unmet {self.fair_steps:,} fair steps after all faults were repaired: "
+            f"{self.message} (bounded evidence, not a proof)"
+        )
+
+
+def check_recovery(
+    execution: Execution, properties: Sequence[LivenessProperty], random: Random, max_steps: int
+) -> list[Unmet]:
+    """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
+
+    A property counts as met if a bound prunes a fair action, since the run could have continued.
+
+    Raises:
+        Violated: A step violates a safety property, or a fair loop violates a liveness property.
+    """
+    start = execution.snapshot()
+    unmet: list[Unmet] = []
+    for fairness in dict.fromkeys(prop.fairness for prop in properties):
+        execution.restore(start)
+        recovery = _Recovery(execution, fairness, random)
+        recovery.run(max_steps)
+        unmet += filter(None, (recovery.judge(prop) for prop in properties if prop.fairness == fairness))
+    execution.restore(start)
+    return unmet
+
+
+class _Recovery:
+    """One fair schedule, in rounds that try every fair action once."""
+
+    def __init__(self, execution: Execution, fairness: Fairness, random: Random) -> None:
+        self._execution, self._fairness, self._random = execution, fairness, random
+        self._system = execution.table.system
+        self._start = execution.depth
+        self._loop: int | None = None
+        """The step after which the schedule was last in its final state."""
+        self._is_pruned = False
+
+    def run(self, max_steps: int) -> None:
+        execution, table = self._execution, self._execution.table
+        for kind, moves in zip(self._system.kinds, table.static, strict=True):
+            for move in moves if kind.repair else ():
+                self._take(move)
+        self._start, self._is_pruned = execution.depth, False
+        visited: dict[Hashable, int] = {}
+        while execution.depth < self._start + max_steps:
+            state = execution.nodes, frozenset(execution.in_flight.items())
+            if state in visited:
+                self._loop = visited[state]
+                return
+            visited[state] = execution.depth
+            moves = [
+                move for move in execution.all_candidates() if is_obligation(self._fairness, move.action)
+            ]
+            self._random.shuffle(moves)
+            # A timeout waits for the messages that are in flight, so its turn comes after theirs.
+            for move in sorted(moves, key=lambda move: move.waits):
+                self._take(move)
+
+    def _take(self, move: Move) -> None:
+        execution = self._execution
+        effect = execution.effect(move)
+        if effect is not None and execution.apply(move, effect) is None:
+            self._is_pruned = True
+        if execution.is_violated:
+            raise Violated(execution.violation())
+
+    def judge(self, prop: LivenessProperty) -> Unmet | None:
+        """Return the evidence against a property, if any. Raises Violated if it is conclusive."""
+        moves = self._execution.moves()
+        # Without a loop, the second half of the recovery stands for the rest of time.
+        tail = (self._start + len(moves)) // 2 if self._loop is None else self._loop
+        message = _unmet_goal(prop, list(self._states(moves)), tail)
+        if message is None:
+            return None
+        actions = tuple(move.action for move in moves)
+        if self._loop is not None:
+            if violation := _as_violation(self._system, prop, actions, self._loop):
+                raise Violated(_shrink_lasso(self._system, prop, violation))
+            return None  # the loop starves a fair action, so it shows nothing
+        return None if self._is_pruned else Unmet(prop.name, message, actions, len(moves) - self._start)
+
+    def _states(self, moves: Sequence[Move]) -> Iterator[tuple[Node, ...]]:
+        replay = Execution(self._execution.table)
+        yield replay.nodes
+        for move in moves:
+            replay.take(move)
+            yield replay.nodes
+
+
+def _unmet_goal(prop: LivenessProperty, states: Sequence[tuple[Node, ...]], tail: int) -> str | None:
+    """Return why a property would be violated if the states from `tail` on repeated forever."""
+    arguments = {nodes: goal_argument(prop, tuple(node.value for node in nodes)) for nodes in states}
+    results = {nodes: prop.unmet_goal(argument) for nodes, argument in arguments.items()}
+    unmet = [results[nodes] for nodes in states]
+    if prop.when is TemporalOperator.EVENTUALLY_ALWAYS:
+        return next(filter(None, unmet[tail:]), None)
+    since = next((index + 1 for index in reversed(range(len(unmet))) if unmet[index] is None), 0)
+    if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
+        return None
+    if prop.trigger is not None and not any(
+        prop.trigger(arguments[nodes]) for nodes in states[since : tail + 1]
+    ):
+        return None
+    return unmet[-1]
+
+
+def _as_violation(
+    system: System, prop: LivenessProperty, actions: Sequence[Action], loop: int
+) -> Violation | None:
+    """Return the violation that a lasso shows. Disabled and pruned actions are skipped."""
+    state, run, start = system.initial(), [], 0
+    for index, action in enumerate(actions):
+        result = system.step(state, action)
+        if result is not None and not result[1]:
+            state = result[0]
+            run.append(action)
+            start += index < loop
+    validation = validate_lasso(system, prop, run, start)
+    if validation.status != "violated" or validation.message is None:
+        return None
+    return Violation(prop.name, validation.message, tuple(run), start, validation.loop_difference)
+
+
+def _shrink_lasso(system: System, prop: LivenessProperty, best: Violation) -> Violation:
+    """Remove steps from a lasso, for as long as it remains a counterexample."""
+    size = max(1, len(best.actions) // 2)
+    while size:
+        assert best.loop is not None
+        actions, loop = best.actions, best.loop
+        attempts = (
+            _as_violation(
+                system,
+                prop,
+                actions[:start] + actions[start + size :],
+                loop - max(0, min(size, loop - start)),
+            )
+            for start in range(len(actions) - size, -1, -1 if size < 4 else -size)
+        )
+        shorter = next(filter(None, attempts), None)
+        best, size = (best, size - 1 if size < 4 else size // 2) if shorter is None else (shorter, size)
+    return best

@@ -1,0 +1,240 @@
+"""A transition table that grows on demand, so that random runs call the model once per distinct reaction.
+
+Local states, messages and actions are interned as small objects that hash by identity and carry their own
+memoized results. `seatrial.checker.fuzzing.execution` runs on them.
+"""
+
+from collections import Counter
+from collections.abc import Hashable, Sequence
+from typing import Any
+
+from attrs import Factory, define
+
+from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.core.process import Event, Local, Message, Passed, exceeded
+from seatrial.core.property import Property, Shape
+from seatrial.core.system import Action, System
+
+VIOLATION = 1
+"""Property results are bit masks. This bit marks a violation, and each witness has a higher bit."""
+
+MAX_SIZE = 500_000
+"""Memoized results at which a table is discarded, which bounds the memory of long fuzzing."""
+
+PASSED = -1
+"""In place of an event id: the previous part of a joint action supplies the event."""
+
+Reaction = tuple["Node", tuple["Packet", ...], int, bool] | None
+"""The next local state, the messages sent, the passed event's id, and whether a bound is exceeded."""
+
+
+@define(eq=False)
+class View:
+    """A class of local states with equal projections. `pairs` memoizes the pair properties."""
+
+    pairs: dict["View", int] = Factory(dict)
+
+
+@define(eq=False)
+class Node:
+    """A local state of one process. `views` has an entry per `PropertyGroup`, or None if that skips it."""
+
+    process: int
+    value: Local
+    is_out_of_bounds: bool
+    views: tuple[View | None, ...] = ()
+    result: int | None = None
+    """The result of the properties of one process. None until a run has reached this state."""
+    reactions: dict[int, Reaction] = Factory(dict)
+    step_results: dict["Node", int] = Factory(dict)
+
+
+@define(eq=False)
+class Move:
+    """An action. `kind` is an index into `System.kinds`, and `parts` has process indexes and event ids."""
+
+    action: Action
+    kind: int
+    parts: tuple[tuple[int, int], ...]
+    packet: "Packet | None"
+    waits: bool
+    is_fault: bool
+
+
+@define(eq=False)
+class Packet:
+    """A message. `moves` memoizes its action for each kind."""
+
+    value: Message
+    source: int
+    destination: int
+    result: int | None = None
+    moves: dict[int, Move | None] = Factory(dict)
+
+
+@define(eq=False)
+class PropertyGroup:
+    """Pair or global properties that share a process class and a projection."""
+
+    properties: list[Property]
+    is_pair: bool
+    views: dict[Hashable, View] = Factory(dict)
+    results: dict[tuple[View | None, ...], int] = Factory(dict)
+
+
+class Table:
+    """The reactions and property results of a system that runs have needed so far.
+
+    Attributes:
+        static: For each action kind, its moves that need no message.
+        message_kinds: The action kinds that need a message.
+        owned: For each process, the static moves that it initiates, by kind.
+        bits: The bit of each witness in a property result.
+    """
+
+    def __init__(self, system: System, properties: Sequence[Property]) -> None:
+        self.system, self.properties = system, properties
+        self.inspector = Inspector(properties, raise_model_errors=True)
+        self.bits = {prop.name: 2 << index for index, prop in enumerate(properties) if prop.is_witness}
+        self.groups = _group(properties)
+        self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
+        self._nodes: list[dict[Local, Node]] = [{} for _ in system.processes]
+        self._packets: dict[Message, Packet] = {}
+        self._event_ids: dict[Event, int] = {}
+        self._events: list[Event] = []
+        self.size = 0
+        """The number of memoized reactions and global property results."""
+        self.static = [
+            [self._move(action, index) for action in kind.static] for index, kind in enumerate(system.kinds)
+        ]
+        self.message_kinds = [index for index, kind in enumerate(system.kinds) if kind.for_message]
+        self.owned = _by_initiator(self.static, len(system.processes))
+        self.initial = tuple(self._node(index, local) for index, local in enumerate(system.initial_locals))
+
+    def react(self, node: Node, event: int) -> Reaction:
+        """Call the model, and memoize its answer."""
+        outcome = self.system.react(self.system.processes[node.process], node.value, self._events[event])
+        reaction = None
+        if outcome is not None:
+            after = node if outcome.local is node.value else self._node(node.process, outcome.local)
+            sent = tuple(map(self.packet, outcome.sends))
+            reaction = after, sent, self._event_id(outcome.passes), after.is_out_of_bounds
+        node.reactions[event] = reaction
+        self.size += 1
+        return reaction
+
+    def packet(self, message: Message) -> Packet:
+        """Intern a message."""
+        packet = self._packets.get(message)
+        if packet is None:
+            # A low-level model may use a message class of its own, without these fields.
+            source, destination = (getattr(message, end, None) for end in ("source", "destination"))
+            packet = Packet(message, self._index.get(source, -1), self._index.get(destination, -1))
+            self._packets[message] = packet
+        return packet
+
+    def message_move(self, packet: Packet, kind: int) -> Move | None:
+        """Return the move of one of the `message_kinds` for a message, if it has one."""
+        try:
+            return packet.moves[kind]
+        except KeyError:
+            action = self.system.kinds[kind].for_message(packet.value)  # type: ignore[misc]  # never None here
+            move = packet.moves[kind] = None if action is None else self._move(action, kind, packet)
+            return move
+
+    def move_of(self, action: Action) -> Move:
+        """Return the move for one of the system's actions."""
+        kind = next(index for index, kind in enumerate(self.system.kinds) if kind.name == action.kind)
+        if action.message is None:
+            return next(move for move in self.static[kind] if move.action == action)
+        move = self.message_move(self.packet(action.message), kind)
+        assert move is not None
+        return move
+
+    def within_capacity(self) -> "Table":
+        """Return this table or, if it has outgrown `MAX_SIZE`, an empty one. Call this between executions."""
+        if self.size < MAX_SIZE:
+            return self
+        table = Table(self.system, self.properties)
+        table.inspector.evaluated = self.inspector.evaluated
+        return table
+
+    def check_local(self, node: Node) -> int:
+        """Evaluate the properties of one process on a newly reached local state, and find its views."""
+        result = self.mask(self.inspector.evaluate_local(node.value))
+        node.views = tuple([_view(group, node) for group in self.groups])
+        node.result = result
+        return result
+
+    def check_pair(self, group: PropertyGroup, a: Local, b: Local) -> int:
+        """Evaluate pair properties in both orders."""
+        evaluate = self.inspector.evaluate
+        return self.mask(evaluate(group.properties, (), a, b) + evaluate(group.properties, (), b, a))
+
+    def mask(self, observations: Observations) -> int:
+        """Convert property results to a bit mask."""
+        mask = 0
+        for observation in observations:
+            mask |= VIOLATION if observation.is_violation else self.bits[observation.prop.name]
+        return mask
+
+    def witnesses(self, mask: int) -> frozenset[str]:
+        """Return the names of the witnesses in a bit mask."""
+        return frozenset(name for name, bit in self.bits.items() if mask & bit)
+
+    def _node(self, process: int, local: Local) -> Node:
+        node = self._nodes[process].get(local)
+        if node is None:
+            node = Node(process, local, bool(exceeded(self.system.bounds, local)))
+            self._nodes[process][local] = node
+        return node
+
+    def _event_id(self, event: Event) -> int:
+        event_id = self._event_ids.setdefault(event, len(self._events))
+        if event_id == len(self._events):
+            self._events.append(event)
+        return event_id
+
+    def _move(self, action: Action, kind: int, packet: Packet | None = None) -> Move:
+        parts = tuple(
+            (self._index[process], PASSED if isinstance(event, Passed) else self._event_id(event))
+            for process, event in action.parts
+        )
+        waits = self.system.kinds[kind].waits_for_urgent
+        return Move(action, kind, parts, packet, waits, self.system.is_fault(action))
+
+
+def _group(properties: Sequence[Property]) -> list[PropertyGroup]:
+    groups: dict[tuple[Any, ...], PropertyGroup] = {}
+    for prop in properties:
+        if prop.shape in {Shape.PAIR, Shape.ALL}:
+            key = prop.shape, prop.of, prop.projection
+            groups.setdefault(key, PropertyGroup([], prop.shape is Shape.PAIR)).properties.append(prop)
+    return list(groups.values())
+
+
+def _view(group: PropertyGroup, node: Node) -> View | None:
+    prop = group.properties[0]
+    if not isinstance(node.value, prop.of):
+        return None
+    if prop.projection is None:
+        return View()
+    try:
+        projected = prop.projection(node.value)
+        return group.views.get(projected) or group.views.setdefault(projected, View())
+    except Exception:  # noqa: BLE001  # evaluating the property raises it again, which is a violation
+        return View()
+
+
+def _by_initiator(static: Sequence[Sequence[Move]], processes: int) -> list[dict[int, list[Move]]]:
+    """Assign each move to the participant that has the fewest moves.
+
+    The others usually only guard or count it, as an environment that tracks fault budgets does.
+    """
+    moves = [move for kind in static for move in kind]
+    counts = Counter(process for move in moves for process, _ in move.parts)
+    owned: list[dict[int, list[Move]]] = [{} for _ in range(processes)]
+    for move in moves:
+        initiator = min((process for process, _ in move.parts), key=counts.__getitem__)
+        owned[initiator].setdefault(move.kind, []).append(move)
+    return owned
