@@ -41,8 +41,8 @@ lint: $(READY)
 
 deep: drivers
 	$(INSTALL) '.[cluster,deep]'
-	$(BIN)/python -m pytest -n 2 --hypothesis-profile=deep tests/search \
-		-k "keeps_its_properties or any_system or agrees_with_brute_force"
+	$(BIN)/python -m pytest -n 2 --fuzz-time 10m tests/search/test_fuzz.py
+	$(BIN)/python -m pytest -n 2 --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force"
 	$(BIN)/python -m pytest -n 2 -m deep --durations=20
 
 bench: $(READY)

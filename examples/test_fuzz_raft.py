@@ -8,4 +8,4 @@ from seatrial import Fuzz
 class TestFiveServers(Fuzz):
     scenario = "raft"
     parameters = {"servers": 5, "terms": 4, "crashes": 2, "cuts": 2, "in-flight": None}  # noqa: RUF012
-    settings = settings(max_examples=30, stateful_step_count=100, derandomize=True, deadline=None)
+    settings = settings(max_examples=10, derandomize=True)

@@ -79,8 +79,8 @@ class Server(Process):
 
 
 @scenario
-def synced(terms=2, in_flight=4):
-    names = ["n1", "n2", "n3"]
+def synced(terms=2, in_flight=4, nodes=3):
+    names = [f"n{number + 1}" for number in range(nodes)]
     servers = {name: Server(Member(name, [other for other in names if other != name])) for name in names}
     limits = {"messages": in_flight, **{f"{name}.term": terms for name in names}}
     return System(**servers, ordered=True, limits=limits)

@@ -3,8 +3,10 @@
 from collections.abc import Mapping
 
 import pytest
+from hypothesis import settings
 
-from seatrial.checker.fuzzing.fuzz import Fuzz
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing import fuzz
 from seatrial.properties.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,
@@ -19,6 +21,20 @@ from seatrial.properties.kubernetes.scenarios import (
     WRITES,
 )
 from seatrial.properties.raft.scenarios import RAFT
+
+
+class ReachesEveryWitness(fuzz.Fuzz):
+    """Fails unless every witness is reached. The runs are the same each time, except with ``--fuzz-time``."""
+
+    examples = 6
+
+    @pytest.fixture(autouse=True)
+    def _configure(self, request: pytest.FixtureRequest) -> None:
+        test, case = type(self), make_case(self.scenario, self.parameters)
+        is_fixed = request.config.getoption("fuzz_time") is None
+        test.settings = settings(max_examples=self.examples, stateful_step_count=50, derandomize=is_fixed)
+        witnesses = {prop.name for prop in case.checked if prop.is_witness}
+        test.reaches = witnesses - {*case.scenario.not_required(case.parameters)}
 
 
 def large_bounds(servers: int) -> Mapping[str, int | None]:
@@ -38,23 +54,21 @@ def large_bounds(servers: int) -> Mapping[str, int | None]:
     }
 
 
-class TestThreeServers(Fuzz):
+class TestThreeServers(ReachesEveryWitness):
     """Three servers satisfy Raft's properties under all faults."""
 
     scenario = RAFT
     parameters = large_bounds(servers=3)
 
 
-@pytest.mark.deep
-class TestFourServers(Fuzz):
+class TestFourServers(ReachesEveryWitness):
     """Four servers satisfy Raft's properties under all faults. Half of them is not a majority."""
 
     scenario = RAFT
     parameters = large_bounds(servers=4)
 
 
-@pytest.mark.deep
-class TestFiveServers(Fuzz):
+class TestFiveServers(ReachesEveryWitness):
     """Five servers satisfy Raft's properties under all faults."""
 
     scenario = RAFT
@@ -66,83 +80,92 @@ def bounds(**values: int) -> Mapping[str, int]:
     return {name.replace("_", "-"): value for name, value in values.items()}
 
 
-class TestFiveMembers(Fuzz):
+class TestFiveMembers(ReachesEveryWitness):
     """Five members lose no acknowledged write."""
 
     scenario = WRITES
     parameters = bounds(members=5, deaths=8, returns=8)
 
 
-@pytest.mark.deep
-class TestFiveMembersCutOff(Fuzz):
+class TestFiveMembersCutOff(ReachesEveryWitness):
     """Five members lose no acknowledged write under failures and partitions."""
 
     scenario = PARTITION
     parameters = bounds(members=5, deaths=4, cuts=6)
 
 
-class TestOneControlPlane(Fuzz):
+class TestOneControlPlane(ReachesEveryWitness):
     """Workers keep running through repeated failures of the only control-plane host."""
 
     scenario = ONE_CONTROL_PLANE
     parameters = bounds(revisions=20, deaths=5, returns=5, failures=9, containers=3)
 
 
-@pytest.mark.deep
-class TestThreeSchedulers(Fuzz):
+class TestThreeSchedulers(ReachesEveryWitness):
     """Three schedulers bind three pods to three nodes, once each."""
 
     scenario = SCHEDULERS
     parameters = bounds(revisions=40, schedulers=3, elect=1, nodes=3, pods=3)
 
 
-class TestStatefulSet(Fuzz):
+class TestStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, despite repeated kubelet crashes."""
 
     scenario = STATEFUL
     parameters = bounds(revisions=30, crashes=6)
 
 
-@pytest.mark.deep
-class TestSilentStatefulSet(Fuzz):
+class TestSilentStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, although its node repeatedly becomes unreachable."""
 
     scenario = STATEFUL_SILENT
     parameters = bounds(revisions=40, cuts=6)
 
 
-@pytest.mark.deep
-class TestSilentNode(Fuzz):
+class TestSilentNode(ReachesEveryWitness):
     """Pods are evicted and replaced, each with a unique address."""
 
     scenario = SILENT_NODE
     parameters = bounds(revisions=40, cuts=6)
 
 
-@pytest.mark.deep
-class TestDeadWorker(Fuzz):
+class TestDeadWorker(ReachesEveryWitness):
     """Pods are replaced, however often a worker's host dies and returns empty."""
 
     scenario = DEAD_WORKER
     parameters = bounds(revisions=40, deaths=4, returns=4)
 
 
-class TestAddresses(Fuzz):
+class TestAddresses(ReachesEveryWitness):
     """Sandboxes repeatedly stop and start on one node, and never share an address."""
 
     scenario = ADDRESSES
     parameters = bounds(revisions=60, requests=12)
 
 
-class TestProxy(Fuzz):
+class TestProxy(ReachesEveryWitness):
     """A proxy updates its rules when notified, despite repeated partitions."""
 
     scenario = PROXY
     parameters = bounds(revisions=12, cuts=8)
 
 
-class TestOnRaft(Fuzz):
+class TestOnRaft(ReachesEveryWitness):
     """An apiserver on a five-server Raft group loses no acknowledged write."""
 
     scenario = ON_RAFT
     parameters = bounds(servers=5, terms=5, requests=4, crashes=3, in_flight=30)
+
+
+class TestStackedCluster(ReachesEveryWitness):
+    """A whole cluster with stacked etcd replaces a lost pod after a change of etcd's leader."""
+
+    scenario = "kubernetes-stacked"
+    examples = 3
+
+
+class TestExternalCluster(ReachesEveryWitness):
+    """A whole cluster with external etcd replaces a lost pod after a change of etcd's leader."""
+
+    scenario = "kubernetes-external"
+    examples = 3

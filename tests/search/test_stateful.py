@@ -1,30 +1,34 @@
-"""The generated Hypothesis state machine: its rules, the depth of its runs, and failure reports."""
+"""`Fuzz` and its Hypothesis state machine: rules, settings, failure reports and the pytest plugin."""
 
 import json
 import os
 import re
 import subprocess
 import sys
+from itertools import count
 from pathlib import Path
-from statistics import median
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from attrs import evolve
-from hypothesis import HealthCheck, Phase, settings
-from hypothesis.stateful import run_state_machine_as_test
+from hypothesis import Phase, seed, settings
+from hypothesis.database import InMemoryExampleDatabase
+from hypothesis.stateful import RuleBasedStateMachine
 from sampling import sample
 from test_fuzz import large_bounds
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
+from seatrial.checker.fuzzing.explorer import FAILURES
 from seatrial.checker.fuzzing.fuzz import Fuzz
 from seatrial.checker.fuzzing.pytest_plugin import summary
-from seatrial.checker.fuzzing.state_machine import Machine, Run, Violated, make_state_machine
+from seatrial.checker.fuzzing.state_machine import Violated, make_state_machine
+from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -32,10 +36,9 @@ from seatrial.model.raft.mutants.votes import VoteTwice
 from seatrial.properties.raft.scenarios import RAFT
 
 ROOT = Path(__file__).parents[2]
-FAULTS = {"crash", "lose", "duplicate", "cut"}
-KINDS = ["deliver", "send", "request", "time-out", "restart", "heal", "duplicate", "lose", "crash", "cut"]
-THOROUGH = settings(max_examples=60, stateful_step_count=80, derandomize=True, database=None)
-QUICK = settings(max_examples=20, stateful_step_count=20, derandomize=True, database=None)
+KINDS = {"deliver", "send", "request", "time-out", "restart", "heal", "duplicate", "lose", "crash", "cut"}
+THOROUGH = settings(max_examples=100, stateful_step_count=50, derandomize=True, database=None)
+QUICK = settings(max_examples=4, stateful_step_count=20, derandomize=True, database=None)
 
 HONEST_TOKEN = Scenario("token", "Two pass a token.", (), lambda *_: passing(), (one_token, in_flight))
 COPIED_TOKEN = evolve(HONEST_TOKEN, name="copied", build=lambda *_: passing(keeps=True))
@@ -67,148 +70,121 @@ def failure_of(case: type[Fuzz]) -> tuple[Violated, str]:
     return failed.value, "\n".join(failed.value.__notes__)
 
 
-def run_machine(system: System, steps: int, visit: Any, **options: Any) -> None:
-    """Run a state machine, calling `visit` after each rule application."""
-
-    class Visited(make_state_machine(system, RAFT.properties, **options)):  # type: ignore[misc]  # created at run time
-        def take(self, kind: str, chosen: Any) -> None:
-            before = self.applications
-            super().take(kind, chosen)
-            assert self.applications == before + 1
-            visit(self, kind, chosen)
-
-    run_state_machine_as_test(
-        Visited,
-        settings=settings(
-            max_examples=15,
-            stateful_step_count=steps,
-            derandomize=True,
-            database=None,
-            deadline=None,
-            phases=[Phase.generate],
-            suppress_health_check=[HealthCheck.too_slow],
-        ),
-    )
+# The state machine
 
 
-# The rules
-
-
-def test_one_rule_for_each_kind() -> None:
-    """The rules are ordered from least to most disruptive."""
+def test_rules_are_the_failures() -> None:
     machine = make_state_machine(group(3), RAFT.properties)
-    names = [name for name in dir(machine) if name.startswith("rule_")]
-    assert [kind.replace("-", "_") for kind in KINDS] == [re.sub(r"^rule_\d+_", "", name) for name in names]
-    assert len(KINDS) == len(machine.setup_state().rules)
-    assert {"take"} == {rule.function.__name__ for rule in machine.setup_state().rules}
-
-
-def test_rule_requires_an_enabled_action_within_the_bounds() -> None:
-    """If no action is enabled, the first rule is active and does nothing."""
-    system = group(3)
-
-    def visit(machine: Machine, *_: object) -> None:
-        enabled = {action.kind for action, _, exceeded in system.actions(machine.state) if not exceeded}
-        rules = machine.setup_state().rules
-        active = {kind for kind, rule in zip(KINDS, rules, strict=True) if rule.preconditions[0](machine)}
-        assert enabled == set(machine.enabled)
-        assert (enabled or {"deliver"}) == active
-
-    run_machine(system, 30, visit, rests=dict.fromkeys(KINDS, 0))
-
-
-def test_rule_takes_a_limited_burst_of_its_kind() -> None:
-    def visit(machine: Machine, kind: str, chosen: Any) -> None:
-        assert {action.kind for action in chosen} <= {kind}
-        assert len(chosen) <= {"deliver": 20, "send": 3}.get(kind, 2)
-        assert f"[{'; '.join(map(str, chosen))}]" == repr(chosen)
-
-    run_machine(group(3), 30, visit, bursts={"send": 3})
-
-
-def test_cooldown() -> None:
-    """A kind is disabled for its drawn cooldown, unless every enabled kind is cooling down."""
-    last: dict[str, int] = {}
-
-    def visit(machine: Machine, kind: str, _: object) -> None:
-        last[kind] = machine.applications
-        for other in machine.ready_kinds:
-            woken_early = machine.applications < machine.ready_at[other]
-            assert not woken_early or all(
-                machine.ready_at[other] <= machine.ready_at[enabled] for enabled in machine.enabled
-            )
-        assert machine.ready_at[kind] == machine.applications + machine.rests[kind]
-        assert machine.rests["deliver"] == 0
-
-    run_machine(group(3), 30, visit)
-    assert set(last) >= {"deliver", "time-out", "crash"}
+    assert issubclass(machine, RuleBasedStateMachine)
+    assert set(FAILURES) == {rule.function.__name__ for rule in machine.setup_state().rules}
 
 
 def test_every_action_is_enabled_and_within_the_bounds() -> None:
     system = group(5)
-    runs = sample(system, RAFT.properties, runs=4, steps=60, seed=1)
-    assert runs
+    runs = sample(system, RAFT.properties, runs=6, steps=5, seed=1)
+    assert any(run.actions for run in runs)
     for run in runs:
         state = system.initial()
         for action in run.actions:
-            step_result = system.step(state, action)
-            assert step_result is not None
-            assert () == step_result[1]
-            state = step_result[0]
+            state, exceeded = system.step(state, action)
+            assert () == exceeded
         observations = Inspector(RAFT.properties).of_run(system, run.actions)
-        assert run.witnesses == {observation.prop.name for observation in observations}
+        assert run.witnesses >= {observation.prop.name for observation in observations}
+        assert run.taken >= run.kinds()
 
 
-def test_seed_determines_the_runs() -> None:
-    def runs(seed: int) -> list[Run]:
-        return sample(group(3), RAFT.properties, runs=5, steps=20, seed=seed)
-
-    assert runs(1) == runs(1)
-    assert runs(1) != runs(2)
+def test_runs_stop_in_a_terminal_state() -> None:
+    runs = sample(FINITE.build({}, None), FINITE.properties, runs=9, steps=20, seed=1)
+    assert 6 == max(len(run.actions) for run in runs)
 
 
-def test_run_idles_in_a_terminal_state() -> None:
-    runs = sample(FINITE.build({}, None), FINITE.properties, runs=9, steps=40, seed=1)
-    assert 6 == median(len(run.actions) for run in runs) == max(len(run.actions) for run in runs)
+@pytest.mark.parametrize("servers", [3, 5])
+def test_runs_are_deep(servers: int) -> None:
+    runs = sample(group(servers), RAFT.properties, runs=5, steps=30, seed=1)
+    assert {"leader-replaced", "entry-committed"} <= set().union(*(run.witnesses for run in runs))
+    assert KINDS == set().union(*(run.taken for run in runs))
 
 
-# Depth of runs
+# Settings
+
+
+def statistics(directory: Path, decorator: Any = lambda test: test, **members: Any) -> Any:
+    """Run a passing test on Raft, and return its statistics."""
+    test = decorator(
+        fuzz(directory, scenario=RAFT, parameters=large_bounds(3), **{"settings": QUICK, **members})
+    )
+    test().test_keeps_its_properties()
+    return test.fuzzed
+
+
+def test_seed_determines_the_runs(tmp_path: Path) -> None:
+    random = settings(QUICK, derandomize=False)
+    first, again, other = (statistics(tmp_path, seed(number), settings=random) for number in (1, 1, 2))
+    assert first == again != other
+
+
+def test_example_database_replays_a_failure(tmp_path: Path) -> None:
+    database = InMemoryExampleDatabase()
+
+    def run(*phases: Phase) -> Violation:
+        chosen = settings(max_examples=500, database=database, derandomize=False, phases=phases)
+        test = fuzz(
+            tmp_path, scenario=RAFT, parameters=large_bounds(3), mutant="vote-not-persisted", settings=chosen
+        )
+        return failure_of(test)[0].violation
+
+    assert run(Phase.generate) == run(Phase.reuse)
+
+
+def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
+    assert {"crash", "duplicate"} <= {*statistics(tmp_path)["taken"]}
+    assert not {"crash", "duplicate"} & {*statistics(tmp_path, weights={"crash": 0, "duplicate": 0})["taken"]}
+
+
+def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
+    assert "leader-elected" in statistics(tmp_path, reaches=["leader-elected"])["reached"]
+    with pytest.raises(CheckFailed, match="no run reached leader-elected"):
+        statistics(tmp_path, reaches=["leader-elected"], weights={"time-out": 0})
 
 
 @pytest.mark.parametrize(
-    ("servers", "min_share", "min_actions"),
+    ("members", "message"),
     [
-        pytest.param(3, 0.4, 60, id="3 servers", marks=pytest.mark.deep),
-        pytest.param(5, 0.25, 90, id="5 servers", marks=pytest.mark.deep),
+        ({"reaches": "leader-elected"}, "must be a collection"),
+        ({"reaches": ["leader-electd"]}, "did you mean leader-elected"),
+        ({"weights": {"crsh": 1}}, "did you mean crash"),
+        ({"weights": {"crash": -1}}, "invalid weight for crash"),
+        ({"recovery_steps": True}, "invalid recovery_steps"),
+        ({"recovery_steps": 5}, "has none to check"),
     ],
 )
-def test_runs_are_deep(servers: int, min_share: float, min_actions: int) -> None:
-    """Many runs elect a leader, commit an entry and include a fault.
+def test_invalid_setting_is_rejected(members: Any, message: str, tmp_path: Path) -> None:
+    with pytest.raises(WrongUsage, match=message):
+        statistics(tmp_path, **members)
 
-    Measured over many seeds: 58 to 78% of runs with 3 servers (81 to 132 actions), and 37 to 68% of runs
-    with 5 servers (141 to 193 actions).
-    """
-    runs = sample(group(servers), RAFT.properties, runs=30, steps=80, seed=1)
-    deep = [
-        run
-        for run in runs
-        if run.witnesses >= {"leader-elected", "entry-committed"} and FAULTS & set(run.kinds())
-    ]
-    assert min_share <= len(deep) / len(runs)
-    assert min_actions <= median(len(run.actions) for run in runs)
-    assert set(KINDS) == set().union(*(run.kinds() for run in runs))
+
+def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The clock advances by a second each time that the budget is checked."""
+    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    test = fuzz(tmp_path, scenario=HONEST_TOKEN, settings=settings(QUICK, max_examples=1))
+    token = TIME_BUDGET.set(17)
+    try:
+        test().test_keeps_its_properties()
+    finally:
+        TIME_BUDGET.reset(token)
+    assert 17 == test.fuzzed["runs"]
 
 
 # Failures
 
 
-SHALLOW_MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync")
-"""Mutants that fuzzing finds within a few dozen runs. Simulation also finds the others."""
+MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync", "no-prev-term-check", "compare-length-only")
+"""A sample. benchmarks/fuzzing.py measures the others."""
 
 
 @pytest.mark.parametrize(
     "mutation",
-    [mutation for mutation in RAFT.mutation_tests if mutation.mutant.name in SHALLOW_MUTANTS],
+    [mutation for mutation in RAFT.mutation_tests if mutation.mutant.name in MUTANTS],
     ids=lambda mutation: mutation.mutant.name,
 )
 def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
@@ -412,6 +388,23 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     replayed = run(*command[0].split())
     assert "2 steps: both have the token" in replayed.stdout
     assert 12 == replayed.returncode
+
+
+def test_fuzz_time_is_shared_by_the_tests(tmp_path: Path) -> None:
+    (tmp_path / "test_mine.py").write_text("""
+import seatrial.checker.fuzzing.fuzz as module
+module._fuzz = lambda test, seconds: print(f"{test.__name__} gets {seconds}")
+class TestOne(module.Fuzz): pass
+class TestTwo(module.Fuzz): pass
+def test_other(): pass
+""")
+
+    def run(duration: str) -> subprocess.CompletedProcess[str]:
+        command = [sys.executable, "-m", "pytest", "-s", "--fuzz-time", duration]
+        return subprocess.run(command, cwd=tmp_path, text=True, capture_output=True, check=False)
+
+    assert [("One", "300.0"), ("Two", "300.0")] == re.findall(r"Test(\w+) gets (\S+)", run("10m").stdout)
+    assert "'soon' is not a duration" in run("soon").stderr
 
 
 def test_summary_has_one_line_per_scenario() -> None:

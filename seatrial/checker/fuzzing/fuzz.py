@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import ClassVar, TypeVar
 
 from attrs import evolve
-from hypothesis import HealthCheck, Phase
+from hypothesis import HealthCheck, Phase, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.stateful import run_state_machine_as_test
 
@@ -158,6 +158,8 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
         liveness=case.liveness,
         recovery_steps=fuzz.recovery_steps,
     )
+    if (class_seed := getattr(fuzz, "_hypothesis_internal_use_seed", None)) is not None:  # set by `@seed`
+        machine = seed(class_seed)(machine)
     current = fuzz.settings or Settings()
     settings = Settings(
         current,

@@ -1,0 +1,228 @@
+"""Measure how many bugs `Fuzz` finds with bounds that were not chosen for them, and how fast it runs.
+
+    python benchmarks/fuzzing.py zoo        31 built-in mutants, on which the explorer was tuned
+    python benchmarks/fuzzing.py figure-8   the hardest Raft mutant, with more seeds and more time
+    python benchmarks/fuzzing.py mistakes   the held-out Raft bugs of mistakes.py
+    python benchmarks/fuzzing.py examples   the mutants of the examples, also held out
+    python benchmarks/fuzzing.py correct    the unmutated scenarios, in which nothing may be found
+    python benchmarks/fuzzing.py speed      steps per CPU second, relative to the commit in --baseline
+
+Each trial is a fresh process with its own seed, which fuzzes until it fails or has used its CPU time. The
+times include shrinking. The output is a Markdown table.
+"""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+from argparse import ArgumentParser, RawDescriptionHelpFormatter
+from collections.abc import Callable, Mapping, Sequence
+from importlib import import_module
+from pathlib import Path
+from pkgutil import iter_modules
+from statistics import median
+from tempfile import TemporaryDirectory
+from time import process_time
+from typing import Any, NamedTuple
+
+from hypothesis import Verbosity, seed, settings
+
+import seatrial.examples
+
+ROOT = Path(__file__).resolve().parents[1]
+
+RAFT_BOUNDS = {
+    "servers": 3, "terms": 6, "entries": 4, "batch": 2, "down": 0, "requests": 6, "crashes": 3, "losses": 5,
+    "duplicates": 5, "cuts": 3, "in-flight": None, "copies": 1,
+}  # fmt: skip
+"""Complete, because a mutant's own mutation test would supply the missing parameters."""
+
+FIVE_SERVERS = RAFT_BOUNDS | {"servers": 5}
+NEED_FIVE_SERVERS = ("duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted")
+
+RAFT_SHORTEST = {
+    "quorum-half": 2, "vote-twice": 6, "no-stepdown-on-higher-term": 8, "stale-term-vote-counted": 9,
+    "vote-cleared-on-same-term-stepdown": 8, "duplicate-votes-counted": 8, "no-log-check-in-vote": 12,
+    "compare-last-term-only": 19, "compare-length-only": 18, "match-index-too-high": 13,
+    "truncate-without-conflict": 11, "match-index-regress": 12, "stale-term-append-accepted": 21,
+    "no-prev-term-check": 18, "nack-treated-as-ack": 16, "overwrite-without-truncate": 20,
+    "stale-term-ack-counted": 30, "commit-quorum-half": 9, "commit-index-regress": 13,
+    "commit-old-term-by-count": 26, "vote-not-persisted": 8, "term-not-persisted": 8, "ack-before-fsync": 14,
+}  # fmt: skip
+"""The length of each mutant's trace in the zoo."""
+
+
+class Subject(NamedTuple):
+    """What a trial fuzzes. `shortest` is the length of a known counterexample."""
+
+    scenario: str
+    parameters: Mapping[str, int | None]
+    mutant: str | None = None
+    shortest: int | None = None
+    recovery_steps: int = 0
+
+
+class Trial(NamedTuple):
+    """The result of a trial. `length` is that of its counterexample, if it found one."""
+
+    length: int | None
+    steps: int
+    seconds: float
+
+
+RAFT = [
+    Subject("raft", FIVE_SERVERS if mutant in NEED_FIVE_SERVERS else RAFT_BOUNDS, mutant, shortest)
+    for mutant, shortest in RAFT_SHORTEST.items()
+]
+KUBERNETES = [
+    Subject("kubernetes-writes", {"members": 5, "deaths": 8, "returns": 8}, "read-before-own-commit", 8),
+    Subject("kubernetes-partition", {"members": 5, "deaths": 4, "cuts": 6}, "read-without-quorum", 8),
+    Subject(
+        "kubernetes-two-schedulers",
+        {"revisions": 40, "schedulers": 3, "elect": 1, "nodes": 3, "pods": 3},
+        "bind-without-precondition",
+        8,
+    ),
+    Subject("kubernetes-stateful-set", {"revisions": 30, "crashes": 6}, "trust-cache-after-restart", 20),
+    Subject("kubernetes-stateful-set-silent", {"revisions": 40, "cuts": 6}, "evict-by-force", 14),
+    Subject("kubernetes-silent-node", {"revisions": 40, "cuts": 6}, "forget-expected", 11),
+    Subject("kubernetes-addresses", {"revisions": 60, "requests": 12}, "take-name-for-pod", 22),
+    Subject("kubernetes-proxy", {"revisions": 12, "cuts": 8}, "serve-from-the-ending", 13),
+]
+CORRECT = [
+    Subject("raft", RAFT_BOUNDS),
+    Subject("raft", FIVE_SERVERS),
+    *(Subject(subject.scenario, subject.parameters) for subject in KUBERNETES),
+    Subject("kubernetes-stacked", {}),
+    Subject("kubernetes-external", {}),
+]
+
+
+def mistakes() -> list[Subject]:
+    """Return the held-out Raft bugs."""
+    import mistakes as module  # noqa: PLC0415  # the baseline cannot import it
+
+    bugs = [bug for bug in module.Raft.__subclasses__() if bug.__module__ == module.__name__]
+    return [Subject("raft", RAFT_BOUNDS, f"mistakes:{bug.__name__}") for bug in bugs]
+
+
+def examples() -> list[Subject]:
+    """Return the examples' mutants, with the default parameters. Liveness bugs get a recovery check."""
+    from seatrial.checker.case import make_case  # noqa: PLC0415  # not needed in the baseline
+    from seatrial.core.catalogue import property_name  # noqa: PLC0415
+
+    subjects = []
+    for info in iter_modules(seatrial.examples.__path__):
+        module = import_module(f"seatrial.examples.{info.name}")
+        scenario = f"{module.__name__}:{info.name}"
+        liveness = {prop.name for prop in make_case(scenario, {}).liveness}
+        for bug, violated in module.MUTANTS.items():
+            recovery_steps = 200 if property_name(violated) in liveness else 0
+            subjects.append(Subject(scenario, {}, f"{module.__name__}:{bug.__name__}", None, recovery_steps))
+    return subjects
+
+
+def fuzz(subject: Subject, seconds: float, number: int) -> Trial:
+    """Run one trial in this process. It uses only what every release of `Fuzz` offers."""
+
+    def interrupt(*_: object) -> None:
+        if not isinstance(sys.exception(), AssertionError):  # otherwise a failure is being shrunk
+            raise KeyboardInterrupt
+
+    with TemporaryDirectory() as directory:
+
+        @seed(number)
+        class Test(seatrial.Fuzz):
+            scenario, parameters, mutant, traces = *subject[:3], directory
+            recovery_steps = subject.recovery_steps
+
+        Test.settings = settings(max_examples=10**6, database=None, verbosity=Verbosity.quiet)
+        signal.signal(signal.SIGPROF, interrupt)
+        signal.setitimer(signal.ITIMER_PROF, seconds, 1)
+        start, length = process_time(), None
+        try:
+            Test().test_keeps_its_properties()
+        except KeyboardInterrupt:
+            pass
+        except AssertionError as failure:
+            length = len((getattr(failure, "violation", None) or vars(failure)["unmet"]).actions)
+        finally:
+            signal.setitimer(signal.ITIMER_PROF, 0)
+    statistics: Any = Test.fuzzed
+    return Trial(length, statistics["steps"], process_time() - start)
+
+
+def run_trial(subject: Subject, seconds: float, number: int, checkout: Path = ROOT) -> Trial:
+    """Run one trial in a new process, with the seatrial in `checkout`."""
+    path = os.pathsep.join(map(str, (checkout, ROOT / "examples" / "python")))
+    command = [sys.executable, __file__, "trial", json.dumps([subject, seconds, number])]
+    output = subprocess.check_output(command, env=os.environ | {"PYTHONPATH": path})
+    return Trial(*json.loads(output))
+
+
+def report_bugs(subjects: Sequence[Subject], seconds: float, trials: int) -> None:
+    """Print how often and how fast each subject fails, and the lengths of its counterexamples."""
+    print("| subject | found | CPU seconds | shrunk length | length in the zoo |\n|---|---|---|---|---|")
+    total, ratios = 0, []
+    for subject in subjects:
+        results = [run_trial(subject, seconds, number) for number in range(trials)]
+        lengths = [trial.length for trial in results if trial.length is not None]
+        total += len(lengths)
+        if subject.shortest is not None:
+            ratios += [length / min(subject.shortest, *lengths) for length in lengths]
+        times = " ".join(f"{trial.seconds:.1f}" for trial in results)
+        cells = subject.mutant or subject.scenario, len(lengths), times, lengths, subject.shortest or ""
+        print(f"| {' | '.join(map(str, cells))} |", flush=True)
+    print(f"\nFound {total / trials:.1f} of {len(subjects)} in the mean of {trials} trials.")
+    if ratios:
+        print(f"Shrunk length over the shortest known: median {median(ratios):.2f}, worst {max(ratios):.2f}.")
+
+
+def report_speed(baseline: str, seconds: float) -> None:
+    """Print the step rates of this checkout and of an earlier commit, measured in turn."""
+    synced = Subject("synced:synced", {"nodes": 5, "terms": 4, "in-flight": 20})
+    print("| scenario | steps per CPU second | baseline | ratio |\n|---|---|---|---|")
+    with TemporaryDirectory() as directory:
+        archive = subprocess.check_output(["git", "archive", baseline, "seatrial"], cwd=ROOT)  # noqa: S607
+        subprocess.run(["tar", "-x"], input=archive, cwd=directory, check=True)  # noqa: S607
+        ratios = []
+        for subject in [*CORRECT[:-2], synced]:
+            trials = (run_trial(subject, seconds, 0, checkout) for checkout in (ROOT, Path(directory)))
+            new, old = (trial.steps / trial.seconds for trial in trials)
+            ratios.append(new / old)
+            print(f"| {subject.scenario} | {new:,.0f} | {old:,.0f} | {new / old:.1f} |", flush=True)
+    print(f"\nMedian ratio on the built-in scenarios: {median(ratios[:-1]):.1f}.")
+
+
+SUITES: Mapping[str, tuple[Callable[[], Sequence[Subject]], float, int]] = {
+    "zoo": (lambda: RAFT + KUBERNETES, 10, 3),
+    "figure-8": (lambda: [Subject("raft", RAFT_BOUNDS, "commit-old-term-by-count", 26)], 60, 10),
+    "mistakes": (mistakes, 10, 1),
+    "examples": (examples, 10, 1),
+    "correct": (lambda: CORRECT, 10, 1),
+}
+"""The subjects, the CPU seconds of a trial, and the number of trials."""
+
+
+def main() -> None:
+    """Run the suite named on the command line."""
+    if sys.argv[1:2] == ["trial"]:
+        subject, seconds, number = json.loads(sys.argv[2])
+        print(json.dumps(fuzz(Subject(*subject), seconds, number)))
+        return
+    parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
+    parser.add_argument("suite", choices=[*SUITES, "speed"])
+    parser.add_argument("--seconds", type=float, help="CPU seconds for each trial")
+    parser.add_argument("--trials", type=int, help="trials for each subject")
+    parser.add_argument("--baseline", default="34ba862", help="a commit (default: %(default)s)")
+    options = parser.parse_args()
+    if options.suite == "speed":
+        report_speed(options.baseline, options.seconds or 5)
+    else:
+        subjects, seconds, trials = SUITES[options.suite]
+        report_bugs(subjects(), options.seconds or seconds, options.trials or trials)
+
+
+if __name__ == "__main__":
+    main()
