@@ -1,26 +1,18 @@
 """Measure how long it takes to find the bug in each built-in mutant.
 
-    python benchmarks/zoo.py hunts         each mutation test, with its own bounds
-    python benchmarks/zoo.py common        the Raft mutants, with one common set of bounds
-    python benchmarks/zoo.py deep [SEEDS]  bugs that need five servers and 20 to 40 steps
+    python benchmarks/zoo.py hunts    each mutation test, with its own bounds
+    python benchmarks/zoo.py common   the Raft mutants, with one common set of bounds
 
-``deep`` compares random simulation (20 seeds by default) with macro-step search. Searches run one at a time
-with one worker, and stop after a minute or at 6 GiB. The output is a Markdown table.
+Searches run one at a time with one worker, and stop after a minute or at 6 GiB. The output is a Markdown
+table. fuzzing.py measures the fuzzer.
 """
 
 import sys
 from collections.abc import Iterable, Iterator
-from statistics import median
-from time import process_time
 
-from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import check
-from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.mutation.zoo import Controls, run_mutation_test, zoo_entries
-from seatrial.checker.search.compiled.macro_search import search_macro_steps
 from seatrial.checker.search.verdict import Limits, Result
-from seatrial.properties.raft.mutation_tests import FIGURE_8, FIVE_SERVERS
 
 LIMITS = Limits(seconds=60.0, memory=6 * 2**30)
 
@@ -67,48 +59,6 @@ def _size(result: Result) -> tuple[str, str]:
     return f"{result.states:,}", f"{result.seconds:.2f}"
 
 
-DEEP = {
-    "no-prev-term-check": FIVE_SERVERS,
-    "overwrite-without-truncate": FIVE_SERVERS,
-    "commit-old-term-by-count": {**FIVE_SERVERS, **FIGURE_8},
-    "stale-term-ack-counted": FIVE_SERVERS,
-}
-
-
-def deep(seeds: int) -> Iterator[tuple[str, ...]]:
-    """Yield the CPU seconds needed to find each deep bug.
-
-    The columns are the median of random simulation with the number of successful seeds, and macro-step search
-    with zero and with one delayed message.
-    """
-    small = make_case("raft", {}).system  # loads the kernels
-    walk(small, (), Plan(runs=1))
-    search_macro_steps(small, (), 0, Limits(states=1))
-    for mutant, parameters in DEEP.items():
-        case = make_case("raft", parameters, mutant)
-        times = [_walk(case, seed) for seed in range(seeds)]
-        successes = sum(seconds < float("inf") for seconds in times)
-        median_text = f"{median(times):.1f}" if 2 * successes > seeds else "-"
-        yield (
-            f"`{mutant}`",
-            f"{median_text} ({successes} of {seeds})",
-            _macro_step_search(case, 0),
-            _macro_step_search(case, 1),
-        )
-
-
-def _walk(case: Case, seed: int) -> float:
-    start = process_time()
-    violation = walk(case.system, case.checked, Plan(10_000_000, seed=seed, seconds=LIMITS.seconds)).violation
-    return process_time() - start if violation else float("inf")
-
-
-def _macro_step_search(case: Case, delayed: int) -> str:
-    start, projection = process_time(), case.scenario.description.projection
-    violation = search_macro_steps(case.system, case.checked, delayed, LIMITS, look=projection).violation
-    return f"{process_time() - start:.1f}" if violation else "-"
-
-
 def table(columns: str, rows: Iterable[Iterable[str]]) -> None:
     """Print a Markdown table row by row. `columns` are separated by ``|``."""
     print(f"| {columns} |\n|{'---|' * len(columns.split('|'))}", flush=True)
@@ -125,10 +75,5 @@ if __name__ == "__main__":
         case ["common"]:
             columns = "mutant | scenario | property | found | steps | states | seconds"
             table(columns, common_bounds())
-        case ["deep", *seeds]:
-            table(
-                "mutant | random runs | macro-step search, no delay | one delayed message",
-                deep(int(*seeds or ["20"])),
-            )
         case _:
             raise SystemExit(__doc__)

@@ -92,6 +92,7 @@ def cluster_scenarios() -> Lines:
             shows.get(scenario.name, scenario.summary),
         )
         for scenario in KUBERNETES
+        if scenario.expected != "incomplete"
     )
     yield from _table(("scenario", "expected", "states", "what it shows"), rows)
 

@@ -29,10 +29,9 @@ class ReachesEveryWitness(fuzz.Fuzz):
     examples = 6
 
     @pytest.fixture(autouse=True)
-    def _configure(self, request: pytest.FixtureRequest) -> None:
+    def _configure(self) -> None:
         test, case = type(self), make_case(self.scenario, self.parameters)
-        is_fixed = request.config.getoption("fuzz_time") is None
-        test.settings = settings(max_examples=self.examples, stateful_step_count=50, derandomize=is_fixed)
+        test.settings = settings(max_examples=self.examples, stateful_step_count=50, derandomize=True)
         witnesses = {prop.name for prop in case.checked if prop.is_witness}
         test.reaches = witnesses - {*case.scenario.not_required(case.parameters)}
 

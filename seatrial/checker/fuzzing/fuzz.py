@@ -164,6 +164,7 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
     settings = Settings(
         current,
         max_examples=current.max_examples if seconds is None else sys.maxsize,
+        derandomize=current.derandomize and seconds is None,  # or each night would repeat the last
         deadline=None,
         suppress_health_check={*current.suppress_health_check, *SUPPRESSED_HEALTH_CHECKS},
         phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
