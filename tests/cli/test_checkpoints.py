@@ -200,13 +200,17 @@ def test_remaining_states_are_estimated_once_levels_shrink(levels: list[int], re
     assert remaining == estimate_remaining(levels)
 
 
-def test_simulation_resumes(tmp_path: Path, run: Run) -> None:
-    """Resuming with more runs gives the same report as doing all of them at once."""
-    args = ("simulate", "raft", "--late", 0, "--format", "json")
-    assert run(*args, "--runs", 100, "--checkpoint", tmp_path / "run").code == 20
-    resumed = run(*args, "--runs", 300, "--resume", tmp_path / "run").json
-    assert {**run(*args, "--runs", 300).json, "seconds": 0} == {**resumed, "seconds": 0}
-    assert "runs 300" in run("status", tmp_path / "run").out
+@pytest.mark.parametrize("strategy", ["failures", "kinds"])
+def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
+    """Resuming with more runs gives the same report as doing all of them at once.
+
+    The first command stops inside a tree of runs, whose snapshots the later runs start from.
+    """
+    args = ("simulate", "raft", "--strategy", strategy, "--late", 0, "--format", "json")
+    assert run(*args, "--runs", 70, "--checkpoint", tmp_path / "run").code == 20
+    resumed = run(*args, "--runs", 170, "--resume", tmp_path / "run").json
+    assert {**run(*args, "--runs", 170).json, "seconds": 0} == {**resumed, "seconds": 0}
+    assert "runs 170" in run("status", tmp_path / "run").out
 
 
 def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -21,7 +21,7 @@ COMMANDS = {
     "process": CHECK,
     "finished": CHECK,
     "cluster": CHECK,
-    "simulation": "simulate tickets:office --runs 80 --late 0",
+    "simulation": "simulate tickets:office --runs 80 --late 0 --strategy kinds",
     "zoo": "zoo --scenario kubernetes-topology --all",
 }
 
@@ -68,6 +68,12 @@ def test_released_checkpoint_resumes(name, tmp_path, run):
     assert {entry.name for entry in path.iterdir()} <= {"checkpoint.json", "lock", "data-1"}
     assert expected == outcome(run(COMMANDS[name], "--resume", path))
     assert not (path / "data-2").exists()
+
+
+def test_released_simulation_keeps_its_strategy(tmp_path, run):
+    """The command line that started it still resumes it, although the default strategy has changed."""
+    path, command = copy_released_checkpoint("simulation", tmp_path), "simulate tickets:office --runs 80"
+    assert outcome(run(command, "--strategy", "kinds")) == outcome(run(command, "--resume", path))
 
 
 @pytest.mark.parametrize("name", ["process", "simulation", "current"])

@@ -33,6 +33,8 @@ def test_disabled_feature_is_not_required(name, parameters, missing):
 def zeroable_parameters():
     """Yield (scenario, parameter) for each parameter that accepts 0, other than the bounds."""
     for scenario in scenarios():
+        if scenario.expected == "incomplete":  # too large to exhaust
+            continue
         for name, default in scenario.complete({}).items():
             if default != 0 and name not in {"terms", "revisions", "entries"}:
                 try:

@@ -16,7 +16,7 @@ from hypothesis import settings
 
 from seatrial import Fuzz
 from seatrial.checker.check import check
-from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
@@ -315,9 +315,11 @@ def test_in_place_mutation_is_rejected() -> None:
 # Vacuous results in search, simulation and fuzzing
 
 
-def simulation_summary(make_scenario: Callable[[], Scenario], **options: Any) -> str:
+def simulation_summary(
+    make_scenario: Callable[[], Scenario], strategy: Strategy = Strategy.FAILURES, **options: Any
+) -> str:
     """Simulate the scenario. Return the verdict and the missing coverage."""
-    report = simulate(make_scenario(), {}, Plan(runs=20, steps=20), **options)
+    report = simulate(make_scenario(), {}, Plan(runs=20, steps=20, strategy=strategy), **options)
     return f"{report.verdict.value} {', '.join(report.unexercised)}".rstrip()
 
 
@@ -340,6 +342,7 @@ def assert_vacuous(make_scenario: Callable[[], Scenario], missing: str) -> None:
         == check_summary(make_scenario, COMPILED)
         == check_summary(make_scenario, REFERENCE)
         == simulation_summary(make_scenario)
+        == simulation_summary(make_scenario, Strategy.KINDS)
     )
     summary = fuzz_summary(make_scenario)
     assert summary.startswith("vacuous: no run violated a property, but this never occurred: ")
@@ -363,7 +366,10 @@ def test_simulation_and_fuzzing_reject_invalid_models(
 
 def test_simulation_and_fuzzing_check_pairs_of_equal_states(tmp_path: Path) -> None:
     make_scenario = lambda: scenario(properties=(one_at_a_time, somebody_works))  # noqa: E731  # a scenario factory
-    assert "violated" == simulation_summary(make_scenario)
+    assert "violated" == simulation_summary(make_scenario, Strategy.KINDS)
+    trace = simulate(make_scenario(), {}, Plan(runs=20, steps=20)).trace
+    assert trace is not None
+    assert ("one-at-a-time", "both work") == (trace.property, trace.finding)
     assert "one-at-a-time: both work" == fuzz_summary(make_scenario, traces=tmp_path)
 
 

@@ -69,7 +69,11 @@ CONTROLS = [
     pytest.param(entry, id=entry.name, marks=[pytest.mark.deep] * (entry.name not in QUICK_CONTROLS))
     for entry in CUSTOM_PARAMETERS
 ]
-each_scenario = pytest.mark.parametrize("scenario", scenarios(), ids=lambda scenario: scenario.name)
+FUZZED_ONLY = {"kubernetes-stacked", "kubernetes-external"}
+"""The scenarios that are too large to exhaust. tests/model/test_full_cluster.py reaches their witnesses."""
+
+SEARCHED = [scenario for scenario in scenarios() if scenario.name not in FUZZED_ONLY]
+each_scenario = pytest.mark.parametrize("scenario", SEARCHED, ids=lambda scenario: scenario.name)
 
 
 @pytest.fixture(scope="module")
@@ -112,6 +116,10 @@ def test_manifest_lists_exactly_the_known_searches() -> None:
     assert set(SECONDS) < set(OUTCOMES)
 
 
+def test_only_the_whole_clusters_are_left_out() -> None:
+    assert FUZZED_ONLY == {scenario.name for scenario in scenarios()} - OUTCOMES.keys()
+
+
 @each_scenario
 def test_expected_verdict(scenario: Scenario) -> None:
     assert scenario.expected == OUTCOMES[scenario.name]["verdict"]
@@ -143,8 +151,7 @@ def test_every_witness_is_reached() -> None:
     Each Kubernetes scenario reaches all of its witnesses, except those in NOT_REACHED.
     """
     witnesses = {
-        scenario.name: {prop.name for prop in scenario.properties if prop.is_witness}
-        for scenario in scenarios()
+        scenario.name: {prop.name for prop in scenario.properties if prop.is_witness} for scenario in SEARCHED
     }
     missed = {name: names - set(OUTCOMES[name]["witnesses"]) for name, names in witnesses.items()}
     assert set.intersection(*missed.values()) == set()

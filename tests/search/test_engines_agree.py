@@ -5,7 +5,7 @@ import pytest
 from engine_oracles import build_from_catalogue, comparable
 from toys import ANNA, BERT, PEOPLE, Count, Tick, below, one_inside, ticket_lock
 
-from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search import reference
 from seatrial.checker.search.compiled import search as compiled
@@ -64,8 +64,9 @@ def test_agree_on_joint_actions(*, honest: bool) -> None:
     assert expected["verdict"] is (Verdict.HOLDS if honest else Verdict.VIOLATED)
     for workers in (1, 2):
         assert expected == comparable(compiled.search(system, [one_inside], workers=workers))
-    simulation = walk(system, [one_inside], Plan(runs=50, steps=20))
-    assert (simulation.violation is None) is honest
+    for strategy in (Strategy.FAILURES, Strategy.KINDS):
+        simulation = walk(system, [one_inside], Plan(runs=50, steps=20, strategy=strategy))
+        assert (simulation.violation is None) is honest
     assert compiled.search(system, [one_inside], symmetric=True).states < expected["states"]
 
 

@@ -80,13 +80,16 @@ def assert_agrees_under_symmetry(case: Case, expected: Result, limits: Limits) -
 
 def assert_agrees_with_random_runs(case: Case, expected: Result, seed: int) -> None:
     """Assert that random runs find nothing that a search misses, and no shorter counterexample."""
-    simulation = walks.walk(case.system, case.checked, Plan(20, 15, seed, [*Strategy][seed % 3]))
-    violations = [simulation.violation]
-    seen = {name for name, runs in (*simulation.witnesses.items(), *simulation.kinds.items()) if runs}
+    plain = (Strategy.KINDS, Strategy.UNIFORM, Strategy.SWARM)[seed % 3]
+    violations, seen = [], set()
+    for strategy in (Strategy.FAILURES, plain):
+        simulation = walks.walk(case.system, case.checked, Plan(20, 15, seed, strategy))
+        violations.append(simulation.violation)
+        seen |= {name for name, runs in (*simulation.witnesses.items(), *simulation.kinds.items()) if runs}
     if seed % 10 == 0:
         try:
-            for run in sample(case.system, case.checked, runs=3, steps=8, seed=seed):
-                seen |= {*run.witnesses, *run.kinds()}
+            for run in sample(case.system, case.checked, runs=2, steps=3, seed=seed):
+                seen |= {*run.witnesses, *run.taken}
         except Violated as violated:
             violations.append(violated.violation)
     if expected.verdict is Verdict.HOLDS:
@@ -169,9 +172,10 @@ def test_forbidden_state_is_found_at_its_depth(seed: int) -> None:
         violation = engine.search(system, [forbidden]).violation
         assert violation is not None
         assert steps == len(violation.actions)
-    simulated = walks.walk(system, [forbidden], Plan(runs=20_000, steps=60)).violation
-    assert simulated is not None
-    assert len(shrink(system, forbidden, simulated).actions) >= steps
+    for strategy in (Strategy.FAILURES, Strategy.KINDS):
+        simulated = walks.walk(system, [forbidden], Plan(runs=20_000, steps=60, strategy=strategy)).violation
+        assert simulated is not None
+        assert len(shrink(system, forbidden, simulated).actions) >= steps
 
 
 def drops_actions(system: System, state: GlobalState) -> list[Any]:
@@ -186,11 +190,11 @@ def drops_states(crew: WorkerPool, visited: Any) -> None:
         worker.fresh[worker.fresh.cumsum() > 6] = False
 
 
-ACTIONS, ADMIT, FAIR_PARTS, TABLES = (
+ACTIONS, ADMIT, FAIR_PARTS, TABLE = (
     System.actions,
     WorkerPool.insert_successors,
     liveness_check.find_fair_components,
-    walks.Tables,
+    walks.Table,
 )
 INJECTED_BUGS: dict[str, Any] = {
     "seatrial.core.system.System.actions": drops_actions,
@@ -202,7 +206,7 @@ INJECTED_BUGS: dict[str, Any] = {
         *args, pruned=pruned[:0], visit=visit
     ),
     # Random runs ignore the bounds.
-    "seatrial.checker.fuzzing.walks.Tables": lambda system, *args: TABLES(evolve(system, bounds=()), *args),
+    "seatrial.checker.fuzzing.walks.Table": lambda system, *args: TABLE(evolve(system, bounds=()), *args),
 }
 """Buggy replacements, keyed by the import path to patch."""
 

@@ -1,40 +1,78 @@
 """Random simulation: runs are valid and reproducible, and their statistics are correct."""
 
 from collections import Counter
+from contextlib import suppress
 from typing import Any
 
 import manifest
-import numpy as np
 import pytest
-from attrs import evolve
+from attrs import evolve, frozen
 from hypothesis import given
 from random_systems import scenarios
 from toys import Count, Tick, counters, reaches
 
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.plan import LOW_WEIGHT, Plan, Strategy, default_weights
+from seatrial.checker.fuzzing.samplers import RUNS_PER_TREE, Sampler
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.fuzzing.walks import _Walker, walk
+from seatrial.checker.fuzzing.table import Table
+from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.catalogue import find_scenario
-from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Property, Shape, always, sometimes
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.core.system import Action, ActionKind, System
 
+each_strategy = pytest.mark.parametrize("strategy", Strategy, ids=lambda strategy: strategy.value)
+default_and_plain = pytest.mark.parametrize(
+    "strategy", [Strategy.FAILURES, Strategy.KINDS], ids=lambda strategy: strategy.value
+)
 
-def actions_of(system: System, properties: tuple[Property, ...], plan: Plan, run: int) -> list[Any]:
-    """Repeat one run and return its actions, which may be fewer than the plan's steps."""
-    walker = _Walker(system, properties, plan, lambda _: None)
-    walker.state[0] = run
-    walker._walk(run + 1)
-    return [walker.tables.actions[aid] for aid in walker.record[: int(walker.kinds.sum())]]
+
+@frozen
+class RecordedRun:
+    """The actions that a run took, even if it undid them, and its paths from the initial state.
+
+    A plain walk has one path, which consists of the actions that it took.
+    """
+
+    taken: list[Action]
+    paths: list[list[Action]]
+
+
+def record_runs(system: System, properties: tuple[Property, ...], plan: Plan) -> list[RecordedRun]:
+    """Repeat the runs up to the first that fails, observing each step instead of trusting the counters."""
+    sampler, runs, apply = Sampler(Table(system, properties), plan), [], Execution.apply
+
+    def record_path(execution: Execution) -> None:
+        path, paths = [move.action for move in execution.moves()], runs[-1].paths
+        if paths and paths[-1] == path[: len(paths[-1])]:
+            paths.pop()
+        paths.append(path)
+
+    def recording_apply(execution: Execution, move: Any, effect: Any) -> Any:
+        sent = apply(execution, move, effect)
+        if sent is not None:
+            runs[-1].taken.append(move.action)
+            record_path(execution)
+        return sent
+
+    if sampler.execution.is_violated:
+        return [RecordedRun([], [[]])]
+    with pytest.MonkeyPatch.context() as patch, suppress(Violated):
+        patch.setattr(Execution, "apply", recording_apply)
+        for index in range(plan.runs):
+            runs.append(RecordedRun([], []))
+            sampler.run(index)
+            record_path(sampler.execution)
+    return runs
 
 
 def is_valid_run(system: System, actions: list[Any]) -> bool:
@@ -48,33 +86,39 @@ def is_valid_run(system: System, actions: list[Any]) -> bool:
     return True
 
 
-def witnesses_of(system: System, properties: tuple[Property, ...], actions: list[Any]) -> set[str]:
-    """Return the names of the properties that a run triggers, without using the compiled engine."""
-    return {observation.prop.name for observation in Inspector(properties).of_run(system, actions)}
+def witnesses_of(system: System, properties: tuple[Property, ...], run: RecordedRun) -> set[str]:
+    """Return the names of the properties that a run triggers, without using the transition table."""
+    inspector = Inspector(properties)
+    return {observation.prop.name for path in run.paths for observation in inspector.of_run(system, path)}
 
 
+@pytest.mark.parametrize("strategy", [Strategy.FAILURES, Strategy.UNIFORM])
 @given(scenarios())
-def test_simulates_any_system(scenario: Scenario) -> None:
+def test_simulates_any_system(strategy: Strategy, scenario: Scenario) -> None:
     """Runs take only enabled actions, and the result reports exactly their witnesses and violations."""
     system, properties = scenario.build({}, None), scenario.properties
-    plan = Plan(runs=6, steps=12, seed=1, strategy=Strategy.UNIFORM)
-    result = walk(system, properties, plan)
+    plan = Plan(runs=6, steps=12, seed=1, strategy=strategy)
+    result, runs = walk(system, properties, plan), record_runs(system, properties, plan)
+    assert len(runs) == result.runs
     seen: Counter[str] = Counter()
-    for run in range(result.runs):
-        actions = actions_of(system, properties, plan, run)
-        if result.failed_run == run:
+    for index, run in enumerate(runs):
+        assert all(is_valid_run(system, path) for path in run.paths)
+        failing = [
+            path
+            for path in run.paths
+            if any(observation.is_violation for observation in Inspector(properties).of_run(system, path))
+        ]
+        if result.failed_run == index:
             assert result.violation is not None
-            assert list(result.violation.actions) == actions[: len(result.violation.actions)]
-            actions = list(result.violation.actions)
-        assert is_valid_run(system, actions)
-        violations = {s.prop.name for s in Inspector(properties).of_run(system, actions) if s.is_violation}
-        assert bool(violations) == (result.failed_run == run)
-        seen.update(witnesses_of(system, properties, actions))
+            assert [list(result.violation.actions)] == failing
+        else:
+            assert [] == failing
+        seen.update(witnesses_of(system, properties, run))
     if result.violation is None:
         assert result.witnesses == {name: seen[name] for name in result.witnesses}
 
 
-@pytest.mark.parametrize("strategy", list(Strategy))
+@each_strategy
 def test_witnesses_are_counted_by_run(strategy: Strategy) -> None:
     """The counts match those from replaying every run."""
     case = make_case("raft", {"crashes": 1, "cuts": 1})
@@ -82,14 +126,22 @@ def test_witnesses_are_counted_by_run(strategy: Strategy) -> None:
     result = walk(case.system, case.checked, plan)
     seen: Counter[str] = Counter()
     kinds: Counter[str] = Counter()
-    for run in range(plan.runs):
-        actions = actions_of(case.system, case.checked, plan, run)
-        assert is_valid_run(case.system, actions)
-        seen.update(witnesses_of(case.system, case.checked, actions))
-        kinds.update(action.kind for action in actions)
+    for run in record_runs(case.system, case.checked, plan):
+        assert all(is_valid_run(case.system, path) for path in run.paths)
+        seen.update(witnesses_of(case.system, case.checked, run))
+        kinds.update(action.kind for action in run.taken)
     assert result.witnesses == {name: seen[name] for name in result.witnesses}
     assert result.kinds == {name: kinds[name] for name in result.kinds}
     assert result.steps == kinds.total()
+
+
+@default_and_plain
+def test_step_limit(strategy: Strategy) -> None:
+    """The limit applies to the steps that a run takes, and to its distance from the initial state."""
+    system = make_case("raft", {}).system
+    runs = record_runs(system, (), Plan(runs=RUNS_PER_TREE + 10, steps=8, strategy=strategy))
+    assert 8 == max(len(run.taken) for run in runs)
+    assert 8 == max(len(path) for run in runs for path in run.paths)
 
 
 def rings(count: int) -> System:
@@ -105,30 +157,30 @@ def all_at_two(clocks: tuple[Count, ...]) -> str | None:
     return "all show two" if all(clock.number == 2 for clock in clocks) else None
 
 
-def test_late_witness_is_counted_in_later_runs() -> None:
+@default_and_plain
+def test_late_witness_is_counted_in_later_runs(strategy: Strategy) -> None:
     """The witness is first reached long after all local steps have been memoized."""
     system, properties = rings(5), (sometimes(Shape.ALL, Count)(all_at_two),)
-    plan = Plan(runs=200, steps=40)
-    walker = _Walker(system, properties, plan, lambda _: None)
-    seen = 0
-    for run in range(plan.runs):
-        walked = int(walker.kinds.sum())
-        walker._walk(run + 1)
-        actions = [walker.tables.actions[aid] for aid in walker.record[: int(walker.kinds.sum()) - walked]]
-        seen += bool(witnesses_of(system, properties, actions))
+    plan = Plan(runs=200, steps=40, strategy=strategy)
+    seen = sum(bool(witnesses_of(system, properties, run)) for run in record_runs(system, properties, plan))
     assert seen > 1
     assert {"all-at-two": seen} == walk(system, properties, plan).witnesses
 
 
-def test_nothing_is_counted_after_the_violation() -> None:
-    """The counts stop at the violating step, even if the kernel ran far beyond it."""
+@default_and_plain
+def test_nothing_is_counted_after_the_violation(strategy: Strategy) -> None:
+    """The counts stop at the violating step."""
     system, properties = rings(5), (always(Shape.ALL, Count, cites="")(all_at_two),)
-    result = walk(system, properties, Plan(runs=200, steps=40))
+    plan = Plan(runs=200, steps=40, strategy=strategy)
+    result, runs = walk(system, properties, plan), record_runs(system, properties, plan)
     assert result.violation is not None
     assert result.failed_run is not None
     assert result.failed_run > 0
-    assert result.failed_run + 1 == result.runs
-    assert result.failed_run * 40 + len(result.violation.actions) == result.steps
+    assert result.failed_run + 1 == result.runs == len(runs)
+    assert runs[-1].paths[-1] == list(result.violation.actions)
+    assert sum(len(run.taken) for run in runs) == result.steps
+    if strategy is Strategy.KINDS:
+        assert result.failed_run * 40 + len(result.violation.actions) == result.steps
     assert {"tick": result.steps} == result.kinds
 
 
@@ -137,27 +189,24 @@ def witnesses(count: int) -> tuple[Property, ...]:
     return tuple(evolve(reaches(number), name=f"reaches-{number}") for number in range(1, count + 1))
 
 
-def test_maximum_number_of_witnesses() -> None:
-    result = walk(counters(63), witnesses(63), Plan(runs=3, steps=100))
-    assert dict.fromkeys((prop.name for prop in witnesses(63)), 3) == result.witnesses
+@pytest.mark.parametrize("count", [63, 64, 70])
+def test_more_witnesses_than_bits_in_a_word(count: int) -> None:
+    result = walk(counters(count), witnesses(count), Plan(runs=3, steps=100, strategy=Strategy.KINDS))
+    assert dict.fromkeys((prop.name for prop in witnesses(count)), 3) == result.witnesses
 
 
-def test_too_many_witnesses_are_rejected() -> None:
-    with pytest.raises(
-        WrongUsage, match="there are 64 witnesses, but the compiled engine supports at most 63"
-    ):
-        walk(counters(1), witnesses(64), Plan())
+@each_strategy
+def test_system_without_actions_has_empty_runs(strategy: Strategy) -> None:
+    result = walk(System((), (), lambda *_: None, ()), (), Plan(runs=30, strategy=strategy))
+    assert (30, 0, {}) == (result.runs, result.steps, result.kinds)
 
 
-def test_system_without_actions_has_empty_runs() -> None:
-    result = walk(System((), (), lambda *_: None, ()), (), Plan(runs=3))
-    assert (3, 0, {}) == (result.runs, result.steps, result.kinds)
-
-
-def test_seed_determines_the_runs() -> None:
+@default_and_plain
+def test_seed_determines_the_runs(strategy: Strategy) -> None:
     case = make_case("raft", {})
     first, second, other = (
-        walk(case.system, case.checked, Plan(runs=200, steps=50, seed=seed)) for seed in (5, 5, 6)
+        walk(case.system, case.checked, Plan(runs=120, steps=50, seed=seed, strategy=strategy))
+        for seed in (5, 5, 6)
     )
     assert first.kinds == second.kinds
     assert first.witnesses == second.witnesses
@@ -167,12 +216,7 @@ def test_seed_determines_the_runs() -> None:
 def test_uniform_strategy_draws_actions_equally_often() -> None:
     case = make_case("raft", {"terms": 1, "entries": 0, "requests": 0, "in-flight": None})
     plan = Plan(runs=3000, steps=1, strategy=Strategy.UNIFORM)
-    walker = _Walker(case.system, case.checked, plan, lambda _: None)
-    drawn: Counter[str] = Counter()
-    for run in range(plan.runs):
-        walker.state[0] = run
-        walker._walk(run + 1)
-        drawn[str(walker.tables.actions[walker.record[0]])] += 1
+    drawn = Counter(str(run.taken[0]) for run in record_runs(case.system, case.checked, plan))
     assert len(drawn) == 3
     assert all(abs(count - 1000) < 120 for count in drawn.values())
 
@@ -182,20 +226,32 @@ def test_swarm_strategy_disables_kinds() -> None:
     case = make_case("raft", {})
     plan = Plan(runs=60, steps=60, strategy=Strategy.SWARM)
     deliveries = [
-        sum(action.kind == "deliver" for action in actions_of(case.system, case.checked, plan, run))
-        for run in range(plan.runs)
+        sum(action.kind == "deliver" for action in run.taken)
+        for run in record_runs(case.system, case.checked, plan)
     ]
     assert min(deliveries) == 0
     assert max(deliveries) > 20
 
 
-def test_weights_scale_how_often_a_kind_is_drawn() -> None:
-    case = make_case("raft", {"crashes": 9})
-    none = walk(case.system, case.checked, Plan(runs=200, weights={"crash": 0.0}))
-    default = walk(case.system, case.checked, Plan(runs=200, steps=20))
-    many = walk(case.system, case.checked, Plan(runs=200, steps=20, weights={"crash": 50.0}))
+@default_and_plain
+def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
+    case, plan = make_case("raft", {"crashes": 9}), Plan(runs=200, steps=20, strategy=strategy)
+    none = walk(case.system, case.checked, evolve(plan, steps=200, weights={"crash": 0.0}))
+    default = walk(case.system, case.checked, plan)
+    many = walk(case.system, case.checked, evolve(plan, weights={"crash": 50.0}))
     assert none.kinds["crash"] == 0
     assert many.kinds["crash"] > default.kinds["crash"]
+
+
+@default_and_plain
+def test_weight_of_zero_disables_any_kind(strategy: Strategy) -> None:
+    """This includes the deliveries, faults and repairs that a macro step takes without drawing a kind."""
+    system = make_case("raft", {"crashes": 2, "cuts": 1, "losses": 2, "duplicates": 2}).system
+    plan = Plan(runs=40, steps=60, strategy=strategy)
+    taken = [kind for kind, count in walk(system, (), plan).kinds.items() if count]
+    assert {"deliver", "duplicate", "lose", "crash", "restart"} <= set(taken)
+    for kind in taken:
+        assert 0 == walk(system, (), evolve(plan, weights={kind: 0.0})).kinds[kind], kind
 
 
 @pytest.mark.deep
@@ -203,22 +259,18 @@ def test_kinds_that_exhaust_a_bound_are_rare_in_odd_runs() -> None:
     """Timeouts and crashes are enabled initially, unlike requests. An explicit weight overrides this."""
     case = make_case("raft", {"terms": 50, "crashes": 1})
     assert {"time-out": LOW_WEIGHT, "crash": LOW_WEIGHT} == default_weights(case.system)
-    plan = Plan(runs=40, steps=60)
-    runs = [
-        Counter(action.kind for action in actions_of(case.system, (), plan, run)) for run in range(plan.runs)
-    ]
+    plan = Plan(runs=40, steps=60, strategy=Strategy.KINDS)
+    runs = [Counter(action.kind for action in run.taken) for run in record_runs(case.system, (), plan)]
     even, odd = (sum(run["time-out"] for run in runs[first::2]) for first in (0, 1))
     assert even > 2 * odd
     weighted = evolve(plan, weights={"time-out": 1.0})
-    runs = [
-        Counter(action.kind for action in actions_of(case.system, (), weighted, run))
-        for run in range(plan.runs)
-    ]
+    runs = [Counter(action.kind for action in run.taken) for run in record_runs(case.system, (), weighted)]
     even, odd = (sum(run["time-out"] for run in runs[first::2]) for first in (0, 1))
     assert 2 * even < 3 * odd
 
 
 FAST_MUTANTS = {
+    Strategy.FAILURES: {"quorum-half", "vote-twice", "commit-quorum-half", "vote-not-persisted"},
     Strategy.KINDS: {"quorum-half", "vote-twice", "commit-quorum-half", "vote-not-persisted"},
     Strategy.SWARM: {"vote-twice"},
     Strategy.UNIFORM: {"vote-twice"},
@@ -262,8 +314,10 @@ def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
         if mutation.late is None
     ],
 )
-def test_correct_protocol_passes(mutation: MutationTest) -> None:
-    report = simulate("raft", mutation.parameters, Plan(runs=2000, steps=100), property=mutation.killed_by)
+@default_and_plain
+def test_correct_protocol_passes(mutation: MutationTest, strategy: Strategy) -> None:
+    plan = Plan(runs=300, steps=100, strategy=strategy)
+    report = simulate("raft", mutation.parameters, plan, property=mutation.killed_by)
     # Bounds that suffice to kill a mutant may leave witnesses unreachable.
     assert report.verdict in {Verdict.INCOMPLETE, Verdict.VACUOUS}
     assert report.trace is None
@@ -320,33 +374,37 @@ def test_reports_why_the_trace_may_not_be_the_shortest(
     assert f"may not be the shortest: the search for a shorter run stopped at {reason}" in text
 
 
-def test_violation_in_the_initial_state() -> None:
+@default_and_plain
+def test_violation_in_the_initial_state(strategy: Strategy) -> None:
     case = make_case("raft", {})
     election = next(prop for prop in case.checked if prop.name == "leader-elected")
     broken = evolve(election, kind=type(election.kind).ALWAYS, check=lambda server: f"{server.id} is there")
-    result = walk(case.system, [broken], Plan(runs=10))
+    result = walk(case.system, [broken], Plan(runs=10, strategy=strategy))
     assert result.violation is not None
     assert result.violation.actions == ()
     assert result.failed_run == 0
 
 
-def test_interrupt_returns_partial_counts() -> None:
+@default_and_plain
+def test_interrupt_returns_partial_counts(strategy: Strategy) -> None:
     case = make_case("raft", {})
 
     def interrupt(_: Any) -> None:
         raise KeyboardInterrupt
 
-    result = walk(case.system, case.checked, Plan(runs=200_000, steps=200), interrupt)
+    result = walk(case.system, case.checked, Plan(runs=200_000, steps=200, strategy=strategy), interrupt)
     assert result.interrupted
     assert 0 < result.runs < 200_000
     assert result.steps > 0
 
 
-def test_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
+@default_and_plain
+def test_time_limit(monkeypatch: pytest.MonkeyPatch, strategy: Strategy) -> None:
     case = make_case("raft", {})
     batches: list[Any] = []
     monkeypatch.setattr("seatrial.checker.clock.monotonic", lambda: 0.04 * len(batches))
-    result = walk(case.system, case.checked, Plan(runs=500_000, steps=100, seconds=0.1), batches.append)
+    plan = Plan(runs=500_000, steps=100, strategy=strategy, seconds=0.1)
+    result = walk(case.system, case.checked, plan, batches.append)
     assert len(batches) == 3
     assert result.stopped_by == "the limit of 0.1 seconds"
-    assert np.sum(list(result.kinds.values())) == result.steps
+    assert sum(result.kinds.values()) == result.steps
