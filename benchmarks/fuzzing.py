@@ -27,6 +27,7 @@ from time import process_time
 from typing import Any, NamedTuple
 
 from hypothesis import Verbosity, seed, settings
+from hypothesis.errors import Flaky
 
 import seatrial.examples
 
@@ -118,7 +119,7 @@ def examples() -> list[Subject]:
         scenario = f"{module.__name__}:{info.name}"
         liveness = {prop.name for prop in make_case(scenario, {}).liveness}
         for bug, violated in module.MUTANTS.items():
-            recovery_steps = 200 if property_name(violated) in liveness else 0
+            recovery_steps = 200 if any(name.startswith(property_name(violated)) for name in liveness) else 0
             subjects.append(Subject(scenario, {}, f"{module.__name__}:{bug.__name__}", None, recovery_steps))
     return subjects
 
@@ -143,8 +144,9 @@ def fuzz(subject: Subject, seconds: float, number: int) -> Trial:
         start, length = process_time(), None
         try:
             Test().test_keeps_its_properties()
-        except KeyboardInterrupt:
-            pass
+        except (KeyboardInterrupt, Flaky):  # Flaky, if the time ran out while a failure was being replayed
+            if process_time() - start < seconds * 0.8:
+                raise
         except AssertionError as failure:
             length = len((getattr(failure, "violation", None) or vars(failure)["unmet"]).actions)
         finally:

@@ -376,7 +376,7 @@ def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     assert (result.code, result.err) == (0, "")
     text = " ".join(result.out.split())
     assert f" with the mutant vote-not-persisted: VIOLATED: election-safety, in run {runs - 1}. " in text
-    assert f" {runs:,} runs of up to 200 steps, {steps:,} steps in all, " in text
+    assert f" {runs:,} {'run' if runs == 1 else 'runs'} of up to 200 steps, {steps:,} steps in all, " in text
     assert "(strategy failures, seed 0)" in text
     assert f"failed after {shortened.found} steps; shrunk to 8, which a search proved the shortest" in text
 

@@ -70,7 +70,7 @@ CONTROLS = [
     for entry in CUSTOM_PARAMETERS
 ]
 FUZZED_ONLY = {"kubernetes-stacked", "kubernetes-external"}
-"""The scenarios that are too large to exhaust. tests/model/test_full_cluster.py reaches their witnesses."""
+"""The scenarios that are too large to exhaust. tests/search/test_fuzz.py reaches their witnesses."""
 
 SEARCHED = [scenario for scenario in scenarios() if scenario.name not in FUZZED_ONLY]
 each_scenario = pytest.mark.parametrize("scenario", SEARCHED, ids=lambda scenario: scenario.name)

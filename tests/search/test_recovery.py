@@ -1,10 +1,18 @@
 """Recovery checks: repairing all faults, scheduling fairly, and reporting unmet liveness properties."""
 
+import json
+import re
+from random import Random
+
 import pytest
 from hypothesis import settings
 
-from seatrial import Fuzz, Process, System, may, require, scenario, will
+from seatrial import Fuzz, Process, System, core, may, require, scenario, will
+from seatrial.checker.cli.main import main
+from seatrial.checker.fuzzing.execution import Execution
+from seatrial.checker.fuzzing.recovery import check_recovery
 from seatrial.checker.fuzzing.state_machine import NotRecovered, Violated
+from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.examples.saga import Silent, saga
@@ -38,14 +46,14 @@ def finishes(worker: Worker):
 
 def fuzz(directory, **members):
     chosen = settings(max_examples=5, stateful_step_count=10, derandomize=True, database=None)
-    type(
-        "TestMine", (Fuzz,), {"traces": directory, "settings": chosen, **members}
-    )().test_keeps_its_properties()
+    test = type("TestMine", (Fuzz,), {"traces": directory, "settings": chosen, **members})
+    test().test_keeps_its_properties()
+    return test.fuzzed
 
 
 def test_a_fair_loop_is_a_counterexample(tmp_path):
     fuzz(tmp_path, scenario=saga, recovery_steps=100)
-    fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"])
+    assert "it-ends" in fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"])["not checked"]
     with pytest.raises(Violated, match="it-ends"):
         fuzz(tmp_path, scenario=saga, mutant=Silent, recovery_steps=100)
     trace = load(next(tmp_path.iterdir()))
@@ -59,6 +67,41 @@ def test_without_a_loop_the_evidence_is_bounded(tmp_path):
     assert [] == list(tmp_path.iterdir())
 
 
-def test_a_run_that_ends_at_a_bound_is_not_evidence(tmp_path):
-    fuzz(tmp_path, scenario=retrying, parameters={"attempts": 5}, recovery_steps=30)
-    assert [] == list(tmp_path.iterdir())
+def test_a_recovery_that_reaches_a_bound_is_inconclusive(tmp_path):
+    statistics = fuzz(tmp_path, scenario=retrying, parameters={"attempts": 5}, recovery_steps=30)
+    assert 0 < statistics["inconclusive"] < statistics["recoveries"]
+
+
+@pytest.mark.parametrize("repairs", [("restart", "power-on"), ("power-on", "restart")])
+def test_one_repair_can_enable_another(repairs):
+    after = {
+        ("off", "power-on"): "on",
+        ("on", "restart"): "up",
+        ("up", "work"): "done",
+    }
+    kinds = tuple(
+        core.ActionKind(name, name, (core.Action(name, (("host", name),)),), repair=name in repairs)
+        for name in ("work", *repairs)
+    )
+
+    def react(_, state, event):
+        return core.Outcome(after[state, event]) if (state, event) in after else None
+
+    @core.eventually(str, fairness=core.Fairness("working", weak=("work",)), cites="")
+    def done(states):
+        """The work is done."""
+        return None if states == ("done",) else "not done"
+
+    execution = Execution(Table(core.System(("host",), ("off",), react, kinds), ()))
+    assert (None, False) == check_recovery(execution, [done], Random(0), 10)  # noqa: S311  # not for secrets
+
+
+def test_a_resumed_simulation_makes_the_same_runs(tmp_path, capsys):
+    def run(*arguments):
+        with pytest.raises(SystemExit, match="20"):
+            main(["simulate", "raft-learner", "--recovery-steps", "50", "--format", "json", *arguments])
+        report = json.loads(capsys.readouterr().out)
+        return re.findall(r"'(?:steps|inconclusive_recoveries)': \d+", str(report))
+
+    run("--runs", "25", "--checkpoint", str(tmp_path / "saved"))
+    assert run("--runs", "50", "--resume", str(tmp_path / "saved")) == run("--runs", "50") != []

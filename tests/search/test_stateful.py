@@ -28,7 +28,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -154,6 +154,9 @@ def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
         ({"reaches": ["leader-electd"]}, "did you mean leader-elected"),
         ({"weights": {"crsh": 1}}, "did you mean crash"),
         ({"weights": {"crash": -1}}, "invalid weight for crash"),
+        ({"weights": ["crash"]}, "use a dictionary"),
+        ({"settings": {"max_examples": 1}}, "invalid settings"),
+        ({"traces": __file__}, "must be a directory"),
         ({"recovery_steps": True}, "invalid recovery_steps"),
         ({"recovery_steps": 5}, "has none to check"),
     ],
@@ -175,7 +178,37 @@ def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch
     assert 17 == test.fuzzed["runs"]
 
 
+def test_time_budget_does_not_hide_an_exception(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    monkeypatch.setattr("seatrial.checker.fuzzing.explorer.Explorer._begin", lambda *_, **__: 1 / 0)
+    token = TIME_BUDGET.set(1)
+    try:
+        with pytest.raises((ZeroDivisionError, ExceptionGroup)):
+            fuzz(tmp_path, scenario=HONEST_TOKEN)().test_keeps_its_properties()
+    finally:
+        TIME_BUDGET.reset(token)
+
+
+def test_a_name_near_a_newer_setting_only_warns(tmp_path: Path) -> None:
+    with pytest.warns(ModelWarning, match="did you mean reaches"):
+        fuzz(tmp_path, scenario=HONEST_TOKEN, settings=QUICK, reached=[])().test_keeps_its_properties()
+
+
 # Failures
+
+
+def test_finds_a_bug_that_needs_many_steps(tmp_path: Path) -> None:
+    scenario = evolve(FINITE, build=lambda *_: counters(1000), properties=(below(300),))
+    violated, _ = failure_of(fuzz(tmp_path, scenario=scenario))
+    assert 300 == len(violated.violation.actions)
+
+
+def test_exception_in_a_witness_is_a_counterexample(tmp_path: Path) -> None:
+    witness = evolve(in_flight, check=lambda _: 1 / 0)
+    scenario = evolve(HONEST_TOKEN, properties=(one_token, witness))
+    violated, _ = failure_of(fuzz(tmp_path, scenario=scenario))
+    assert "ZeroDivisionError" in str(violated)
+    assert 1 == len(violated.violation.actions)
 
 
 MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync", "no-prev-term-check", "compare-length-only")

@@ -194,6 +194,7 @@ class Execution:
             if step_result is None:
                 step_result = table.mask(table.inspector.evaluate_step(old.value, new.value))
                 old.step_results[new] = step_result
+                table.size += 1
             result |= step_result
         for old, new in changed:
             if new.views != old.views:
@@ -220,6 +221,7 @@ class Execution:
                         if (known := view.pairs.get(other_view)) is None:
                             known = table.check_pair(group, node.value, other.value)
                             view.pairs[other_view] = other_view.pairs[view] = known
+                            table.size += 1
                         result |= known
         return result
 

@@ -29,6 +29,9 @@ TURNS_FROM_START, MIN_TURNS = 5, 3
 RESTART_RATE, CONTINUE_RATE = 0.5, 0.15
 """How often a run starts from the initial state, and where the last one ended. Others start in between."""
 
+LONG_RUN_RATE, MAX_TURN_LENGTH = 0.25, 300
+"""How often `reorder` has long turns, for bugs that only need many steps. Their length is log-uniform."""
+
 SWARM_WEIGHTS = (0.1, 1, 3)
 """Each run draws one of these factors for each action kind."""
 
@@ -57,6 +60,7 @@ class Explorer:
         self._table = table = execution.table
         kinds = range(len(table.static))
         self._faults = [kind for kind in kinds if any(move.is_fault for move in table.static[kind])]
+        self._fault_weight = max((self._scheduler.user_weights[kind] for kind in self._faults), default=0)
         self._repairs = [kind for kind in kinds if table.system.kinds[kind].repair]
         self._routine = [kind for kind in kinds if kind not in self._faults]
         unusual = {*self._faults, *self._repairs}
@@ -118,8 +122,10 @@ class Explorer:
             self._play(self.random.choice((self._prompt_turn, self._racing_turn)), length=2)
 
     def reorder(self) -> None:
-        """Interleave single steps of all processes, to find races."""
+        """Interleave single steps of all processes, to find races. Some runs are very long."""
         self._begin()
+        if self.random.random() < LONG_RUN_RATE:
+            self._turn_length += int(MAX_TURN_LENGTH ** self.random.random())
         self._fault_rate = self.random.choice((0, 0.4))
         self._play(self._racing_turn)
 
@@ -152,18 +158,19 @@ class Explorer:
         )
         self._fault_rate = self._flap_rate = self._uneven_rate = 0.0
         self._probe_rate = 0.15
-        self._turn_length = random.choice((1, 3, 6)) * len(self._table.owned)
+        self._turn_length = random.choice((1, 3, 6)) * max(1, len(self._table.owned))
 
     def _play(self, turn: Turn, length: int = 1) -> None:
         """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""
         random, execution = self.random, self.execution
         turns_left = length * max(MIN_TURNS, TURNS_FROM_START + 1.0 - len(self._snapshots))
+        fault_rate = 1 - (1 - self._fault_rate) ** self._fault_weight
         with suppress(OutOfStepsError):
             while turns_left > 0:
                 if execution.is_blocked:
                     self._drain()
                 before = execution.snapshot()
-                has_fault = random.random() < self._fault_rate and self._inject_fault()
+                has_fault = random.random() < fault_rate and self._inject_fault()
                 turn()
                 if execution.nodes != before.nodes and random.random() < self._probe_rate:
                     self._probe()

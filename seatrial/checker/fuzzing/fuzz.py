@@ -11,7 +11,8 @@ from contextlib import suppress
 from difflib import get_close_matches
 from math import inf
 from pathlib import Path
-from typing import ClassVar, TypeVar
+from typing import ClassVar, TypeVar, cast
+from warnings import warn
 
 from attrs import evolve
 from hypothesis import HealthCheck, Phase, seed
@@ -21,7 +22,7 @@ from hypothesis.stateful import run_state_machine_as_test
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import applicable_kinds, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.clock import clock
-from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
+from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights, disabled_kinds
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.state_machine import NotRecovered, Run, Violated, make_state_machine
 from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
@@ -35,7 +36,7 @@ from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.catalogue import property_name
 from seatrial.core.cleanup import with_cleanup
 from seatrial.core.encoding import Json
-from seatrial.core.errors import CheckFailed, SeatrialError, WrongUsage, unknown_name
+from seatrial.core.errors import CheckFailed, ModelError, ModelWarning, WrongUsage, unknown_name
 from seatrial.core.local import LocalName
 from seatrial.core.scenario import Scenario
 from seatrial.core.text import listed
@@ -64,8 +65,8 @@ class Fuzz:
         traces: The directory in which counterexamples are saved.
         never: Names of witnesses, properties and action kinds that need not occur.
         reaches: Names of witnesses that some run must reach.
-        weights: Per action kind, a factor for how likely it is. 0 disables it.
-        recovery_steps: If set, every run ends by repairing all faults and taking up to this many fair steps.
+        weights: Per action kind, a factor for how likely it is. With 0, no run takes it.
+        recovery_steps: If set, every rule ends by repairing all faults and taking up to this many fair steps.
             A liveness property that is still unmet fails the test.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
@@ -107,15 +108,26 @@ class Fuzz:
 SETTINGS = tuple(Fuzz.__annotations__)
 """The attribute names that a subclass can set."""
 
+NEWER_SETTINGS = ("reaches", "weights", "recovery_steps")
+"""Names that resemble these only get a warning, because subclasses written for 0.1 may use them."""
+
 
 @with_cleanup
 def _fuzz(fuzz: type[Fuzz], seconds: float | None) -> None:
     """Validate a test class and run it. Usage errors are re-raised without Hypothesis's notes."""
     __tracebackhide__ = True
     for name in vars(fuzz):
+        if name in {"max_examples", "stateful_step_count", "derandomize"}:
+            message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
+            warn(message, ModelWarning, stacklevel=1)
         suggestions = get_close_matches(name, SETTINGS, n=1, cutoff=0.75)
-        if name not in SETTINGS and suggestions:
-            raise WrongUsage(f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)")
+        if name in SETTINGS or not suggestions:
+            continue
+        message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
+        if suggestions[0] not in NEWER_SETTINGS:
+            raise WrongUsage(message)
+        if not callable(getattr(fuzz, name)):
+            warn(message, ModelWarning, stacklevel=1)
     if fuzz.scenario is None:
         raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz; set scenario = my_scenario in the class")
     try:
@@ -136,13 +148,15 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
     """Run the state machine, and attach a shrunk trace to each violation that it raises."""
     __tracebackhide__ = True
     _validate(fuzz, case)
+    expected = {*map(property_name, fuzz.reaches)}
+    optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *expected}  # `expected` has its own check
     runs: list[Run] = []
     deadline = inf if seconds is None else clock.now() + seconds
 
     def on_run_end(run: Run) -> None:
         nonlocal deadline
         runs.append(evolve(run, actions=()))
-        if isinstance(sys.exception(), SeatrialError):  # Hypothesis still has to replay this failure
+        if isinstance(sys.exception(), Exception | ModelError):  # Hypothesis still has to replay this failure
             deadline = inf
         if clock.now() >= deadline:
             raise _OutOfTime
@@ -173,7 +187,7 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
         with case.checking_determinism():
             with suppress(_OutOfTime):
                 run_state_machine_as_test(machine, settings=settings)
-            _assert_not_vacuous(case, runs, machine.table.inspector.evaluated, fuzz.never)
+            _assert_not_vacuous(case, runs, machine.table.inspector.evaluated, optional)
     except (Violated, NotRecovered, BaseExceptionGroup) as failure:
         for violated in _find_exceptions(Violated, failure):
             _attach_trace(case, violated, Path(fuzz.traces))
@@ -181,8 +195,8 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
             unrecovered.__notes__ = [render_unmet(unrecovered.unmet)]
         raise failure.with_traceback(None) from None
     finally:
-        fuzz.fuzzed = _statistics(case, runs, fuzz.never)
-    if missed := sorted({*map(property_name, fuzz.reaches)} - _reached(runs)):
+        fuzz.fuzzed = _statistics(case, runs, optional, checks_liveness=fuzz.recovery_steps > 0)
+    if missed := sorted(expected - _reached(runs)):
         raise CheckFailed(f"no run reached {listed(missed)}; fuzz for longer, or raise the scenario's bounds")
 
 
@@ -190,6 +204,10 @@ def _validate(fuzz: type[Fuzz], case: Case) -> None:
     """Raise WrongUsage if a setting does not fit the scenario."""
     check_never(case, fuzz.never)
     check_weights(case.system, fuzz.weights, case.name)
+    if not isinstance(cast("object", fuzz.settings), Settings | None):
+        raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
+    if Path(fuzz.traces).is_file():
+        raise WrongUsage(f"traces must be a directory, but {fuzz.traces} is a file; choose another path")
     if isinstance(fuzz.reaches, str):
         raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
     witnesses = [prop.name for prop in case.checked if prop.is_witness]
@@ -222,7 +240,9 @@ def _assert_not_vacuous(
         )
 
 
-def _statistics(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapping[str, Json]:
+def _statistics(
+    case: Case, runs: Sequence[Run], never: Collection[str], *, checks_liveness: bool
+) -> Mapping[str, Json]:
     """Return run counts and coverage as JSON values, for the pytest plugin."""
     witnesses = {prop.name for prop in case.checked if prop.is_witness}
     reached, taken = _reached(runs), set(_taken(runs))
@@ -235,6 +255,9 @@ def _statistics(case: Case, runs: Sequence[Run], never: Collection[str]) -> Mapp
         "not reached": sorted(witnesses - reached),
         "taken": sorted(taken),
         "never taken": sorted(expected - taken),
+        "not checked": [] if checks_liveness else [prop.name for prop in case.liveness],
+        "recoveries": sum(len(run.recoveries) for run in runs),
+        "inconclusive": sum(run.recoveries.count(False) for run in runs),
     }
 
 

@@ -59,12 +59,20 @@ class Plan:
 
 def check_weights(system: System, weights: Mapping[str, float], scenario: str) -> None:
     """Raise WrongUsage unless each weight is a non-negative number for one of the system's action kinds."""
+    given: object = weights
+    if not isinstance(given, Mapping):
+        raise WrongUsage(f"invalid weights: {given!r}; use a dictionary from action kinds to numbers")
     kinds = [kind.name for kind in system.kinds]
     for kind, weight in weights.items():
         if kind not in kinds:
             raise unknown_name("action kind", kind, kinds, owner=scenario)
         if type(weight) not in {int, float} or not 0 <= weight < inf:
             raise WrongUsage(f"invalid weight for {kind}: {weight!r}; use a non-negative number")
+
+
+def disabled_kinds(weights: Mapping[str, float]) -> list[str]:
+    """Return the action kinds that no run takes, and that therefore need not occur."""
+    return [kind for kind, weight in weights.items() if not weight]
 
 
 def check_has_liveness(case: Case, option: str) -> None:
@@ -115,9 +123,10 @@ class Simulation:
     Attributes:
         kinds: The number of actions taken, by kind.
         witnesses: The number of runs that reached each witness.
-        asked: The names of the properties that were evaluated.
+        evaluated: The names of the properties that were evaluated.
         failed_run: The zero-based index of the run that produced `violation` or `unmet`.
         unmet: The liveness property that a recovery check left unmet, if any.
+        inconclusive: The number of recovery checks that showed nothing.
     """
 
     runs: int
@@ -131,3 +140,4 @@ class Simulation:
     stopped_by: str | None = None
     interrupted: bool = False
     unmet: Unmet | None = None
+    inconclusive: int = 0

@@ -104,4 +104,10 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
         parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
         parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
         parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
+        checks, unclear = (
+            sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
+        )
+        parts += [f"recovery checks: {checks:,} ({unclear:,} inconclusive)"] if checks else []
+        if unchecked := [] if checks else group[0].get("not checked"):
+            parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
         yield "; ".join(parts)

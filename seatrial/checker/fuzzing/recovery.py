@@ -6,6 +6,7 @@ a schedule that returns to an earlier state: if that loop is fair, it is a real 
 
 from collections.abc import Hashable, Iterator, Sequence
 from random import Random
+from typing import NamedTuple
 
 from attrs import frozen
 
@@ -37,25 +38,33 @@ class Unmet:
         )
 
 
+class Outcome(NamedTuple):
+    """The result of a recovery check. It is inconclusive if a bound or an unfair loop hides a goal."""
+
+    unmet: Unmet | None
+    is_inconclusive: bool
+
+
 def check_recovery(
     execution: Execution, properties: Sequence[LivenessProperty], random: Random, max_steps: int
-) -> list[Unmet]:
+) -> Outcome:
     """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
-
-    A property counts as met if a bound prunes a fair action, since the run could have continued.
 
     Raises:
         Violated: A step violates a safety property, or a fair loop violates a liveness property.
     """
-    start = execution.snapshot()
+    start, is_blocked = execution.snapshot(), execution.is_blocked
     unmet: list[Unmet] = []
+    is_inconclusive = False
     for fairness in dict.fromkeys(prop.fairness for prop in properties):
         execution.restore(start)
         recovery = _Recovery(execution, fairness, random)
         recovery.run(max_steps)
         unmet += filter(None, (recovery.judge(prop) for prop in properties if prop.fairness == fairness))
+        is_inconclusive |= recovery.is_inconclusive
     execution.restore(start)
-    return unmet
+    execution.is_blocked = is_blocked  # later runs must not depend on the check
+    return Outcome(next(iter(unmet), None), is_inconclusive)
 
 
 class _Recovery:
@@ -67,13 +76,18 @@ class _Recovery:
         self._start = execution.depth
         self._loop: int | None = None
         """The step after which the schedule was last in its final state."""
-        self._is_pruned = False
+        self._is_pruned = self.is_inconclusive = False
 
     def run(self, max_steps: int) -> None:
         execution, table = self._execution, self._execution.table
-        for kind, moves in zip(self._system.kinds, table.static, strict=True):
-            for move in moves if kind.repair else ():
+        kinds = zip(self._system.kinds, table.static, strict=True)
+        repairs = [move for kind, moves in kinds if kind.repair for move in moves]
+        for _ in repairs:  # one repair may enable another
+            before = execution.nodes
+            for move in repairs:
                 self._take(move)
+            if execution.nodes == before:
+                break
         self._start, self._is_pruned = execution.depth, False
         visited: dict[Hashable, int] = {}
         while execution.depth < self._start + max_steps:
@@ -88,7 +102,8 @@ class _Recovery:
             self._random.shuffle(moves)
             # A timeout waits for the messages that are in flight, so its turn comes after theirs.
             for move in sorted(moves, key=lambda move: move.waits):
-                self._take(move)
+                if execution.depth < self._start + max_steps:
+                    self._take(move)
 
     def _take(self, move: Move) -> None:
         execution = self._execution
@@ -107,11 +122,12 @@ class _Recovery:
         if message is None:
             return None
         actions = tuple(move.action for move in moves)
-        if self._loop is not None:
-            if violation := _as_violation(self._system, prop, actions, self._loop):
-                raise Violated(_shrink_lasso(self._system, prop, violation))
-            return None  # the loop starves a fair action, so it shows nothing
-        return None if self._is_pruned else Unmet(prop.name, message, actions, len(moves) - self._start)
+        if self._loop is None and not self._is_pruned:
+            return Unmet(prop.name, message, actions, len(moves) - self._start)
+        if self._loop is not None and (violation := _as_violation(self._system, prop, actions, self._loop)):
+            raise Violated(_shrink_lasso(self._system, prop, violation))
+        self.is_inconclusive = True  # a bound pruned a fair action, or the loop starves one
+        return None
 
     def _states(self, moves: Sequence[Move]) -> Iterator[tuple[Node, ...]]:
         replay = Execution(self._execution.table)

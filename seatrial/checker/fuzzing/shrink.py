@@ -39,7 +39,9 @@ def shrink(
     """
     if not violation.actions:
         return violation
-    properties = [other for other in others if not other.is_witness] if prop in others else [prop]
+    properties = (
+        [other for other in others if other == prop or not other.is_witness] if prop in others else [prop]
+    )
     shrinker = _Shrinker(system, properties, violation)
     with suppress(LimitReached):
         Budget().call(shrinker.run)

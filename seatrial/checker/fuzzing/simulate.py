@@ -21,6 +21,7 @@ from seatrial.checker.fuzzing.plan import (
     check_has_liveness,
     check_weights,
     default_weights,
+    disabled_kinds,
 )
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
@@ -157,6 +158,7 @@ class SimulationReport:
                 "fair_steps": simulation.unmet.fair_steps,
                 "steps": list(map(str, simulation.unmet.actions)),
             },
+            "inconclusive_recoveries": simulation.inconclusive,
             "failed_run": simulation.failed_run,
             "found_steps": shortened and shortened.found,
             "shrunk_steps": shortened and shortened.shrunk,
@@ -203,6 +205,7 @@ def simulate(
         )
     check_never(case, never)
     check_weights(case.system, plan.weights, case.name)
+    never = {*never, *disabled_kinds(plan.weights)}
     shortened, trace = None, None
     identity: dict[str, Json] = {
         "scenario": case.name,
@@ -280,7 +283,7 @@ def _explore(
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
     if secondary and simulation.violation is None and not simulation.interrupted:
-        simulation = walk(case.system, case.checked, plan, on_progress, memory=memory)
+        simulation = walk(case.system, case.checked, plan, on_progress, memory=memory, liveness=case.liveness)
     witnesses = {
         name: runs
         for name, runs in simulation.witnesses.items()

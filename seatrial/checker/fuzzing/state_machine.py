@@ -45,11 +45,13 @@ class Run:
         actions: The path from the initial state to the state in which the example ended.
         witnesses: The witnesses that it reached, on that path or on an abandoned one.
         taken: The number of actions of each kind, on all of those paths.
+        recoveries: For each recovery check, whether it was conclusive.
     """
 
     actions: tuple[Action, ...]
     witnesses: frozenset[str]
     taken: Counter[str] = Factory(lambda self: self.kinds(), takes_self=True)
+    recoveries: tuple[bool, ...] = ()
 
     def kinds(self) -> Counter[str]:
         """Count the `actions` by their kind."""
@@ -70,6 +72,7 @@ class Machine(RuleBasedStateMachine):
         type(self).table = self.table.within_capacity()
         self.random = Random(0)  # noqa: S311  # not for secrets
         self.execution = Execution(self.table)
+        self.recoveries: list[bool] = []
 
     @initialize(seed=SEEDS)
     def start(self, seed: bytes) -> None:
@@ -121,13 +124,16 @@ class Machine(RuleBasedStateMachine):
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
         if self.recovery_steps:
-            for unmet in check_recovery(self.execution, self.liveness, self.random, self.recovery_steps):
-                raise NotRecovered(unmet)
+            outcome = check_recovery(self.execution, self.liveness, self.random, self.recovery_steps)
+            self.recoveries.append(not outcome.is_inconclusive)
+            if outcome.unmet is not None:
+                raise NotRecovered(outcome.unmet)
 
     def teardown(self) -> None:
         execution = self.execution
         actions = tuple(move.action for move in execution.moves())
-        run = Run(actions, self.table.witnesses(execution.ever_reached), +Counter(execution.taken_by_name()))
+        taken = +Counter(execution.taken_by_name())
+        run = Run(actions, self.table.witnesses(execution.ever_reached), taken, tuple(self.recoveries))
         for witness in sorted(run.witnesses):
             event(f"reached: {witness}")
         for kind in sorted(run.taken):

@@ -18,7 +18,7 @@ from seatrial.core.system import Action, System
 VIOLATION = 1
 """Property results are bit masks. This bit marks a violation, and each witness has a higher bit."""
 
-MAX_SIZE = 500_000
+MAX_SIZE = 1_000_000
 """Memoized results at which a table is discarded, which bounds the memory of long fuzzing."""
 
 PASSED = -1
@@ -103,7 +103,7 @@ class Table:
         self._event_ids: dict[Event, int] = {}
         self._events: list[Event] = []
         self.size = 0
-        """The number of memoized reactions and global property results."""
+        """The number of memoized reactions and property results."""
         self.static = [
             [self._move(action, index) for action in kind.static] for index, kind in enumerate(system.kinds)
         ]

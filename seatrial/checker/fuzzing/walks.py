@@ -71,6 +71,7 @@ class _Walker:
         self.evaluated = sampler.table.inspector.evaluated
         self.violation: Violation | None = None
         self.unmet: Unmet | None = None
+        self.inconclusive = 0
         if sampler.execution.is_violated:
             self.violation = sampler.execution.violation()
             self._count_run()
@@ -96,6 +97,7 @@ class _Walker:
         self.runs, self.kinds = record["runs"], [*record["kinds"]]
         self.reached, self.seconds_before = record["reached"], record["seconds"]
         self.evaluated.update(record["asked"])
+        self.inconclusive = record.get("inconclusive", 0)
 
     def _is_current(self, record: SimulationRecord) -> bool:
         stored = record.get("source"), len(record["kinds"]), record["reached"].keys()
@@ -128,6 +130,7 @@ class _Walker:
             "reached": dict(self.reached),
             "seconds": seconds,
             "asked": sorted(self.evaluated),
+            "inconclusive": self.inconclusive,
         }
         checkpoint.write(record, {"runs": runs, "steps": sum(self.kinds), "seconds": round(seconds)})
 
@@ -174,6 +177,7 @@ class _Walker:
             stopped_by=None if self.has_failed else stopped_by,
             interrupted=interrupted and not self.has_failed,
             unmet=self.unmet,
+            inconclusive=self.inconclusive,
         )
 
     def _run_until(self, end: int) -> None:
@@ -182,10 +186,10 @@ class _Walker:
                 self.sampler.run(self.runs)
                 if self.plan.recovery_steps:
                     random = Random(f"{self.plan.seed} {self.runs}")  # noqa: S311  # not for secrets
-                    unmet = check_recovery(
+                    self.unmet, is_inconclusive = check_recovery(
                         self.sampler.execution, self.liveness, random, self.plan.recovery_steps
                     )
-                    self.unmet = next(iter(unmet), None)
+                    self.inconclusive += is_inconclusive
             except Violated as failure:
                 self.violation = failure.violation
             self._count_run()

@@ -84,7 +84,12 @@ class Inspector:
         """Return the violation at the end of a run, or in the initial state if the run is empty."""
         before, after = [system.initial(), *states_of(system, actions)][-2:]
         observations = (*self.of_step(before, after), *self.of_state(after))
-        first = next(observation for observation in observations if observation.is_violation)
+        first = next((observation for observation in observations if observation.is_violation), None)
+        if first is None:
+            raise WrongUsage(
+                "the model is nondeterministic: a run violated a property, but not when it was repeated; "
+                "make the model and its properties depend only on their arguments"
+            )
         return Violation(first.prop.name, first.message, tuple(actions))
 
     def _evaluate_locals(self, local_states: tuple[Local, ...]) -> Observations:

@@ -84,6 +84,7 @@ class SimulationRecord(TypedDict):
     reached: dict[str, Count]
     seconds: float
     asked: list[str]
+    inconclusive: NotRequired[Count]
 
 
 class InvalidRecordError(ValueError):

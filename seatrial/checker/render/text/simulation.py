@@ -54,7 +54,9 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
         names = ", ".join(prop.name for prop in report.case.liveness)
         status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
         if report.plan.recovery_steps:
-            status = "not found unmet after any recovery (bounded evidence, not a proof)"
+            met = simulation.runs - simulation.inconclusive
+            status = f"met after {met:,} of {simulation.runs:,} recoveries (bounded evidence, not a proof)"
+            status += ", and the others were inconclusive" if simulation.inconclusive else ""
         yield from paragraph(f"{status}: {names}", "  ")
     if report.shortened is not None:
         yield from paragraph(_describe_shrinking(report), "  ")
@@ -64,8 +66,10 @@ def _runs(report: SimulationReport) -> Iterator[str]:
     """Describe the number and coverage of the random runs."""
     simulation = report.simulation
     rate = f", {simulation.steps / simulation.seconds:,.0f} steps/s" if simulation.seconds else ""
+    runs = "1 run" if simulation.runs == 1 else f"{simulation.runs:,} runs"
     yield from paragraph(
-        f"{simulation.runs:,} runs of up to {report.plan.steps:,} steps, {simulation.steps:,} steps in all, "
+        f"{runs} of up to {report.plan.steps:,} steps, "
+        f"{simulation.steps:,} steps in all, "
         f"{simulation.seconds:.2f} s{rate} ({_describe_sampling(report)})",
         "  ",
     )

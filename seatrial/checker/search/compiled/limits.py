@@ -13,9 +13,6 @@ MAX_CANDIDATES = 1 << 16
 MAX_BOUNDS = 31
 """Exceeded bounds are a bit mask in an int32."""
 
-MAX_WITNESSES = 63
-"""The witnesses that a run reaches are a bit mask in an int64."""
-
 
 def check_width(system: System, messages: int) -> None:
     """Raise WrongUsage if a state with this many messages could have too many candidate actions."""
@@ -40,11 +37,8 @@ def check_bounds(bounds: int) -> None:
     _check(bounds, MAX_BOUNDS, f"steps exceed {bounds} different bounds")
 
 
-def check_witnesses(witnesses: int) -> None:
-    """Raise WrongUsage if a simulation has too many witnesses to track."""
-    _check(witnesses, MAX_WITNESSES, f"there are {witnesses} witnesses", "seatrial check")
-
-
-def _check(count: int, limit: int, problem: str, alternative: str = "--engine reference") -> None:
+def _check(count: int, limit: int, problem: str) -> None:
     if count > limit:
-        raise WrongUsage(f"{problem}, but the compiled engine supports at most {limit:,}. Use {alternative}")
+        raise WrongUsage(
+            f"{problem}, but the compiled engine supports at most {limit:,}. Use --engine reference"
+        )
