@@ -16,7 +16,6 @@ from attrs import evolve
 from console import CliResult, assert_usage_error, run_in_process
 from narratives import TRACES
 
-from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.mutation import zoo
 from seatrial.checker.mutation.source import correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import (
@@ -29,7 +28,6 @@ from seatrial.checker.mutation.zoo import (
     zoo_entries,
 )
 from seatrial.checker.render.text import zoo as rendered
-from seatrial.checker.render.text.simulation import render_simulation
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
@@ -342,10 +340,7 @@ def documented_simulations() -> dict[str, list[int]]:
 
 
 DOCUMENTED = documented_simulations()
-QUICK = {
-    *("vote-twice", "vote-not-persisted", "match-index-too-high"),
-    *("create-over", "take-lease-at-once", "quorum-half"),
-}
+QUICK = {"vote-twice", "match-index-too-high", "create-over", "take-lease-at-once", "quorum-half"}
 
 
 @pytest.mark.parametrize(
@@ -368,26 +363,19 @@ def test_every_safety_mutant_is_documented() -> None:
 
 
 def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
-    """The figures are those that `test_simulation_matches_documented_figures` pins."""
-    report = simulate_mutant(find_entry("vote-not-persisted"))
-    runs, steps, shortened = report.simulation.runs, report.simulation.steps, report.shortened
-    assert shortened is not None
     result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0)
     assert (result.code, result.err) == (0, "")
-    text = " ".join(result.out.split())
-    assert f" with the mutant vote-not-persisted: VIOLATED: election-safety, in run {runs - 1}. " in text
-    assert f" {runs:,} {'run' if runs == 1 else 'runs'} of up to 200 steps, {steps:,} steps in all, " in text
-    assert "(strategy failures, seed 0)" in text
-    assert f"failed after {shortened.found} steps; shrunk to 8, which a search proved the shortest" in text
+    assert " with the mutant vote-not-persisted: VIOLATED: election-safety, in run 316.\n" in result.out
+    assert "  317 runs of up to 200 steps, 55,232 steps in all, " in result.out
+    assert "(strategy kinds, seed 0;" in result.out
+    assert "  the run failed after 12 steps; shrunk to 8, which a search proved the shortest" in result.out
 
 
 def test_simulation_reports_action_weights(run: Run) -> None:
-    """A mutant that few runs expose has its own weights. Plain walks add default weights for other kinds."""
+    """A mutant that few runs expose has its own weights."""
     result = run("zoo", "evict-by-force", "--by", "simulation")
-    assert "(strategy failures, seed 0; weights: heal 0.1)" in " ".join(result.out.split())
-    plain = simulate_mutant(find_entry("evict-by-force"), Plan(runs=2, strategy=Strategy.KINDS, late=None))
     expected = "(strategy kinds, seed 0; weights: heal 0.1; in every other run: renew 0.1, cut 0.1)"
-    assert expected in " ".join(render_simulation(plain).split())
+    assert expected in " ".join(result.out.split())
 
 
 def test_seed_determines_the_runs(run: Run) -> None:

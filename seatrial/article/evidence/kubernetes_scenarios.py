@@ -19,7 +19,6 @@ from seatrial.model.kubernetes.spec import Budgets, Spec, Worker
 from seatrial.model.kubernetes.store.objects import Endpoints, Node, Pod, Role
 from seatrial.model.kubernetes.topology import external, single, stacked
 from seatrial.properties.kubernetes import reachability, scenarios, store
-from seatrial.properties.kubernetes import store_scenarios as stores
 from seatrial.properties.kubernetes.clusters import W1, A, B, topology_of
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION
 from seatrial.properties.kubernetes.on_raft import ON_RAFT
@@ -185,8 +184,8 @@ CUT_SHORT = scenario_of(
 ADDRESSES = _extend(scenarios.ADDRESSES, article_properties.address_reused)
 ONE_CONTROL_PLANE = _extend(scenarios.ONE_CONTROL_PLANE, liveness=(article_properties.a_replacement_runs,))
 NO_CONTROL_PLANE = _extend(scenarios.NO_CONTROL_PLANE)
-RESTORE = _extend(stores.RESTORE)
-INTRUDER = _extend(stores.INTRUDER)
+RESTORE = _extend(scenarios.RESTORE)
+INTRUDER = _extend(scenarios.INTRUDER)
 TOPOLOGY = _extend(scenarios.TOPOLOGY)
 STORE_ON_RAFT = _extend(ON_RAFT, article_properties.every_message_passes_an_apiserver)
-WRITES = _extend(stores.WRITES)
+WRITES = _extend(scenarios.WRITES)

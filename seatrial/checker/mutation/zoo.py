@@ -14,7 +14,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
-from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import Engine
@@ -226,8 +226,8 @@ def simulate_mutant(
     on_progress: ProgressCallback = ignore_progress,
     memory: int | None = None,
 ) -> SimulationReport:
-    """Simulate a mutant with its test's weights, or run a macro-step search if the test requires one."""
-    plan = evolve(plan, weights=entry.test.weights)
+    """Make the plain random walks that a test's weights are for, or the macro-step search it requires."""
+    plan = evolve(plan, strategy=Strategy.KINDS, weights=entry.test.weights)
     return simulate(
         entry.found_as,
         {},
