@@ -183,7 +183,7 @@ def report_bugs(subjects: Sequence[Subject], seconds: float, trials: int) -> Non
 
 def report_speed(baseline: str, seconds: float) -> None:
     """Print the step rates of this checkout and of an earlier commit, measured in turn."""
-    synced = Subject("synced:synced", {"nodes": 5, "terms": 4, "in-flight": 20})
+    synced = Subject("synced_five:synced_five", {})
     print("| scenario | steps per CPU second | baseline | ratio |\n|---|---|---|---|")
     with TemporaryDirectory() as directory:
         archive = subprocess.check_output(["git", "archive", baseline, "seatrial"], cwd=ROOT)  # noqa: S607

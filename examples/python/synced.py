@@ -78,12 +78,16 @@ class Server(Process):
         self.term = self.raft.raftCurrentTerm
 
 
-@scenario
-def synced(terms=2, in_flight=4, nodes=3):
+def cluster(nodes, terms, in_flight):
     names = [f"n{number + 1}" for number in range(nodes)]
     servers = {name: Server(Member(name, [other for other in names if other != name])) for name in names}
     limits = {"messages": in_flight, **{f"{name}.term": terms for name in names}}
     return System(**servers, ordered=True, limits=limits)
+
+
+@scenario
+def synced(terms=2, in_flight=4):
+    return cluster(3, terms, in_flight)
 
 
 @synced.each_step
