@@ -47,7 +47,7 @@ class Fairness:
         description: The assumption in prose, for reports.
         weak: Names of action kinds. Such an action is eventually taken if it stays enabled.
         strong: Names of action kinds. Such an action is eventually taken if it is enabled infinitely often.
-        per_action: Also apply weak fairness to every `Action` with ``fair=True``.
+        per_action: Also apply fairness to every `Action` with ``fair=True``.
 
     Raises:
         TypeError: If `weak` or `strong` is not a tuple of strings.

@@ -51,6 +51,7 @@ class Action:
         unit: Actions with equal units share a fairness obligation: taking any of them meets it.
         fair: Whether ``Fairness(per_action=True)`` applies to it.
         stutter: Identifies states where a step without effect meets that obligation. One object per unit.
+        strong: Whether the fairness that `fair` asks for is strong.
 
     Example:
         >>> print(Action("tick", ((ProcessId("clock"), "tick"),), description="the clock ticks"))
@@ -65,6 +66,7 @@ class Action:
     unit: Hashable = field(default=None, eq=False)
     fair: bool = field(default=False, eq=False)
     stutter: Stutter | None = field(default=None, eq=False)
+    strong: bool = field(default=False, eq=False)
 
     def __str__(self) -> str:
         return self.description

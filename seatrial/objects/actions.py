@@ -7,14 +7,13 @@ from typing import Any
 
 from seatrial.core import system as core
 from seatrial.core.encoding import encode, format_value
-from seatrial.core.faults import budget
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import Action, ActionKind, Stutter
 from seatrial.objects.choices import choices_of
-from seatrial.objects.faults import Surroundings, delivery_action, faults_of, parts_of
+from seatrial.objects.faults import delivery_action, faults_of, parts_of
 from seatrial.objects.limits import field_bounds, network_of
-from seatrial.objects.marks import MAY, TIMEOUT, action_methods, marks_of, mode_of
+from seatrial.objects.marks import MAY, TIMEOUT, action_methods, is_strong, marks_of, mode_of
 from seatrial.objects.reaction import Do, Reactions
 from seatrial.objects.system import State, System
 from seatrial.objects.values import Who
@@ -40,14 +39,11 @@ def compile_system(system: System) -> core.System:
         )
     return core.System(
         processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
-        initial_locals=(*system.start.values(), *([Surroundings()] if has_environment else [])),
+        initial_locals=(*system.start.values(), *([system.budgets.initial()] if has_environment else [])),
         react=reactions.react,
         kinds=(*kinds, *faults_of(system)),
         network=network_of(system),
-        bounds=(
-            *field_bounds(system),
-            *(budget(name, limit) for name, limit in system.faults.items() if limit),
-        ),
+        bounds=(*field_bounds(system), *system.budgets.bounds()),
         symmetries=_interchangeable(system),
         checks_purity=True,
     )
@@ -55,8 +51,12 @@ def compile_system(system: System) -> core.System:
 
 def fairness_of(system: System) -> Fairness:
     """Return the fairness of a system. Each action carries its own, as a subclass or mutant may change it."""
+    description = "enabled @will and @timeout actions are eventually taken"
+    classes = {type(process) for process in system.participants.values()}
+    if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
+        description += ", the strong ones even if they are enabled only intermittently"
     prefix = "messages arrive, and " if _has_messages(system) else ""
-    return Fairness(f"{prefix}enabled @will and @timeout actions are eventually taken", per_action=True)
+    return Fairness(prefix + description, per_action=True)
 
 
 def _has_messages(system: System) -> bool:
@@ -104,6 +104,7 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
     cls = type(system.participants[process])
     positions = getattr(action_methods(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
+    strong = is_strong(cls, method)
     calls, events_by_unit = [], defaultdict[Hashable, list[Do]](list)
     for choice in choices_of(system, process, method):
         arguments = tuple((argument.name, argument.value) for argument in choice if not argument.implicit)
@@ -123,11 +124,11 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
                 )
             )
             events_by_unit[fairness_unit].append(event)
-    # With a single choice, having no effect is the same as being disabled.
+    # With a single choice and weak fairness, having no effect is the same as being disabled.
     stutters = {
         fairness_unit: _stutter(system, reactions, process, events)
         for fairness_unit, events in events_by_unit.items()
-        if len(events) > len(positions)
+        if strong or len(events) > len(positions)
     }
     for event, fairness_unit, description in calls:
         parts = parts_of(system, process, event)
@@ -137,6 +138,7 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
             description=description,
             unit=fairness_unit,
             fair=fair,
+            strong=strong,
             stutter=stutters.get(fairness_unit),
         )
 
@@ -177,7 +179,13 @@ def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
 
     def are_alike(group: tuple[str, ...]) -> bool:
         variants = {
-            (type(system.participants[name]), starts[name], system.shared_objects[name]) for name in group
+            (
+                type(system.participants[name]),
+                starts[name],
+                system.shared_objects[name],
+                system.budgets.signature(name),
+            )
+            for name in group
         }
         return len(group) > 1 and len(variants) == 1 and not any(dumps(name) in text for name in group)
 

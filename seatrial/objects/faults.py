@@ -3,10 +3,10 @@
 from collections.abc import Callable, Iterator, Sequence
 from itertools import combinations, product
 
-from attrs import evolve, frozen
+from attrs import evolve
 
 from seatrial.core.errors import WrongUsage
-from seatrial.core.faults import Carry, Cut, Environment, Heal, Partition, Reunite, Spend
+from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
 from seatrial.objects.links import Dequeue
@@ -15,14 +15,6 @@ from seatrial.objects.reaction import Crash, Miss, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
 
 Parts = tuple[tuple[ProcessId, Event], ...]
-
-
-@frozen(cache_hash=True)
-class Surroundings(Environment):
-    """The environment, with additional counters for stops and partitions."""
-
-    stops: int = 0
-    partitions: int = 0
 
 
 def parts_of(system: System, name: str, event: Event) -> Parts:
@@ -69,10 +61,11 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         actions = [
             Action(
                 kind,
-                (*parts_of(system, name, event), *_spend_budget(system, counter)),
+                (*parts_of(system, name, event), *_spend_budget(system, counter, name)),
                 description=f"{name} {phrase}",
             )
             for name in processes
+            if system.budgets.allows(counter, name)
         ]
         return ActionKind(kind, f"a process {phrase}", tuple(actions))
 
@@ -93,8 +86,8 @@ def faults_of(system: System) -> Iterator[ActionKind]:
             yield from kinds[counter]()
 
 
-def _spend_budget(system: System, counter: str) -> Parts:
-    return ((system.environment, Spend(counter)),)
+def _spend_budget(system: System, counter: str, process: str = "") -> Parts:
+    return ((system.environment, system.budgets.spend(counter, process)),)
 
 
 def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:

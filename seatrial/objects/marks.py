@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from functools import WRAPPER_ASSIGNMENTS, partialmethod, wraps
+from functools import WRAPPER_ASSIGNMENTS, partial, partialmethod, wraps
 from inspect import Parameter, currentframe
 from types import FunctionType, ModuleType, UnionType
-from typing import Any, TypeVar
+from typing import Any, TypeVar, overload
 from weakref import WeakKeyDictionary
 
 from seatrial.core.annotations import signature
@@ -48,9 +48,14 @@ def may(method: M = NOTHING) -> M:
     return _marked(method, MAY)  # type: ignore[no-any-return]
 
 
-def will(method: M = NOTHING) -> M:
+@overload
+def will(method: M) -> M: ...
+@overload
+def will(*, strong: bool) -> Callable[[M], M]: ...
+def will(method: Any = NOTHING, *, strong: bool | None = None) -> Any:
     """Mark an action that a process eventually takes if it stays enabled (weak fairness).
 
+    With ``@will(strong=True)``, it is enough that the action is enabled again and again (strong fairness).
     For the argument, result and exceptions, see `may`.
 
     Example:
@@ -60,7 +65,9 @@ def will(method: M = NOTHING) -> M:
         ...     def finish(self):
         ...         self.done = True
     """
-    return _marked(method, WILL)  # type: ignore[no-any-return]
+    if method is NOTHING and strong is not None:
+        return partial(will, strong=strong)
+    return _marked(method, WILL, strong=bool(strong))
 
 
 def timeout(method: M = NOTHING) -> M:
@@ -78,7 +85,7 @@ def timeout(method: M = NOTHING) -> M:
     return _marked(method, TIMEOUT)  # type: ignore[no-any-return]
 
 
-def _marked(method: Any, mode: str) -> Any:
+def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
     """Return a marked copy: ``finish = may(Worker.finish)`` must not change `Worker`."""
     if method is NOTHING:
         raise WrongUsage(f"@{mode}() has parentheses; write @{mode}")
@@ -102,6 +109,7 @@ def _marked(method: Any, mode: str) -> Any:
             call.__doc__ = method.func.__doc__
         marked = call
     marked.does = mode  # read by `_mark_of`
+    marked.is_strongly_fair = strong
     _LOCAL_TYPES[marked] = _enclosing_types(marked.__qualname__)
     return marked
 
@@ -189,6 +197,11 @@ def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
 def mode_of(cls: type, name: str) -> str | None:
     """Return MAY, WILL or TIMEOUT for an action, and None for any other attribute."""
     return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
+
+
+def is_strong(cls: type, name: str) -> bool:
+    """Return whether an action is strongly fair."""
+    return any(getattr(layer, "is_strongly_fair", False) for _, layer in marks_of(cls, name)[:1])
 
 
 def _action_methods(cls: type) -> Mapping[str, Any]:

@@ -9,7 +9,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core import faults
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
@@ -93,7 +92,7 @@ class Reactions:
         """Return the outcome of an event, or None if it is disabled or is an action without effect."""
         system, states = self._system, (local,)
         if process == system.environment:
-            return faults.react(local, event)
+            return system.budgets.react(local, event)
         match event:
             case Become():
                 return Outcome(event.states[0], passes=Become(event.states[1:]))

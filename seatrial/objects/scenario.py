@@ -23,9 +23,9 @@ from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.actions import compile_system
+from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
-from seatrial.objects.faults import Surroundings
 from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.origin import is_generated, is_user_module, user_location

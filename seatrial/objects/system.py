@@ -11,11 +11,12 @@ from attrs import frozen
 
 from seatrial.core.encoding import format_value
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
-from seatrial.core.faults import ENVIRONMENT
+from seatrial.core.faults import ENVIRONMENT, FAULT_COUNTERS
 from seatrial.core.process import ProcessId
 from seatrial.core.renamed import renamed
 from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
+from seatrial.objects.budgets import Budgets, check_budget
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.message import Reference
@@ -81,7 +82,8 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
 class System:
     """The processes of a model, the faults that may occur, and the limits of the search.
 
-    Each fault argument is the maximum number of such faults in one run.
+    Each fault argument is the maximum number of such faults in one run, or ``math.inf``. `crashes` and
+    `stops` also take a number for each of some processes, lists or classes, such as ``{"servers": 1}``.
 
     Args:
         crashes: A process restarts, keeping only its `Durable` fields.
@@ -111,22 +113,22 @@ class System:
         self,
         /,
         *,
-        crashes: int = 0,
-        stops: int = 0,
-        losses: int = 0,
-        duplicates: int = 0,
-        cuts: int = 0,
-        partitions: int = 0,
+        crashes: float | Mapping[str, float] = 0,
+        stops: float | Mapping[str, float] = 0,
+        losses: float = 0,
+        duplicates: float = 0,
+        cuts: float = 0,
+        partitions: float = 0,
         ordered: bool = False,
         merge_messages: bool = False,
         limits: Mapping[str, int] | None = None,
         **processes: Participant | Sequence[Participant],
     ) -> None:
-        self.faults = {
+        budgets = {
             "crashes": crashes, "stops": stops, "losses": losses, "duplicates": duplicates, "cuts": cuts,
             "partitions": partitions,
         }  # fmt: skip
-        _check_options(self.faults, {"ordered": ordered, "merge_messages": merge_messages}, limits)
+        _check_options(budgets, {"ordered": ordered, "merge_messages": merge_messages}, limits)
         self.limits = dict(limits or {})
         self.merge_messages = merge_messages
         self.has_queues = bool(ordered and merge_messages)
@@ -144,6 +146,8 @@ class System:
             self._add(name, given)
         if not self.participants:
             raise WrongUsage("the system has no process; pass at least one, as in System(lock=Lock())")
+        self.budgets = Budgets(budgets, self._owners())
+        self.faults = self.budgets.totals
         self.environment = ENVIRONMENT
         """The name of the pseudo-process that counts faults."""
         while self.environment in self.participants:
@@ -158,11 +162,11 @@ class System:
         self.shared_objects = {name: self._shared_by(name) for name in self.participants}
         """The shared objects that each process can reach."""
         self._aliased_fields = self._find_aliased_fields()
-        if crashes:
+        if self.faults["crashes"]:
             check_durable_syntax(list(dict.fromkeys(map(type, self.participants.values()))))
         self.resets: dict[str, Reset] = {}
         for name, process in self.participants.items():
-            if crashes and not isinstance(process, Shared):
+            if self.budgets.allows("crashes", name) and not isinstance(process, Shared):
                 check_can_crash(process)
                 self.resets[name] = Reset(process)
         self._optional = {
@@ -196,7 +200,7 @@ class System:
             if isinstance(process, type):
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
             if not isinstance(process, Participant):
-                options = [*self.faults, "ordered", "merge_messages", "limits"]
+                options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "limits"]
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({suggest_name(group, options)})"
@@ -211,6 +215,17 @@ class System:
             object.__setattr__(process, "name_", name)
             _make_acting(process)
             self.participants[name] = process
+
+    def _owners(self) -> dict[str, list[str]]:
+        """Return the processes that each name of a process, list or class stands for."""
+        owners: dict[str, list[str]] = {}
+        for name, process in self.participants.items():
+            if not isinstance(process, Shared):
+                classes = [base.__name__ for base in type(process).__mro__ if base not in Participant.__mro__]
+                for owner in dict.fromkeys([name, *classes]):
+                    owners.setdefault(owner, []).append(name)
+        groups = {group: [*names] for group, names in self.groups.items() if {*names} <= owners.keys()}
+        return owners | groups
 
     def _fill_fields(self, name: str) -> dict[str, Any]:
         """Give every field a value. Return snapshots of those that were wired and that no method changes."""
@@ -481,11 +496,7 @@ def _check_options(faults: Mapping[str, object], switches: Mapping[str, object],
         ):
             raise WrongUsage(f"{option} is an option of System and does not take processes; use another name")
     for fault, budget in faults.items():
-        if not isinstance(budget, int) or budget < 0:
-            raise WrongUsage(
-                f"{fault} is {budget!r}; pass the number allowed in a run, such as {fault}=1 (unbounded and "
-                "per-process budgets are not supported)"
-            )
+        check_budget(fault, budget)
     for switch, value in switches.items():
         if not isinstance(value, int | None):
             raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all links")

@@ -221,7 +221,7 @@ USAGE_ERRORS: dict[str, tuple[Changes, str]] = {
     ),
     "per-process fault budget": (
         {"limits=limits": "crashes=['lock'], limits=limits"},
-        "crashes is ['lock']; pass the number allowed in a run, such as crashes=1 (unbounded and per-process budgets are not supported) (lock.py, line N)",
+        "crashes is ['lock']; pass the number allowed in a run, such as crashes=1 or math.inf, or a number for some processes, such as {\"servers\": 1} (lock.py, line N)",
     ),
     "string parameter": (
         {"writes=2)": "writes='few')"},

@@ -29,8 +29,10 @@ def require(condition):
         raise Disabled
 
 
-def _mark(mode, function):
-    function.mode = mode
+def _mark(mode, function=None, *, strong=False):
+    if function is None:
+        return partial(_mark, mode, strong=strong)
+    function.mode = "strong" if strong else mode
     return function
 
 

@@ -6,6 +6,7 @@ from collections import Counter, deque
 from enum import Enum
 from functools import cache, reduce
 from itertools import combinations, product
+from math import inf
 from types import BuiltinFunctionType, FunctionType
 from typing import Literal, get_args, get_origin
 
@@ -53,7 +54,7 @@ def _describe_attributes(value, seen):
 
 @cache
 def actions(cls):
-    """Map the name of each action to "may", "will" or "timeout"."""
+    """Map the name of each action to "may", "will", "strong" or "timeout"."""
     members = (item for base in reversed(cls.__mro__) for item in vars(base).items())
     return {name: member.mode for name, member in members if hasattr(member, "mode")}
 
@@ -79,6 +80,12 @@ class Execution:
         self.system = scenario.build(**scenario.parameters)
         self.named = scenario.parameters | self.system.named
         self.members, self.budgets = self.system.members, dict(self.system.allowed)
+        self.quotas = {}
+        for fault, owners in self.system.allowed.items():
+            if isinstance(owners, dict):
+                self.quotas |= {(fault, owner): number for owner, number in owners.items()}
+                processes = [name for name, member in self.members.items() if isinstance(member, Process)]
+                self.budgets[fault] = inf if any(self._has_quota(fault, name) for name in processes) else 0
         self.messages, self.stopped, self.down, self.threads = [], set(), set(), {}
         self.running, self.has_sent = None, False
         self.sequence_numbers = Counter()
@@ -107,7 +114,15 @@ class Execution:
             network += tuple(sorted(self.sequence_numbers.elements()))
         else:
             network = frozenset(self._copies().items())
-        return fields, threads, network, frozenset(self.stopped), frozenset(self.down), *self.budgets.values()
+        return (
+            fields,
+            threads,
+            network,
+            frozenset(self.stopped),
+            frozenset(self.down),
+            *self.budgets.values(),
+            *self.quotas.values(),
+        )
 
     def is_within_limits(self):
         return all(size <= limit for name, limit in self.system.limits.items() for size in self._sizes(name))
@@ -156,8 +171,8 @@ class Execution:
                 yield from (("act", name, action, *choice) for choice in self._choices(name, action))
         sides = [side for size in range(1, len(names)) for side in combinations(names[1:], size)]
         targets = {
-            "crashes": alive,
-            "stops": alive,
+            "crashes": [name for name in alive if self._has_quota("crashes", name)],
+            "stops": [name for name in alive if self._has_quota("stops", name)],
             "losses": heads,
             "duplicates": heads,
             "cuts": [link for link in map(frozenset, combinations(names, 2)) if link not in self.down],
@@ -168,6 +183,18 @@ class Execution:
             yield from (("repair", {link}) for link in self.down)
         if self.system.allowed["partitions"] and self.down:
             yield "repair", set(self.down)
+
+    def _quota_keys(self, fault, name):
+        return [
+            (kind, owner)
+            for kind, owner in self.quotas
+            if kind == fault
+            and owner in {name, *(base.__name__ for base in type(self.members[name]).__mro__)}
+        ]
+
+    def _has_quota(self, fault, name):
+        left = [self.quotas[key] for key in self._quota_keys(fault, name)]
+        return not isinstance(self.system.allowed[fault], dict) or min(left, default=0) > 0
 
     def _choices(self, name, action):
         """Return every pair of process arguments (by name) and other arguments."""
@@ -187,6 +214,8 @@ class Execution:
         self.has_sent = False
         if kind in self.budgets:
             self.budgets[kind] -= 1
+            for key in self._quota_keys(kind, arguments[0]):
+                self.quotas[key] -= 1
         getattr(self, kind)(*arguments)
         self.running = None
 

@@ -1,4 +1,4 @@
-"""Binding and evaluating properties, and deciding liveness from the definition of weak fairness."""
+"""Binding and evaluating properties, and deciding liveness from the definition of fairness."""
 
 from itertools import product
 from typing import get_origin
@@ -68,7 +68,7 @@ def liveness(nodes, kind, goal, trigger):
         else:
             starts = nodes[:1] if kind == "eventually" else nodes
         region = set(nodes) if kind == "eventually_always" else _reachable(starts, bad)
-        if any(component & bad and _is_fair(component) for component in _components(region)):
+        if _has_fair_run(region, bad):
             return "violated"
         if any(node.is_cut_short for node in (region if kind == "eventually" and not trigger else nodes)):
             verdicts.add("undetermined")
@@ -90,7 +90,15 @@ def _components(region):
     return {frozenset(other for other in reach[node] if node in reach[other]) for node in region}
 
 
-def _is_fair(component):
-    """Return whether a run that tours a component forever takes every obligation that stays enabled."""
-    taken = {obligation for node in component for obligation, target in node.edges if target in component}
-    return set.intersection(*(node.obligations for node in component)) <= taken
+def _has_fair_run(region, bad):
+    """Return whether a fair run can stay in a region forever, and visit a bad node again and again."""
+    for component in _components(region):
+        taken = {obligation for node in component for obligation, target in node.edges if target in component}
+        if not component & bad or not set.intersection(*(node.obligations for node in component)) <= taken:
+            continue
+        starving = {
+            node for node in component if any(is_strong for is_strong, *_ in node.obligations - taken)
+        }
+        if not starving or _has_fair_run(component - starving, bad):
+            return True
+    return False

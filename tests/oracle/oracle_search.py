@@ -146,11 +146,14 @@ class Search:
 
 
 def _classify(execution, step):
-    """Return the decorator of a step and the fairness obligation that it discharges. Either may be None."""
+    """Return the decorator of a step and the fairness obligation that it discharges. Either may be None.
+
+    An obligation starts with whether it is strong.
+    """
     match step:
         case "deliver", index:
-            return None, describe(execution.messages[index], {})
+            return None, (False, describe(execution.messages[index], {}))
         case "act", name, action, processes, _:
             mode = actions(type(execution.members[name]))[action]
-            return mode, None if mode == "may" else (name, action, processes)
+            return mode, None if mode == "may" else (mode == "strong", name, action, processes)
     return None, None

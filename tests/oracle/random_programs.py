@@ -1,12 +1,14 @@
 """A Hypothesis strategy for the source of small models. Failing programs shrink."""
 
 from dataclasses import dataclass
+from math import inf
 from textwrap import indent
 
 from hypothesis import strategies as st
 from program_features import FEATURES
 
-IMPORTS = """from typing import ClassVar, Literal
+IMPORTS = """from math import inf
+from typing import ClassVar, Literal
 from seatrial import Durable, InFlight, Process, Shared, System, may, require, scenario, timeout, will"""
 
 ENVIRONMENTS = [
@@ -20,6 +22,9 @@ ENVIRONMENTS = [
     {"ordered": True},
     {"merge_messages": True},
     {"crashes": 2},
+    *({fault: inf} for fault in ("crashes", "losses", "duplicates", "cuts", "partitions")),
+    {"crashes": {"node1": 1}},
+    {"stops": {"Node": 1, "node1": 0}},
 ]
 NETWORK = {"losses", "duplicates", "cuts", "partitions", "ordered", "merge_messages"}
 
@@ -122,7 +127,7 @@ class _Writer:
         return "\n".join([*filter(None, decorators), block(f"def {header}", *lines)])
 
     def mark(self):
-        return self.pick("@will", "@may", "@will", "@timeout")
+        return self.pick("@will", "@may", "@will(strong=True)", "@timeout")
 
     def choice(self):
         parameters, body = self.pick(

@@ -18,7 +18,7 @@ import numpy as np
 from attrs import frozen
 
 from seatrial.checker.search.liveness.graph import Array, Graph, components
-from seatrial.checker.search.liveness.validation import is_obligation
+from seatrial.checker.search.liveness.validation import is_obligation, is_strongly_fair
 from seatrial.core.liveness import Fairness
 from seatrial.core.system import Action
 
@@ -69,7 +69,7 @@ def units_of(graph: Graph, fairness: Fairness, granularity: Grouping = Grouping.
             )
             if key not in indices:
                 indices[key] = len(strong)
-                strong.append(action.kind in fairness.strong)
+                strong.append(is_strongly_fair(fairness, action))
             of_action[index] = indices[key]
     are_actions = int(np.count_nonzero(of_action != NO_UNIT)) == len(strong)
     return Units(of_action, np.array(strong, bool), are_actions)

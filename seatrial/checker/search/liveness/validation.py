@@ -39,6 +39,11 @@ def is_obligation(fairness: Fairness, action: Action) -> bool:
     )
 
 
+def is_strongly_fair(fairness: Fairness, action: Action) -> bool:
+    """Return whether an action must be taken if it is enabled infinitely often."""
+    return action.kind in fairness.strong or (fairness.per_action and action.fair and action.strong)
+
+
 def _can_stutter(action: Action, state: GlobalState) -> bool:
     """Return whether fairness to an action can be satisfied without leaving a state."""
     stutter = action.stutter
@@ -216,7 +221,7 @@ def _find_starvation(
     taken = {action.unit or action for action in run}
     for action in dict.fromkeys(action for enabled in enabled_by_state for action in enabled):
         unit = action.unit or action
-        is_required = action.kind in fairness.strong or all(unit in enabled for enabled in units)
+        is_required = is_strongly_fair(fairness, action) or all(unit in enabled for enabled in units)
         stays = action.message is None or persistent is None or action.message in persistent
         if (
             is_required
