@@ -71,7 +71,7 @@ class Receiver(Process):
 @pytest.mark.parametrize("ordered", [False, True])
 def test_unlimited_losses_may_go_on_forever(ordered):
     @scenario
-    def link(is_limited=True):
+    def link(*, is_limited=True):
         faults = {"losses": 3 if is_limited else inf, "ordered": ordered, "limits": {"messages": 1}}
         return System(sender=Sender(), receiver=Receiver(), **faults)
 

@@ -41,9 +41,9 @@ def rename_processes(program):
     def rename(text):
         return text.replace("node1", "z").replace("node2", "a")
 
-    return replace(
-        program, members=tuple(map(rename, program.members)), properties=rename(program.properties)
-    )
+    members = tuple(map(rename, program.members))
+    options = {name: rename(str(value)) for name, value in program.options.items()}
+    return replace(program, members=members, options=options, properties=rename(program.properties))
 
 
 def reorder_arguments(program):
