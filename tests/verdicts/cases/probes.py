@@ -107,7 +107,7 @@ lossy_true.eventually(arrives)
 
 @scenario
 def who_crashes():
-    return two(crashes={"server": 1})
+    return two(crashes=["server"])
 
 
 @scenario
