@@ -183,10 +183,10 @@ def drops_actions(system: System, state: GlobalState) -> list[Any]:
     return list(ACTIONS(system, state))[:6]
 
 
-def drops_states(crew: WorkerPool, visited: Any) -> None:
+def drops_states(pool: WorkerPool, visited: Any) -> None:
     """Mark only the first six new states of each worker as new."""
-    ADMIT(crew, visited)
-    for worker in crew.workers:
+    ADMIT(pool, visited)
+    for worker in pool.workers:
         worker.fresh[worker.fresh.cumsum() > 6] = False
 
 

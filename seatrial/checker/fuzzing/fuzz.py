@@ -245,16 +245,16 @@ def _statistics(
 ) -> Mapping[str, Json]:
     """Return run counts and coverage as JSON values, for the pytest plugin."""
     witnesses = {prop.name for prop in case.checked if prop.is_witness}
-    reached, taken = _reached(runs), set(_taken(runs))
+    reached, taken = _reached(runs), _taken(runs)
     expected = set(applicable_kinds(case)) - {*never, *case.scenario.not_required(case.parameters)}
     return {
         "scenario": case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}",
         "runs": len(runs),
-        "steps": _taken(runs).total(),
+        "steps": taken.total(),
         "reached": sorted(reached),
         "not reached": sorted(witnesses - reached),
         "taken": sorted(taken),
-        "never taken": sorted(expected - taken),
+        "never taken": sorted(expected - taken.keys()),
         "not checked": [] if checks_liveness else [prop.name for prop in case.liveness],
         "recoveries": sum(len(run.recoveries) for run in runs),
         "inconclusive": sum(run.recoveries.count(False) for run in runs),

@@ -13,7 +13,7 @@ from attrs import frozen
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.table import Move, Node
 from seatrial.checker.search.inspection import goal_argument
-from seatrial.checker.search.liveness.validation import is_obligation, validate_lasso
+from seatrial.checker.search.liveness.validation import is_obligation, unmet_since, validate_lasso
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 from seatrial.core.system import Action, System
@@ -60,7 +60,7 @@ def check_recovery(
         execution.restore(start)
         recovery = _Recovery(execution, fairness, random)
         recovery.run(max_steps)
-        unmet += filter(None, (recovery.judge(prop) for prop in properties if prop.fairness == fairness))
+        unmet += recovery.judge([prop for prop in properties if prop.fairness == fairness])
         is_inconclusive |= recovery.is_inconclusive
     execution.restore(start)
     execution.is_blocked = is_blocked  # later runs must not depend on the check
@@ -113,12 +113,18 @@ class _Recovery:
         if execution.is_violated:
             raise Violated(execution.violation())
 
-    def judge(self, prop: LivenessProperty) -> Unmet | None:
-        """Return the evidence against a property, if any. Raises Violated if it is conclusive."""
+    def judge(self, properties: Sequence[LivenessProperty]) -> list[Unmet]:
+        """Return the evidence against some properties. Raises Violated if it is conclusive."""
         moves = self._execution.moves()
+        states = list(self._states(moves))
+        return list(filter(None, (self._evidence(prop, moves, states) for prop in properties)))
+
+    def _evidence(
+        self, prop: LivenessProperty, moves: Sequence[Move], states: Sequence[tuple[Node, ...]]
+    ) -> Unmet | None:
         # Without a loop, the second half of the recovery stands for the rest of time.
         tail = (self._start + len(moves)) // 2 if self._loop is None else self._loop
-        message = _unmet_goal(prop, list(self._states(moves)), tail)
+        message = _unmet_goal(prop, states, tail)
         if message is None:
             return None
         actions = tuple(move.action for move in moves)
@@ -144,7 +150,7 @@ def _unmet_goal(prop: LivenessProperty, states: Sequence[tuple[Node, ...]], tail
     unmet = [results[nodes] for nodes in states]
     if prop.when is TemporalOperator.EVENTUALLY_ALWAYS:
         return next(filter(None, unmet[tail:]), None)
-    since = next((index + 1 for index in reversed(range(len(unmet))) if unmet[index] is None), 0)
+    since = unmet_since(unmet)
     if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
         return None
     if prop.trigger is not None and not any(

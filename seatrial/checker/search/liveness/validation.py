@@ -145,14 +145,14 @@ def _find_trigger(
 ) -> tuple[int, str] | None:
     """Return the step number and message of the first trigger since the goal last held."""
     assert prop.trigger is not None, "a leads-to property has a trigger"
-    for number in range(_unmet_since(unmet), len(projections)):
+    for number in range(unmet_since(unmet), len(projections)):
         trigger_message = prop.trigger(projections[number])
         if trigger_message is not None:
             return number, trigger_message
     return None
 
 
-def _unmet_since(unmet: Sequence[GoalResult]) -> int:
+def unmet_since(unmet: Sequence[GoalResult]) -> int:
     """Return the index just after the last state in which the goal held."""
     return max((number for number, message in enumerate(unmet, start=1) if message is None), default=0)
 
@@ -176,7 +176,7 @@ def _describe_violation(
         case TemporalOperator.EVENTUALLY_ALWAYS if reaches_goal:
             return say("again and again, for ever, {what}", what=missing)
         case TemporalOperator.EVENTUALLY_ALWAYS:
-            return _describe_since(_unmet_since(unmet), missing)
+            return _describe_since(unmet_since(unmet), missing)
     triggered = _find_trigger(prop, projections, unmet)
     return None if triggered is None else _describe_since(triggered[0], missing, triggered[1])
 
