@@ -182,7 +182,7 @@ def test_url_fragment_tracks_current_step(tab: Tab) -> None:
     page = tab.open(PLAIN, "#step-4")
     assert 4 == tab.step
     page.keyboard.press("ArrowRight")
-    assert page.url.endswith("#step-5")
+    assert "#step-5" == page.evaluate("location.hash")
     page.evaluate("location.hash = '#step-2'")
     page.wait_for_function("document.querySelector('#where').textContent.startsWith('2 ')")
     assert 2 == tab.step
@@ -432,9 +432,9 @@ def test_autoplay(tab: Tab) -> None:
     page.get_by_role("button", name="Lecture").click()
     page.get_by_role("button", name="Play").click()
     page.clock.run_for(4100)
-    assert page.url.endswith("#step-5")
+    assert "#step-5" == page.evaluate("location.hash")
     page.clock.run_for(12000)
-    assert page.url.endswith("#step-6")
+    assert "#step-6" == page.evaluate("location.hash")
     assert "false" == page.locator("#play").get_attribute("aria-pressed")
 
 
@@ -585,7 +585,7 @@ def test_all_steps_are_listed_without_javascript(browser: Any, directory: Path) 
     assert not page.locator("#slider").is_visible()
     assert not page.locator("#theme").is_visible()
     page.locator(".stage .row a").nth(5).click()
-    assert page.url.endswith("#step-5")
+    assert "#step-5" == page.evaluate("location.hash")
 
 
 def test_print_layout(tab: Tab) -> None:
@@ -759,7 +759,7 @@ def test_playground_reaches_violation_by_mouse(tab: Tab) -> None:
     assert "The mutated rule takes effect here" in page.inner_text("#said")
     page.click("text=n1 → vote granted, term 1")
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
-    link = page.url.partition("#")[2]
+    link = page.evaluate("location.hash")[1:]
     page.click("#again")
     assert page.inner_text("#said h2") != "n1 and n3 were both elected in term 1"
     assert tab.open("play", f"#{link}").inner_text("#said h2") == "n1 and n3 were both elected in term 1"
@@ -822,11 +822,11 @@ def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
     page.tap("#ask")
     page.tap("[data-message] button >> nth=0")
     assert page.inner_text("#said h2").endswith("會怎麼做？")
-    before = page.url
+    before = page.evaluate("location.hash")
     page.tap("#answer")
-    assert before != page.url
+    assert before != page.evaluate("location.hash")
     page.tap("[data-model='1']")
-    assert "#1/" in page.url
+    assert page.evaluate("location.hash").startswith("#1/")
     assert tab.errors == []
     tab.context.close()
 
