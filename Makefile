@@ -3,7 +3,7 @@
 # make browser       install Playwright, so that make test includes the browser tests
 # make lint          run ruff and mypy
 # make deep          run the slow tests: long fuzzing, all mutation tests, oldest and newest dependencies
-# make bench         compare seatrial with other installed model checkers (about 35 minutes)
+# make bench         compare seatrial with other installed model checkers (about 50 minutes)
 # make gallery       build the trace gallery in build/gallery
 # make site          build the documentation site, with the gallery and a play page, in build/site
 # make docs          regenerate the transcripts and tables in the documentation
