@@ -14,6 +14,7 @@ __all__ = [
     "CheckFailed",
     "Durable",
     "Fuzz",
+    "History",
     "InFlight",
     "ModelWarning",
     "NotPossible",
@@ -23,8 +24,12 @@ __all__ = [
     "SeatrialError",
     "Shared",
     "System",
+    "UnorderedDict",
     "WrongUsage",
     "check",
+    "choose",
+    "initially",
+    "linearizable",
     "may",
     "remote",
     "replay",
@@ -40,10 +45,13 @@ if TYPE_CHECKING:
     from seatrial.checker.report import Report
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
-    from seatrial.objects.marks import may, timeout, will
+    from seatrial.objects.choose import choose
+    from seatrial.objects.history import History, linearizable
+    from seatrial.objects.marks import initially, may, timeout, will
     from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, remote, require
     from seatrial.objects.scenario import Scenario, scenario
+    from seatrial.objects.sets import UnorderedDict
     from seatrial.objects.system import System
 else:
     _EXPORTS = {
@@ -54,7 +62,10 @@ else:
         "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),
         "seatrial.objects.message": ("InFlight",),
         "seatrial.objects.process": ("Durable", "Process", "Shared", "remote", "require"),
-        "seatrial.objects.marks": ("may", "timeout", "will"),
+        "seatrial.objects.choose": ("choose",),
+        "seatrial.objects.history": ("History", "linearizable"),
+        "seatrial.objects.sets": ("UnorderedDict",),
+        "seatrial.objects.marks": ("initially", "may", "timeout", "will"),
         "seatrial.objects.scenario": ("Scenario", "scenario"),
         "seatrial.objects.system": ("System",),
     }

@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.mutation.monitor import RuleMonitor, build_system
+from seatrial.checker.search.checkpoint import RELEASED_STATES, Checkpoint
 from seatrial.core.catalogue import (
     find_listed,
     find_mutant,
@@ -72,6 +73,17 @@ class Case:
             for prop in self.checked
         )
         return evolve(self, checked=tuple(checked))
+
+    def resuming(self, checkpoint: Checkpoint | None) -> "Case":
+        """Return the case with the states that a checkpoint was started with."""
+        if checkpoint is None or not checkpoint.has_released_states:
+            return self
+        scenario = self.scenario.with_released_states()
+        if scenario is self.scenario:
+            return self
+        checkpoint.options[RELEASED_STATES] = True
+        mutant = None if self.mutant is None else find_mutant(scenario, self.mutant)[0]
+        return evolve(self, scenario=scenario, system=build_system(scenario, self.parameters, mutant)[0])
 
     def checking_determinism(self) -> AbstractContextManager[None]:
         """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""
@@ -160,9 +172,9 @@ def case_of(
         checked = tuple(prop for prop in checked if prop in {*selected, no_failure} or prop.is_witness)
         only = selected[0]
         if isinstance(only, Property) and only.is_witness:
-            witness = only
+            witness, is_step = only, only.shape in {Shape.STEP, Shape.TRANSITION}
             checked = (
-                evolve(only, kind=PropertyKind.STEP if only.shape is Shape.STEP else PropertyKind.ALWAYS),
+                evolve(only, kind=PropertyKind.STEP if is_step else PropertyKind.ALWAYS),
                 no_failure,
             )
     secondary = tuple(
@@ -211,7 +223,7 @@ def _validate_properties(scenario: Scenario, name: str, system: System) -> None:
         if count > 1:
             raise WrongUsage(f"{name} has {count} properties named {prop_name}; give each a unique name")
     process_types = tuple(dict.fromkeys(type(local) for local in system.initial().locals))
-    for prop in scenario.liveness:
+    for prop in () if system.start_kind else scenario.liveness:
         if not any(issubclass(process, prop.of) for process in process_types):
             raise WrongUsage(
                 f"{prop.name} applies to {prop.of.__name__}, but {name} has no such process; use one of: "

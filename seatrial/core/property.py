@@ -55,6 +55,8 @@ class Shape(Enum):
     """One message in flight: ``check(message)``."""
     STEP = "step"
     """One process's step: ``check(before, after)``."""
+    TRANSITION = "transition"
+    """A step that changes any process: ``check(before, after)``, each a tuple as for `ALL`."""
 
 
 @renamed(sentence="description", sees="projection", itself="include_self")
@@ -180,8 +182,8 @@ def _with_projection(
     check: Callable[..., PropertyResult], shape: Shape, projection: Callable[[Any], Any]
 ) -> Callable[..., PropertyResult]:
     """Wrap a property function so that its arguments are projected first."""
-    if shape is Shape.ALL:
-        return lambda local_states: check(tuple(map(projection, local_states)))
+    if shape in {Shape.ALL, Shape.TRANSITION}:
+        return lambda *arguments: check(*[tuple(map(projection, local_states)) for local_states in arguments])
     return lambda *arguments: check(*map(projection, arguments))
 
 

@@ -155,6 +155,10 @@ class Description:
         return ()
 
     @renamed(stated="prop")
+    def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:
+        """Return the lines of a drawing in a fixed-width font. `run` has the local states after each step."""
+        return ()
+
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
     ) -> str | None:
@@ -312,6 +316,10 @@ class Scenario:
 
     def for_trace(self, actions: Sequence[Json]) -> "Scenario":
         """Return the scenario on which to replay these stored actions, which may be in an earlier format."""
+        return self
+
+    def with_released_states(self) -> "Scenario":
+        """Return the scenario with the states that release 0.1 gave it; itself, if those are the same."""
         return self
 
     def as_released(self, system: System, action: Action) -> Action:

@@ -52,6 +52,9 @@ class Action:
         fair: Whether ``Fairness(per_action=True)`` applies to it.
         stutter: Identifies states where a step without effect meets that obligation. One object per unit.
         strong: Whether the fairness that `fair` asks for is strong.
+        branch: Set if the action is one of the branches of another; see `Branching`.
+        starts: Whether it leads from a placeholder to an initial state, in a system that has several. The
+            placeholder is not counted as a state, and every run leaves it.
 
     Example:
         >>> print(Action("tick", ((ProcessId("clock"), "tick"),), description="the clock ticks"))
@@ -67,9 +70,31 @@ class Action:
     fair: bool = field(default=False, eq=False)
     stutter: Stutter | None = field(default=None, eq=False)
     strong: bool = field(default=False, eq=False)
+    branch: "Branch | None" = field(default=None, eq=False, repr=False)
+    starts: bool = field(default=False, eq=False, repr=False)
 
     def __str__(self) -> str:
         return self.description
+
+
+@frozen
+class Branch:
+    """Identifies a branch in traces: the action that it replaces, what it chooses, and that as text."""
+
+    base: Action
+    choices: Hashable
+    label: str
+
+
+@frozen
+class Branching(Outcome):
+    """The outcome of an event that has several results, which are known only now.
+
+    The action is not taken. Instead its `branches` become candidates in this state, after all other actions.
+    They must be enabled whenever the action is, and must not branch again.
+    """
+
+    branches: tuple[Action, ...] = ()
 
 
 MessageAction: TypeAlias = Callable[[Message], Action | None]
@@ -79,6 +104,8 @@ ExceededBounds: TypeAlias = tuple[str, ...]
 """The names of the bounds that a step exceeds. Unless it is empty, the step is pruned."""
 
 Reaction: TypeAlias = tuple[Outcome, ExceededBounds] | None
+
+_Applied: TypeAlias = tuple[GlobalState, ExceededBounds] | Branching
 
 
 @frozen
@@ -168,6 +195,8 @@ class System:
         quotient: An equivalence on states. Bounds then apply to the representative of each state.
         checks_purity: Whether `react` checks its own purity, so that the checker need not sample it.
         trusts_symmetry: Verify `symmetries` with one permutation per call of `react`, instead of all.
+        initial_messages: A tuple of the messages that are in flight at the start.
+        may_branch: Whether `react` may return a `Branching`.
 
     Raises:
         WrongUsage: If the processes, initial states or actions are malformed.
@@ -190,6 +219,8 @@ class System:
     quotient: Quotient | None = None
     checks_purity: bool = False
     trusts_symmetry: bool = False
+    initial_messages: Messages = ()
+    may_branch: bool = False
 
     interned: dict[Any, Any] = field(init=False, eq=False, repr=False, factory=dict)
     """The canonical object for each local state and message produced so far."""
@@ -224,6 +255,8 @@ class System:
             outcome = self.react(process, local, event)
             if outcome is None:
                 return None
+            if type(outcome) is Branching:
+                return outcome, pruned_by(local)
             # Intern the values, so that most comparisons are by identity.
             local = known.setdefault(outcome.local, outcome.local)
             sends = tuple(known.setdefault(message, message) for message in outcome.sends)
@@ -258,8 +291,13 @@ class System:
             waits |= kind.waits_for_urgent
 
     def initial(self) -> GlobalState:
-        """Return the initial state."""
-        return GlobalState(self.initial_locals)
+        """Return the initial state or, if there is a `start_kind`, the placeholder that precedes them."""
+        return self.global_state(self.initial_locals, self.initial_messages)
+
+    @property
+    def start_kind(self) -> str | None:
+        """The kind of the action that chooses an initial state, if there are several."""
+        return next((kind.name for kind in self.kinds if kind.static and kind.static[0].starts), None)
 
     def global_state(self, local_states: tuple[Local, ...], messages: Messages) -> GlobalState:
         """Build a state from local states and messages. The messages may be in any order."""
@@ -267,7 +305,14 @@ class System:
 
     @renamed(world="state")
     def candidates(self, state: GlobalState) -> Iterator[Action]:
-        """Yield the actions to try in a state, enabled or not, in the order of `kinds`."""
+        """Yield the actions to try in a state, enabled or not: in the order of `kinds`, then any branches."""
+        yield from self._listed(state)
+        if self.may_branch:
+            for _, result in self._enabled(state):
+                if isinstance(result, Branching):
+                    yield from result.branches
+
+    def _listed(self, state: GlobalState) -> Iterator[Action]:
         for static, for_message in self.action_table:
             yield from static
             if for_message is not None:
@@ -283,20 +328,22 @@ class System:
             return None
         if action.kind in self._waiting and self._has_urgent(state):
             return None
-        return self._apply(state, action)
+        result = self._apply(state, action)
+        return None if isinstance(result, Branching) else result
 
     def _has_urgent(self, state: GlobalState) -> bool:
         """Return whether an urgent action is enabled."""
         return any(
             action.kind in self._urgent and self._apply(state, action) is not None
-            for action in self.candidates(state)
+            for action in self._listed(state)
         )
 
-    def _apply(self, state: GlobalState, action: Action) -> tuple[GlobalState, ExceededBounds] | None:
+    def _apply(self, state: GlobalState, action: Action) -> "_Applied | None":
         after = list(state.locals)
         sends: Messages = ()
         pruned_by: ExceededBounds = ()
         passed: Event = None
+        branching = None
         for process, event in action.parts:
             index = self._index[process]
             reaction = self.reaction(process, after[index], passed if isinstance(event, Passed) else event)
@@ -307,6 +354,10 @@ class System:
             after[index] = outcome.local
             sends += outcome.sends
             pruned_by += exceeded_bounds
+            if type(outcome) is Branching:
+                branching = outcome
+        if branching is not None and not pruned_by:
+            return branching
         messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
         state = GlobalState(tuple(after), messages)
         if self.quotient is not None:
@@ -344,19 +395,32 @@ class System:
                 )
         if action.kind in self._waiting and self._has_urgent(state):
             return "it waits for an urgent action"
-        return None
+        return "it makes a choice now" if isinstance(self._apply(state, action), Branching) else None
 
     @renamed(world="state")
     def actions(self, state: GlobalState) -> Iterator[tuple[Action, GlobalState, ExceededBounds]]:
         """Yield each enabled action, its successor state, and the bounds that it exceeds."""
+        branches: list[Action] = []
+        for action, result in self._enabled(state):
+            if isinstance(result, Branching):
+                branches += result.branches
+            else:
+                yield action, *result
+        for action in branches:
+            stepped = self._apply(state, action)
+            assert isinstance(stepped, tuple), f"the branch is not enabled: {action}"
+            yield action, *stepped
+
+    def _enabled(self, state: GlobalState) -> Iterator[tuple[Action, "_Applied"]]:
+        """Yield the enabled actions of `kinds`, each with its result."""
         has_urgent = False
-        for action in self.candidates(state):
+        for action in self._listed(state):
             if has_urgent and action.kind in self._waiting:
                 continue
             result = self._apply(state, action)
             if result is not None:
                 has_urgent |= action.kind in self._urgent
-                yield action, *result
+                yield action, result
 
     def is_fault(self, action: Action) -> bool:
         """Return whether an action is a fault: see `ActionKind`."""

@@ -10,11 +10,14 @@ from seatrial.core.encoding import encode, format_value
 from seatrial.core.liveness import Fairness
 from seatrial.core.process import Local, ProcessId
 from seatrial.core.system import Action, ActionKind, Stutter
+from seatrial.objects.branches import Branches
 from seatrial.objects.choices import choices_of
+from seatrial.objects.events import Do
 from seatrial.objects.faults import delivery_action, faults_of, parts_of
 from seatrial.objects.limits import field_bounds, network_of
-from seatrial.objects.marks import MAY, TIMEOUT, action_methods, is_strong, marks_of, mode_of
-from seatrial.objects.reaction import Do, Reactions
+from seatrial.objects.marks import MAY, TIMEOUT, action_methods, is_strong, marks_of, mode_of, step_methods
+from seatrial.objects.reaction import Reactions
+from seatrial.objects.start import with_initial_states
 from seatrial.objects.system import State, System
 from seatrial.objects.values import Who
 
@@ -37,16 +40,20 @@ def compile_system(system: System) -> core.System:
                 urgent=urgent,
             ),
         )
-    return core.System(
+    kinds += faults_of(system)
+    reactions.branch_of = Branches(kinds).branch_of
+    compiled = core.System(
         processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
         initial_locals=(*system.start.values(), *([system.budgets.initial()] if has_environment else [])),
         react=reactions.react,
-        kinds=(*kinds, *faults_of(system)),
+        kinds=tuple(kinds),
         network=network_of(system),
         bounds=(*field_bounds(system), *system.budgets.bounds()),
         symmetries=_interchangeable(system),
         checks_purity=True,
+        may_branch=True,
     )
+    return with_initial_states(compiled, system, reactions)
 
 
 def fairness_of(system: System) -> Fairness:
@@ -55,7 +62,8 @@ def fairness_of(system: System) -> Fairness:
     classes = {type(process) for process in system.participants.values()}
     if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
-    prefix = "messages arrive, and " if _has_messages(system) else ""
+    prefix = "messages are not always lost, and " if system.fair_loss else "messages arrive, and "
+    prefix *= _has_messages(system)
     return Fairness(prefix + description, per_action=True)
 
 
@@ -69,9 +77,7 @@ def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
     The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
     """
     classes = {type(process) for process in system.participants.values()}
-    origins = {
-        (cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in action_methods(cls)
-    }
+    origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in step_methods(cls)}
     names = {}
     for (cls, method), origin in origins.items():
         is_ambiguous = any(name == method and other is not origin for (_, name), other in origins.items())
@@ -91,7 +97,7 @@ def _method_kinds(system: System, reactions: Reactions) -> Iterator[ActionKind]:
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
     for process, instance in system.participants.items():
-        for method in action_methods(type(instance)):
+        for method in step_methods(type(instance)):
             kind = names[type(instance), method]
             kinds[kind] += _actions(system, reactions, process, method, kind)
     for kind, actions in kinds.items():

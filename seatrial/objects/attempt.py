@@ -40,6 +40,8 @@ class Attempt:
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
+    may_bypass_attributes = False
+    """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None
     caught_errors = 0
     """How many times the model's handlers have caught a ModelError or the watchdog's interruption."""

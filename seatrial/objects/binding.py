@@ -3,7 +3,7 @@
 import re
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from functools import partial
+from functools import cached_property, partial
 from inspect import Parameter
 from itertools import product
 from types import SimpleNamespace, UnionType
@@ -18,8 +18,11 @@ from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
 from seatrial.objects.system import System
 
-BEFORE, AFTER, MESSAGE = "<before>", "<after>", "<message>"
-"""Used in a binding, instead of a process name, for the two sides of a step and for a message."""
+BEFORE, AFTER, MESSAGE, MESSAGES = "<before>", "<after>", "<message>", "<messages>"
+"""Used in a binding, instead of a process name, for the sides of a step, one message, and all messages."""
+
+IN_FLIGHT = "in_flight"
+"""The attribute of a whole system that has its messages."""
 
 _PLACEHOLDER = re.compile(r".|.*\d")
 """Names such as ``a`` and ``n1``, which say nothing about the role of a process."""
@@ -42,7 +45,16 @@ class Group:
     container: type = list
 
 
-Argument = str | Group | Fixed
+@frozen(eq=False)
+class Whole:
+    """An argument that is the whole system on one `side` of a step. `groups` are as passed to `System`."""
+
+    side: str
+    groups: Mapping[str, str | tuple[str, ...]]
+    has_messages: bool
+
+
+Argument = str | Group | Fixed | Whole
 
 
 @frozen
@@ -52,12 +64,17 @@ class Binding:
     arguments: Mapping[str, Argument]
     positional: int
 
-    @property
+    @cached_property
     def singles(self) -> tuple[str, ...]:
         """The processes that are arguments by themselves."""
         return tuple(value for value in self.arguments.values() if isinstance(value, str))
 
-    @property
+    @cached_property
+    def processes(self) -> tuple[str, ...]:
+        """The `names` that do not stand for messages."""
+        return tuple(name for name in self.names if name not in {MESSAGE, MESSAGES})
+
+    @cached_property
     def names(self) -> tuple[str, ...]:
         """All processes in the arguments, each once. Those in `singles` keep their relative order."""
         names, singles = list[str](), self.singles
@@ -66,18 +83,32 @@ class Binding:
                 names += [name for name in value.names if name not in singles]
             elif isinstance(value, str):
                 names.append(value)
+            elif isinstance(value, Whole) and value.has_messages:
+                names.append(MESSAGES)
         return tuple(dict.fromkeys(names))
 
-    def fill(self, objects: Mapping[str, Any]) -> tuple[list[Any], dict[str, Any]]:
+    def fill(self, objects: Mapping[Any, Any]) -> tuple[list[Any], dict[str, Any]]:
         """Return the positional and keyword arguments, given the live objects by name."""
         values = [(name, _value(argument, objects)) for name, argument in self.arguments.items()]
         return [value for _, value in values[: self.positional]], dict(values[self.positional :])
 
 
-def _value(argument: Argument, objects: Mapping[str, Any]) -> Any:
+def _value(argument: Argument, objects: Mapping[Any, Any]) -> Any:
     if isinstance(argument, Group):
         return argument.container([objects[name] for name in argument.names])
-    return objects[argument] if isinstance(argument, str) else argument.value
+    if isinstance(argument, Whole):
+        side = argument.side
+        messages = {IN_FLIGHT: [*objects[side, MESSAGES]]} if argument.has_messages else {}
+        groups = {
+            group: objects[side, names] if isinstance(names, str) else [objects[side, name] for name in names]
+            for group, names in argument.groups.items()
+        }
+        return SimpleNamespace(**messages, **groups)
+    if isinstance(argument, Fixed):
+        return argument.value
+    if argument == MESSAGES:
+        return [*objects[argument]]
+    return objects[argument][0] if argument == MESSAGE else objects[argument]
 
 
 class Binder:
@@ -104,9 +135,32 @@ class Binder:
             Binding(dict(zip(self._parameters, choice, strict=True)), self._positional)
             for choice in product(*ranges)
         )
-        if ranges.count([MESSAGE]) > 1:
-            raise ModelError("comparing several messages is not supported; use one InFlight parameter")
+        if ranges.count([MESSAGE]) + ranges.count([MESSAGES]) > 1:
+            raise ModelError("it has several parameters for messages; use one, of the type list[InFlight]")
         return [binding for binding in found if len(set(binding.singles)) == len(binding.singles)]
+
+    def transition_binding(self, attributes: Collection[str]) -> Binding | None:
+        """Return the binding of a step property of the whole system, or None if it is not annotated as one.
+
+        `attributes` are those that its code mentions.
+        """
+        sides = [name for name, hint in self._hints.items() if hint is System]
+        if not sides:
+            return None
+        system = self._system
+        groups = {group: group if names == (group,) else names for group, names in system.groups.items()}
+        has_messages = IN_FLIGHT in attributes and IN_FLIGHT not in groups
+        wholes = dict(zip(sides, (BEFORE, AFTER), strict=False))
+        arguments = {
+            name: Whole(wholes[name], groups, has_messages) if name in wholes else self._candidates(name)[0]
+            for name in self._parameters
+        }
+        if len(sides) != 2 or not all(isinstance(value, Whole | Fixed) for value in arguments.values()):
+            raise ModelError(
+                "a step property of the whole system takes (before: System, after: System) and scenario "
+                "parameters; read processes from those, as in before.lock"
+            )
+        return Binding(arguments, self._positional)
 
     def step_binding(self) -> tuple[Binding, Collection[str]]:
         """Return the binding of a step property, and the processes whose steps it applies to."""
@@ -124,7 +178,7 @@ class Binder:
         ][:2]
         usage = (
             "each_step supports one process before and after a step, and scenario parameters; write "
-            "(before: Server, after: Server), or use always to relate several processes"
+            "(before: Server, after: Server), or (before: System, after: System) to relate several processes"
         )
         hints = [self._hints[name] for name in sides]
         if len(sides) < 2 or InFlight in hints or any(map(_collection, hints)):
@@ -169,6 +223,14 @@ class Binder:
             )
         if InFlight in _alternatives(hint):
             return [MESSAGE]
+        if (collection := _collection(hint)) is not None and collection[1] is InFlight:
+            if collection[0] is not list:
+                raise ModelError(f"messages are passed in a list; annotate {name} with list[InFlight]")
+            return [MESSAGES]
+        if hint is System:
+            raise ModelError(
+                f"only each_step takes a System; replace {name} with the processes that it reads"
+            )
         if (instances := self._instances(hint)) is not None:
             return self._annotated(name, instances)
         if (group := self._group(name)) is not None:
@@ -219,8 +281,6 @@ class Binder:
 
     def _group(self, name: str) -> Group | None:
         container, element = _collection(self._hints[name]) or (list, None)
-        if element is InFlight:
-            raise ModelError("a collection of messages is not supported; use one InFlight parameter")
         instances = self._instances(element)
         if name not in self._system.groups or name in self._system.participants or self._is_number(name):
             return None if instances is None else Group(instances, container)
@@ -254,7 +314,7 @@ class Binder:
             cls.__name__: cls for cls in classes if not any(namespace.get(cls.__name__) is c for c in classes)
         }
         # These may have been imported inside a function, or only for type checkers.
-        fallback = {"InFlight": InFlight, **vars(sys.modules[Sequence.__module__])}
+        fallback = {"InFlight": InFlight, "System": System, **vars(sys.modules[Sequence.__module__])}
         holder = SimpleNamespace(__annotations__={"hint": parameter.annotation})
         try:
             return get_type_hints(holder, fallback | namespace, local)["hint"]

@@ -48,6 +48,7 @@ _ATOMS = frozenset({int, str, float, bool, bytes, type(None), range, object, Cod
 _CACHE: Any = type(cache(len))
 _WRAPPERS = (property, staticmethod, classmethod, cached_property, partialmethod, singledispatchmethod)
 _REFLECTION = frozenset({"globals", "vars", "getattr", "setattr", "__dict__", "eval", "exec"})
+_BYPASSES = frozenset({"__getattribute__", "__dict__", "__getstate__", "getattr_static", "get_referents"})
 _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "inspect", "_abc"}
 
 
@@ -64,6 +65,7 @@ class ExternalState:
         self._pending: deque[tuple[Any, str]] = deque()
         self.objects: dict[int, Any] = {}
         self._names: set[str] = set()
+        self.may_bypass_attributes = False
         self._namespaces: dict[int, tuple[Any, str]] = {}
         # By the namespace's id and the name: the namespace, the name, its saved value and its label.
         self._bindings: dict[tuple[int, str], tuple[Any, str, Any, str]] = {}
@@ -241,6 +243,7 @@ class ExternalState:
                     self._bind(owner, prefix, data)
         added = names - self._names
         self._names |= added
+        self.may_bypass_attributes |= not _BYPASSES.isdisjoint(added)
         for owner, prefix in self._namespaces.values():
             self._bind(owner, prefix, added)
         if "random" in added:

@@ -9,9 +9,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind
-from seatrial.objects.links import Dequeue
+from seatrial.objects.events import Crash, Dequeue, Drop, Miss, ReceiveOnce, Stop, With
 from seatrial.objects.process import Process
-from seatrial.objects.reaction import Crash, Miss, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
 
 Parts = tuple[tuple[ProcessId, Event], ...]
@@ -29,13 +28,16 @@ def parts_of(system: System, name: str, event: Event) -> Parts:
 def delivery_action(system: System, message: Message, event: type[Receive] = Receive) -> Action:
     """Return the action that delivers a message. It is disabled while the link is down."""
     parts = parts_of(system, message.destination, event(message))
-    if system.has_queues:
+    if system.records_messages:
         parts = ((message.source, Dequeue(message, stays=event is ReceiveOnce)), *parts)
     link = frozenset((message.source, message.destination))
     if (system.faults["cuts"] or system.faults["partitions"]) and len(link) == 2:
         parts += ((system.environment, Carry(link)),)
     description = f"{message.destination} gets {message.payload} from {message.source}"
-    return Action("deliver", parts, message, description=description, fair=True)
+    unit = ("deliver", link, message.source) if system.fair_loss and system.ordered else None
+    return Action(
+        "deliver", parts, message, description=description, unit=unit, fair=True, strong=system.fair_loss
+    )
 
 
 def faults_of(system: System) -> Iterator[ActionKind]:
@@ -45,8 +47,8 @@ def faults_of(system: System) -> Iterator[ActionKind]:
     def lose(message: Message) -> Action:
         description = f"{message.payload} from {message.source} to {message.destination} is lost"
         missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
-        if system.has_queues:
-            missed = ((message.source, Dequeue(message)),)
+        if system.records_messages:
+            missed = ((message.source, Drop(message)),)
         return Action("lose", (*missed, *_spend_budget(system, "losses")), message, description=description)
 
     def duplicate(message: Message) -> Action:
@@ -54,7 +56,13 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         parts = (*once.parts, *_spend_budget(system, "duplicates"))
         description = f"{once}, and a duplicate stays in flight"
         return evolve(
-            once, kind="duplicate", parts=parts, consumes=False, fair=False, description=description
+            once,
+            kind="duplicate",
+            parts=parts,
+            consumes=False,
+            unit=None,
+            fair=False,
+            description=description,
         )
 
     def process_fault(kind: str, event: Event, counter: str, phrase: str) -> ActionKind:

@@ -1,12 +1,44 @@
-"""Present a message in flight to a property."""
+"""Present the messages in flight to a property."""
 
-from collections.abc import Mapping
-from typing import Any, Self
+from collections.abc import Iterable, Mapping
+from typing import Any, ClassVar, Self
 
-from seatrial.core.errors import ModelError
+from attrs import frozen
+
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.process import Message
+from seatrial.objects.links import in_flight
 from seatrial.objects.message import InFlight
 from seatrial.objects.snapshot import Thawer
+from seatrial.objects.system import State
+
+
+@frozen(cache_hash=True)
+class Flying:
+    """Some messages in flight. It has the form of a local state, so that properties are memoized by it."""
+
+    names_: ClassVar = ("messages",)
+    has_aliases_: ClassVar = False
+
+    messages: tuple[Message, ...]
+
+
+def flying(states: Iterable[State]) -> Flying:
+    """Return the messages that some processes have in flight."""
+    messages: list[Message] = []
+    for state in states:
+        if not state.system_.records_messages:
+            raise WrongUsage(
+                "a trace or checkpoint with numbered messages cannot be used with a property of both "
+                "messages and processes; remove the property, or check the model again"
+            )
+        messages += in_flight(state.place_, state.links_)
+    return Flying(tuple(messages))
+
+
+def describe_message(message: Message) -> str:
+    """Describe a message for the text of a violation."""
+    return f"{message.payload} from {message.source} to {message.destination}"
 
 
 class _ProcessName(str):
@@ -23,7 +55,8 @@ class _ProcessName(str):
         if name.startswith("__"):
             raise AttributeError(name)
         raise ModelError(
-            f"it reads {self}.{name}, but InFlight has only the names of processes; send the value"
+            f"it reads {self}.{name}, but InFlight has only the names of processes; take the process as a "
+            "parameter too"
         )
 
     def __deepcopy__(self, _: object) -> Self:

@@ -10,10 +10,11 @@ from typing import Any
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.network import Network
 from seatrial.core.process import Bound
+from seatrial.objects.links import longest_queue
 from seatrial.objects.system import State, System
 from seatrial.objects.values import Dict, Unset
 
-NETWORK_MINIMUMS = {"messages": 0, "in-flight": 0, "copies": 1}
+NETWORK_MINIMUMS = {"messages": 0, "in-flight": 0, "link": 0, "copies": 1}
 
 
 def network_of(system: System) -> Network:
@@ -28,9 +29,17 @@ def network_of(system: System) -> Network:
 
 
 def field_bounds(system: System) -> tuple[Bound, ...]:
-    """Return a bound for each limit on a field. Raises WrongUsage for an invalid limit."""
+    """Return a bound for each limit on a field or on links. Raises WrongUsage for an invalid limit."""
     limits = system.limits.items()
-    return tuple(_bound(system, name, limit) for name, limit in limits if name not in NETWORK_MINIMUMS)
+    bounds = [_bound(system, name, limit) for name, limit in limits if name not in NETWORK_MINIMUMS]
+    if system.limits.get("link") is not None:
+        if not system.ordered:
+            raise WrongUsage('the limit on link needs ordered=True; otherwise limit "messages" or "copies"')
+        if not system.sequence_modulus:
+            bounds.append(
+                Bound("link", system.limits["link"], State, lambda state: longest_queue(state.links_))
+            )
+    return tuple(bounds)
 
 
 def _target(system: System, name: str) -> tuple[list[str], list[str]]:
@@ -42,7 +51,7 @@ def _target(system: System, name: str) -> tuple[list[str], list[str]]:
         if owner in {process, *(base.__name__ for base in type(instance).__mro__)}
     ]
     if not processes and owner not in system.groups:
-        hint = suggest_name(owner, (*system.groups, "messages", "copies"))
+        hint = suggest_name(owner, (*system.groups, "messages", "link", "copies"))
         raise WrongUsage(f"the limit on {name} names no process, list or class ({hint})")
     if not path:
         raise WrongUsage(f'the limit on {name} names no field; write "{name}.<field>"')

@@ -1,26 +1,92 @@
-"""Ordered links. The network is unordered, so the order is kept in the `links_` of local states.
+"""The links between processes. The engines' network is unordered, so local states keep the order in `links_`.
 
-Messages normally carry sequence numbers. Numbered messages would never merge, so with `merge_messages` the
-sender keeps a queue of the messages in flight on each link instead.
+If links are ordered, or a property reads the messages in flight, each sender records its own. That adds no
+states beyond the order itself. Traces and checkpoints of release 0.1 have sequence numbers instead.
 """
 
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve
 
+from seatrial.core.network import Messages, order_of
 from seatrial.core.process import Message, ProcessId
+from seatrial.objects.events import Dequeue
 from seatrial.objects.message import Call
 
-Outbox = Iterable[tuple[ProcessId, Call]]
+Links = Any
+"""A frozenset of (destination, queue), or () if there is no message. On an ordered link, the queue is a tuple
+of payloads. Otherwise it is a frozenset of (payload, number of copies)."""
+
+_CACHE_SIZE = 1 << 14
 
 
-@frozen(cache_hash=True)
-class Dequeue:
-    """The event at a sender that the first message of a link leaves it, or `stays` as a duplicate."""
+def _queues(links: Links) -> dict[ProcessId, list[Any]]:
+    return {
+        destination: [*queue] if type(queue) is tuple else [*Counter(dict(queue)).elements()]
+        for destination, queue in links
+    }
 
-    message: Message
-    stays: bool = False
+
+def _links(queues: dict[ProcessId, list[Any]], *, ordered: bool) -> Links:
+    return (
+        frozenset(
+            (destination, tuple(queue) if ordered else frozenset(Counter(queue).items()))
+            for destination, queue in queues.items()
+            if queue
+        )
+        or ()
+    )
+
+
+@lru_cache(_CACHE_SIZE)
+def enqueue(links: Links, sends: Messages, *, ordered: bool, merges: bool) -> Links:
+    """Return a sender's links with new messages. With `merges`, those already in flight are skipped."""
+    queues = _queues(links)
+    for message in sends:
+        queue = queues.setdefault(message.destination, [])
+        if not merges or message.payload not in queue:
+            queue.append(message.payload)
+    return _links(queues, ordered=ordered)
+
+
+@lru_cache(_CACHE_SIZE)
+def dequeue(links: Links, event: Dequeue, *, ordered: bool) -> Links | None:
+    """Return a sender's links after a delivery, or None if the message is not the next on its link."""
+    queues = _queues(links)
+    queue, payload = queues.get(event.message.destination, []), event.message.payload
+    if payload not in (queue[:1] if ordered else queue):
+        return None
+    queue.remove(payload)
+    return links if event.stays else _links(queues, ordered=ordered)
+
+
+def drop(links: Links, message: Message, *, ordered: bool) -> dict[int, Links]:
+    """Return each distinct result of losing one copy of a message, by the copy's position on its link."""
+    queues, results = _queues(links), dict[Links, int]()
+    queue = queues.get(message.destination, [])
+    for index, payload in enumerate(queue):
+        if payload == message.payload:
+            rest = queues | {message.destination: queue[:index] + queue[index + 1 :]}
+            results.setdefault(_links(rest, ordered=ordered), index + 1)
+    return {position: result for result, position in results.items()}
+
+
+def longest_queue(links: Links) -> int:
+    """Return the most messages that a sender has on one ordered link."""
+    return max([len(queue) for _, queue in links], default=0)
+
+
+def in_flight(source: ProcessId, links: Links) -> Iterator[Message]:
+    """Yield the messages of a sender by destination, and on an ordered link the oldest first."""
+    for destination, queue in sorted(links, key=lambda link: link[0]):
+        calls = queue if type(queue) is tuple else sorted(Counter(dict(queue)).elements(), key=order_of)
+        yield from (Message(source, destination, call) for call in calls)
+
+
+# Sequence numbers. Here `links_` holds the counters.
 
 
 def _advance(links: Any, direction: str, other: ProcessId, modulus: int) -> tuple[int, Any]:
@@ -31,37 +97,17 @@ def _advance(links: Any, direction: str, other: ProcessId, modulus: int) -> tupl
     return current, tuple(sorted((*link, number) for link, number in counters.items() if number))
 
 
-def number_messages(links: Any, outbox: Outbox, modulus: int) -> tuple[Any, Outbox]:
+def number_messages(links: Any, sends: Messages, modulus: int) -> tuple[Any, Messages]:
     """Return the sender's new counters, and its messages with their sequence numbers."""
     numbered = []
-    for destination, call in outbox:
-        number, links = _advance(links, "to", destination, modulus)
-        numbered.append((destination, evolve(call, number=number)))
-    return links, numbered
+    for message in sends:
+        number, links = _advance(links, "to", message.destination, modulus)
+        assert isinstance(message.payload, Call)
+        numbered.append(evolve(message, payload=evolve(message.payload, number=number)))
+    return links, tuple(numbered)
 
 
 def accept(links: Any, message: Message, modulus: int) -> Any:
     """Return the receiver's counters after a message, or None if it is not the next on its link."""
     number, links = _advance(links, "from", message.source, modulus)
     return links if isinstance(message.payload, Call) and message.payload.number == number else None
-
-
-def enqueue(links: Any, outbox: Outbox) -> Any:
-    """Return the sender's queues with the messages that are not in flight already."""
-    queues = dict(links)
-    for destination, call in outbox:
-        queue = queues.get(destination, ())
-        if call not in queue:
-            queues[destination] = (*queue, call)
-    return frozenset(queues.items()) or ()
-
-
-def dequeue(links: Any, event: Dequeue) -> Any:
-    """Return the sender's queues after an event, or None if its message is not the first on the link."""
-    queues = dict(links)
-    queue = queues.pop(event.message.destination, ())
-    if queue[:1] != (event.message.payload,):
-        return None
-    if queue[1:]:
-        queues[event.message.destination] = queue[1:]
-    return links if event.stays else frozenset(queues.items()) or ()

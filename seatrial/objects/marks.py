@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import WRAPPER_ASSIGNMENTS, partial, partialmethod, wraps
-from inspect import Parameter, currentframe
+from inspect import Parameter, currentframe, isgeneratorfunction
 from types import FunctionType, ModuleType, UnionType
 from typing import Any, TypeVar, overload
 from weakref import WeakKeyDictionary
@@ -14,7 +14,7 @@ from seatrial.objects.scope import per_check
 
 M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
 
-MAY, WILL, TIMEOUT = "may", "will", "timeout"
+MAY, WILL, TIMEOUT, INITIALLY = "may", "will", "timeout", "initially"
 
 NOTHING: Any = None
 """The argument of a decorator that was written with empty parentheses."""
@@ -83,6 +83,25 @@ def timeout(method: M = NOTHING) -> M:
         ...         self.waiting = False
     """
     return _marked(method, TIMEOUT)  # type: ignore[no-any-return]
+
+
+def initially(method: M = NOTHING) -> M:
+    """Mark a method that completes the initial state. It can send messages, and call `choose` and `require`.
+
+    These methods run once, before any step, in the order of the processes. Each combination of their choices
+    and arguments gives an initial state. For the argument, result and exceptions, see `may`.
+
+    Example:
+        >>> from seatrial import choose
+        >>> class Node(Process):
+        ...     counter = 0
+        ...     @initially
+        ...     def start_anywhere(self):
+        ...         self.counter = choose(range(4))
+    """
+    if isgeneratorfunction(method):
+        raise WrongUsage(f"@initially {method.__qualname__} runs in one step; remove its yield")
+    return _marked(method, INITIALLY)  # type: ignore[no-any-return]
 
 
 def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
@@ -195,7 +214,7 @@ def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
 
 
 def mode_of(cls: type, name: str) -> str | None:
-    """Return MAY, WILL or TIMEOUT for an action, and None for any other attribute."""
+    """Return the mark of an action or an `initially` method, and None for any other attribute."""
     return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
 
 
@@ -205,12 +224,22 @@ def is_strong(cls: type, name: str) -> bool:
 
 
 def _action_methods(cls: type) -> Mapping[str, Any]:
-    """Return the actions of a class by name, in the order in which they were first marked."""
+    """Return the marked methods of a class by name, in the order in which they were first marked."""
     names = (name for base in reversed(cls.__mro__[:-1]) for name in vars(base) if mode_of(base, name))
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
 
 
 action_methods: Callable[[type], Mapping[str, Any]] = per_check(_action_methods)
+
+
+def initial_methods(cls: type) -> list[str]:
+    """Return the names of the `initially` methods of a class."""
+    return [name for name in action_methods(cls) if mode_of(cls, name) == INITIALLY]
+
+
+def step_methods(cls: type) -> list[str]:
+    """Return the names of the other marked methods, which are the actions."""
+    return [name for name in action_methods(cls) if mode_of(cls, name) != INITIALLY]
 
 
 def _parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:

@@ -106,6 +106,8 @@ class Monitor:
 
     def _finish(self, attempt: Attempt) -> None:
         self._is_seeded.clear()
+        if self._external.may_bypass_attributes:
+            attempt.may_bypass_attributes = True
         name = None
         while self._stale_caches:
             wrapper, external = self._stale_caches.pop()

@@ -1,7 +1,8 @@
 """Evaluate a property function on frozen states, under the determinism guard."""
 
-from collections.abc import Callable, Mapping, Sequence
-from itertools import product
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import cache, partial
+from itertools import chain, product
 from operator import itemgetter
 from typing import Any
 
@@ -10,19 +11,22 @@ from seatrial.core.guard import describe_exception
 from seatrial.core.liveness import TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyKind, PropertyResult
-from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, Binding
+from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
-from seatrial.objects.inflight import view_of
+from seatrial.objects.inflight import Flying, describe_message, flying, view_of
+from seatrial.objects.lazy import NeedsAllFields
+from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
-from seatrial.objects.process import StepDisabled, as_model_error
+from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.read_cache import Memo, Read, describe_state, describe_step
-from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
+from seatrial.objects.views import LazyViews, Side, Views, read_only_error
 
-States = Mapping[str, State]
+States = Mapping[Any, Any]
+"""The local states that a check needs, by process name or another key."""
 
 _Result = tuple[bool, str]
 """Whether the function is satisfied, and its message, which may be empty."""
@@ -52,46 +56,64 @@ class Predicate:
         return f"“{self._name.replace('-', ' ')}” of {subject}"
 
     def state_check(self, binding: Binding) -> Callable[[States], PropertyResult]:
-        """Return a memoized check of local states, which are passed by process name."""
-        memo, subject, scope = Memo(), ", ".join(binding.names), self.preflight.scope(binding.names)
+        """Return a memoized check of local states, which are passed by process name.
 
-        def check(states: States) -> PropertyResult:
-            cached: tuple[PropertyResult] | None = memo.find(states)
-            if cached is not None:
-                return cached[0]
-            used = {name: states[name] for name in scope}
-            system = next(iter(states.values())).system_
-            result, all_reads = self._evaluate(
-                binding, used, lambda reads: system.thaw(used.values(), reads=reads)
-            )
-            text = self._message(result, subject, lambda: describe_state(used, all_reads))
-            memo.add(used, [*all_reads, *product(used, self.preflight.assigned)], text)
-            return text
+        A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `Flying`.
+        """
+        processes = binding.processes
+        sides: list[Side] = [{name: name for name in self.preflight.scope(processes)}]
 
-        return check
+        def describe(states: States, result: _Result, reads: Sequence[Read]) -> PropertyResult:
+            parts = [*map(describe_message, states[MESSAGE].messages)] if MESSAGE in binding.names else []
+            subject = ", ".join([*parts, *processes]) or "the messages in flight"
+            return self._message(result, subject, lambda: _describe_flying(states, binding, reads))
+
+        return self._memoized(binding, sides, describe, linked=True)
 
     def step_check(self, binding: Binding) -> Callable[[State, State], PropertyResult]:
         """Return a memoized check of one process before and after a step."""
-        memos = {name: Memo() for name in self._system.participants}
 
-        def check(before: State, after: State) -> PropertyResult:
-            name, states = after.place_, {BEFORE: before, AFTER: after}
-            cached: tuple[PropertyResult] | None = memos[name].find(states)
-            if cached is not None:
-                return cached[0]
+        def describe(states: States, result: _Result, reads: Sequence[Read]) -> PropertyResult:
+            before, after = states[BEFORE], states[AFTER]
+            own = [(after.place_, field) for _, field in reads]
+            return self._message(
+                result, f"a step of {after.place_}", lambda: describe_step(before, after, own)
+            )
 
-            def thaw(reads: list[Read]) -> dict[str, Any]:
-                # The process exists twice, so its references to itself point to neither copy.
-                return {
-                    side: state.system_.thaw([state], linked=False, reads=reads)[name]
-                    for side, state in states.items()
-                }
+        @cache
+        def check_of(name: str) -> Callable[[States], PropertyResult]:
+            # The process exists twice, so its references to itself point to neither copy.
+            return self._memoized(binding, [{BEFORE: name}, {AFTER: name}], describe, linked=False)
 
-            result, all_reads = self._evaluate(binding, states, thaw)
-            text = self._message(result, f"a step of {name}", lambda: describe_step(before, after, all_reads))
-            fields = [*(field for _, field in all_reads), *self.preflight.assigned]
-            memos[name].add(states, [(side, field) for field in fields for side in states], text)
-            return text
+        return lambda before, after: check_of(after.place_)({BEFORE: before, AFTER: after})
+
+    def transition_check(
+        self, binding: Binding
+    ) -> Callable[[Sequence[State], Sequence[State]], PropertyResult]:
+        """Return a memoized check of all processes before and after a step."""
+        names, has_messages = [*self._system.participants], MESSAGES in binding.names
+        sides: list[Side] = [{(side, name): name for name in names} for side in (BEFORE, AFTER)]
+        keys = [key for side in sides for key in side]
+
+        def describe(states: States, result: _Result, reads: Sequence[Read]) -> PropertyResult:
+            own = [(name, field) for (_, name), field in reads if name != MESSAGES]
+            parts = (
+                describe_step(
+                    states[BEFORE, name], states[AFTER, name], [read for read in own if read[0] == name]
+                )
+                for name in names
+            )
+            return self._message(result, "a step", lambda: ", ".join(filter(None, parts)))
+
+        memoized = self._memoized(binding, sides, describe, linked=True)
+
+        def check(before: Sequence[State], after: Sequence[State]) -> PropertyResult:
+            if len(before) < len(names):  # a step has failed, which no-failure reports
+                return None
+            states: dict[Any, Any] = dict(zip(keys, (*before, *after), strict=True))
+            if has_messages:
+                states |= {(BEFORE, MESSAGES): flying(before), (AFTER, MESSAGES): flying(after)}
+            return memoized(states)
 
         return check
 
@@ -100,37 +122,78 @@ class Predicate:
 
         def check(message: Message) -> PropertyResult:
             def attempt(call: Callable[..., Any]) -> _Result:
-                view = view_of(message, self._system.participants)
-                original = Freezer().freeze(view.arguments)
-                result = self._call(call, binding, {MESSAGE: view})
-                if Freezer().freeze(view.arguments) != original:
-                    raise _read_only_error("the message")
+                views = self._views_of([message])
+                original = _contents(views)
+                result = self._call(call, binding, {MESSAGE: views})
+                if _contents(views) != original:
+                    raise read_only_error("the message")
                 return result
 
-            subject = f"{message.payload} from {message.source} to {message.destination}"
-            return self._message(self._guarded(attempt, [message]), subject, str)
+            return self._message(self._guarded(attempt, [message]), describe_message(message), str)
+
+        return check
+
+    def _memoized(
+        self,
+        binding: Binding,
+        sides: Sequence[Side],
+        describe: Callable[[States, _Result, Sequence[Read]], PropertyResult],
+        *,
+        linked: bool,
+    ) -> Callable[[States], PropertyResult]:
+        """Return a check that is memoized by the fields that it reads."""
+        memo, keys = Memo(), [key for side in sides for key in side]
+        assigned = [*product(keys, self.preflight.assigned)]
+        is_lazy = not assigned and LazyViews.supports(self._system, sides)
+        is_path_exact = True  # false once the order of a set may have changed the order of reads
+        lazy_views = cache(partial(LazyViews, sides=sides, linked=linked))
+
+        def check(states: States) -> PropertyResult:
+            nonlocal is_lazy, is_path_exact
+            cached: tuple[PropertyResult] | None = memo.find(states)
+            if cached is not None:
+                return cached[0]
+            gap, runs, result = memo.find_gap(states), list[list[Read]](), None
+            inputs = [states[key] for key in keys]
+            system = inputs[0].system_ if inputs else self._system
+            if is_lazy and not any([state.has_aliases_ for state in inputs]):  # noqa: C419  # quicker
+                try:
+                    result = self._evaluate(
+                        binding, states, lazy_views(system), gap.path * is_path_exact, runs
+                    )
+                except NeedsAllFields:
+                    is_lazy = False
+            if result is None:
+                runs.clear()
+                result = self._evaluate(binding, states, Views(system, sides, linked=linked), (), runs)
+            is_path_exact &= len(runs) == 1
+            reads = [*chain(*runs)]
+            text = describe(states, result, reads)
+            gap.fill([*reads, *assigned], text)
+            return text
 
         return check
 
     def _evaluate(
-        self, binding: Binding, states: States, thaw: Callable[[list[Read]], Mapping[str, Any]]
-    ) -> tuple[_Result, list[Read]]:
-        """Return the result, and what was read under any set order that the monitor tried."""
-        all_reads: list[Read] = []
+        self, binding: Binding, states: States, views: Views, expected: Sequence[Read], runs: list[list[Read]]
+    ) -> _Result:
+        """Return the result. `runs` receives what was read under each set order that the monitor tried."""
+        networks = {key: state for key, state in states.items() if type(state) is Flying}
 
         def attempt(call: Callable[..., Any]) -> _Result:
-            reads: list[Read] = []
-            objects = thaw(reads)
-            result = self._call(call, binding, objects)
-            all_reads.extend(reads)
-            for key, state in states.items():
-                if state.system_.freeze(objects[key], state) != state and _without_reads(
-                    objects[key], state
-                ) != _without_reads(thaw([])[key], state):
-                    raise _read_only_error(state.place_)
+            objects = views.open(states, expected)
+            messages = {key: self._views_of(network.messages) for key, network in networks.items()}
+            original = messages and _contents(chain(*messages.values()))
+            result = self._call(call, binding, {**objects, **messages} if messages else objects)
+            runs.append([*views.close(states), *product(messages, Flying.names_)])
+            if messages and _contents(chain(*messages.values())) != original:
+                raise read_only_error("a message")
             return result
 
-        return self._guarded(attempt, [*binding.singles, *states.values()]), all_reads
+        return self._guarded(attempt, [*binding.singles, *states.values()])
+
+    def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:
+        return [view_of(message, self._system.participants) for message in messages]
 
     def _guarded(self, attempt: Callable[[Callable[..., Any]], _Result], inputs: Sequence[Any]) -> _Result:
         try:
@@ -138,7 +201,7 @@ class Predicate:
         except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 
-    def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[str, Any]) -> _Result:
+    def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> _Result:
         args, kwargs = binding.fill(objects)
         try:
             result = call(self._function, *args, **kwargs)
@@ -146,11 +209,19 @@ class Predicate:
         except AssertionError as error:
             message = str(error).partition("\n")[0]
             return False, "" if message.startswith("assert ") else message  # pytest adds the comparison
+        except NeedsAllFields:
+            raise
         except StepDisabled:
             raise ModelError(
                 "require() works only in a step; write `if not condition: return True`"
             ) from None
         except (Exception, SystemExit) as error:  # noqa: BLE001  # the user's code
+            if (
+                isinstance(error, AttributeError)
+                and isinstance(error.obj, Participant)
+                and role_of(error.obj) is VIEW
+            ):
+                vars(error.obj)  # needs all fields, because the message suggests one
             return self._failure(error)
         except BaseException as error:
             if type(error).__name__ != "Failed":  # from pytest.fail; pytest is not a dependency
@@ -175,19 +246,21 @@ class Predicate:
         return None if is_satisfied else message or describe() or f"{self.title(subject)} is not so"
 
 
-def _read_only_error(subject: str) -> ModelError:
-    return ModelError(f"it changes {subject}; a property may only read, so work on a copy")
+def _contents(messages: Iterable[InFlight]) -> object:
+    return Freezer().freeze([message.arguments for message in messages])
 
 
-def _without_reads(process: Any, state: State) -> State:
-    """Freeze a process without what reading its fields may have added to them."""
-    clear_cached_properties(vars(process).values())
-    clear_default_entries(vars(process).values())
-    return state.system_.freeze(process, state)
+def _describe_flying(states: States, binding: Binding, reads: Sequence[Read]) -> str:
+    """Describe the messages that a property was given, and the fields that it read."""
+    parts = [describe_state(states, [read for read in reads if read[0] not in {MESSAGE, MESSAGES}])]
+    for key in {MESSAGE, MESSAGES}.intersection(binding.names):
+        listed = "; ".join(map(describe_message, states[key].messages))
+        parts.append(f"in flight: {listed or 'nothing'}")
+    return ", ".join(filter(None, parts))
 
 
 def only_links_differ(before: object, after: object) -> bool:
-    """Return whether a step changed nothing but the bookkeeping of ordered links."""
+    """Return whether a step changed nothing but the bookkeeping of links."""
     if not isinstance(before, State) or not isinstance(after, State):
         return False
     return before.links_ != after.links_ and _visible(before) == _visible(after)

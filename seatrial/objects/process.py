@@ -50,6 +50,10 @@ class _Step(threading.local):
     outbox: list[Any] | None = None
     references: Mapping[str, Any]
     is_disabled = False
+    choices: tuple[Any, ...] = ()
+    """The results of the remaining calls of `choose`."""
+    options: frozenset[Any] | None = None
+    """The options of a call of `choose` that came after those, and ended the step."""
     is_formatting = False
 
 
@@ -95,7 +99,7 @@ def remote(process: T) -> T:
         ...             remote(self).retry(attempts - 1)
     """
     if STEP.outbox is None:
-        raise ModelError("only an action or a handler can send a message; send it from a @will action")
+        raise ModelError("only an action or a handler can send a message; send it from an @initially method")
     name = _process_name(process)
     if name not in STEP.references:
         raise ModelError(
@@ -110,6 +114,7 @@ MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 RESERVED = frozenset({
     "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
     "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "borrowed_", "shown_",
+    "snapshots_of_",
 })  # fmt: skip
 """The attributes of every process and of its frozen state."""
 
@@ -162,6 +167,7 @@ class Participant(Named):
     def __delattr__(self, name: str) -> None:
         if self.role_ is REFERENCE:
             setattr(self, name, None)  # refused
+        vars(self)  # loads every field
         super().__delattr__(name)
 
     def __repr__(self) -> str:
@@ -175,6 +181,8 @@ class Participant(Named):
             return True
         if role_of(self) is NEW:
             return NotImplemented
+        if isinstance(other, str) and hasattr(type(other), "name_"):  # a process in an `InFlight`
+            return str.__eq__(other, name_of(self))
         if isinstance(other, Participant):
             if role_of(other) is NEW or name_of(self) != name_of(other):
                 return False
@@ -411,7 +419,7 @@ def _read_new(process: Participant, name: str) -> Any:
                 raise AttributeError(f"{cls.__name__}.{name} has no value yet")
             raise ModelError(
                 f"{cls.__name__}.{name} is used before System fills it in; pass it as an argument, or use it "
-                "in a @will action"
+                "in an @initially method"
             )
     return object.__getattribute__(process, name)
 

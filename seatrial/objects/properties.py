@@ -2,6 +2,7 @@
 
 import warnings
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from typing import Any
 
 from attrs import evolve, field, frozen
@@ -11,8 +12,9 @@ from seatrial.core.liveness import Goal, LivenessProperty, TemporalOperator
 from seatrial.core.property import Projection, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
 from seatrial.objects.actions import fairness_of
-from seatrial.objects.binding import MESSAGE, Binder, Binding
+from seatrial.objects.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.bytecode import layers
+from seatrial.objects.inflight import Flying, flying
 from seatrial.objects.message import Call
 from seatrial.objects.predicate import Predicate, States, located, only_links_differ
 from seatrial.objects.system import State, System
@@ -57,6 +59,13 @@ class PropertyDefinition:
     ) -> Iterable[Property | LivenessProperty]:
         binder = Binder(self.function, system, parameters)
         predicate = Predicate(self.name, self.function, self.when, system)
+        if self.when is PropertyKind.STEP and (
+            whole := binder.transition_binding(predicate.preflight.attributes)
+        ):
+            predicate.preflight.validate(system.participants)
+            system.records_messages |= bool(whole.names)
+            prop = self._property(Shape.TRANSITION, State, predicate.transition_check(whole))
+            return [evolve(prop, skips=None if whole.names else _changes_only_links)]
         if self.when is PropertyKind.STEP:
             binding, processes = binder.step_binding()
             predicate.preflight.validate(processes)
@@ -68,10 +77,13 @@ class PropertyDefinition:
             raise ModelError(
                 "it takes no process; add a parameter named like one, or annotated with its class"
             )
-        if MESSAGE in bindings[0].names:
+        if bindings[0].names == (MESSAGE,):
             return [self._property(Shape.MESSAGE, Call, predicate.message_check(bindings[0]))]
         if isinstance(self.when, TemporalOperator):
             return self._liveness(system, parameters, predicate, bindings)
+        if _has_messages(bindings):
+            system.records_messages = True
+            return [self._property(Shape.ALL, State, _goal(predicate, bindings))]
         return [self._state_property(predicate, bindings)]
 
     def _bindings(
@@ -84,12 +96,11 @@ class PropertyDefinition:
                 "it needs more distinct processes than the System has; remove a parameter or add a process"
             )
         names = {name for binding in bindings for name in binding.names}
-        if MESSAGE in names and (len(names) > 1 or isinstance(self.when, TemporalOperator)):
+        if MESSAGE in names and isinstance(self.when, TemporalOperator):
             raise ModelError(
-                "InFlight is supported only in always and sometimes, without process parameters; assert in "
-                "the message's handler, or record the message in a field"
+                "a liveness property cannot take one message; take list[InFlight], and use any() or all()"
             )
-        predicate.preflight.validate(names - {MESSAGE})
+        predicate.preflight.validate(names - {MESSAGE, MESSAGES})
         if binder.warnings and not self._warned:
             text = located(self.name, self.function, binder.warnings[0])
             warnings.warn(text, ModelWarning, stacklevel=1)
@@ -123,9 +134,7 @@ class PropertyDefinition:
         size = len(bindings[0].singles)
         if size <= 2 and all(len(scope) == size for scope in checks):
             return self._property(Shape.PAIR if size == 2 else Shape.ONE, State, check_some)
-        return self._property(
-            Shape.ALL, State, check_all, lambda state: state if state.place_ in used else None
-        )
+        return self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
 
     def _liveness(
         self, system: System, parameters: Mapping[str, Any], goal: Predicate, bindings: Sequence[Binding]
@@ -133,37 +142,66 @@ class PropertyDefinition:
         assert isinstance(self.when, TemporalOperator)
         for binding in bindings:
             trigger = None
+            system.records_messages |= _has_messages([binding])
             if self.after is not None:
                 condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
                 trigger_bindings = self._bindings(Binder(self.after, system, parameters), condition, binding)
-                trigger = _goal(
-                    condition, trigger_bindings, f"{goal.title(', '.join(binding.names))} is called for"
-                )
+                system.records_messages |= _has_messages(trigger_bindings)
+                subject = ", ".join(binding.processes) or "the messages in flight"
+                trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
             yield LivenessProperty(
-                name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.names]),
+                name=self.name if len(bindings) == 1 else "-".join([self.name, *binding.processes]),
                 description=self.description,
                 cites="",
                 when=self.when,
                 of=State,
                 fairness=fairness_of(system),
-                unmet_goal=_goal(goal, [binding]),
+                unmet_goal=_after_start(_goal(goal, [binding])),
                 trigger=trigger,
                 family=self.name,
             )
 
 
+@cache
+def _only(processes: frozenset[str]) -> Projection:
+    """Return the projection on some processes. Properties with the same one are checked together."""
+    return lambda state: state if state.place_ in processes else None
+
+
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
     """Return a function of all local states that gives the first check's message, or `text` instead."""
     checks = [predicate.state_check(binding) for binding in bindings]
+    names = {name for binding in bindings for name in binding.names}
 
     def goal(local_states: tuple[State, ...]) -> PropertyResult:
-        states = _by_name(local_states)
-        for check in checks:
-            if (message := check(states)) is not None:
-                return text or message
+        if not local_states or len(local_states) < len(local_states[0].system_.participants):
+            return None  # the system has not started, or a step has failed, which no-failure reports
+        variants = [_by_name(local_states)]
+        if MESSAGES in names:
+            variants = [{**variants[0], MESSAGES: flying(local_states)}]
+        elif MESSAGE in names:
+            messages = dict.fromkeys(flying(local_states).messages)
+            variants = [{**variants[0], MESSAGE: Flying((message,))} for message in messages]
+        for states in variants:
+            for check in checks:
+                if (message := check(states)) is not None:
+                    return text or message
         return None
 
     return goal
+
+
+def _after_start(goal: Goal) -> Goal:
+    """Return a goal that is unmet until the system has an initial state."""
+    return lambda local_states: goal(local_states) if local_states else "the system has not started"
+
+
+def _has_messages(bindings: Sequence[Binding]) -> bool:
+    return bindings[0].names != bindings[0].processes
+
+
+def _changes_only_links(before: Sequence[State], after: Sequence[State]) -> bool:
+    return all(old == new or only_links_differ(old, new) for old, new in zip(before, after, strict=True))
 
 
 def _first_message(messages: Iterable[PropertyResult]) -> PropertyResult:

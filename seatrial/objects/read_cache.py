@@ -1,20 +1,23 @@
-"""Memoize a property by the fields it reads, and describe those fields in violation messages.
+"""Memoize a step or a property by the fields it reads, and describe those fields in violation messages.
 
-Which field a property reads next depends only on the values it has read so far. Its results therefore form a
+Which field a function reads next depends only on the values it has read so far. Its results therefore form a
 decision tree: each node is a field, each branch a value, and each leaf a result.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from seatrial.core.encoding import format_value
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
 
-Read = tuple[str, str]
-"""A read of an attribute: the name of the process and the name of the attribute."""
+Read = tuple[Any, str]
+"""A read of an attribute: the key of a local state, such as the name of its process, and the attribute."""
 
-_WHOLE_OBJECT = {"__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"}
+MAX_RESULTS = 1 << 18
+"""The number of results at which a memo is emptied, which bounds the memory of long runs."""
+
+WHOLE_OBJECT = {"__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"}
 """Attributes that give access to every field."""
 
 
@@ -29,29 +32,48 @@ class _Node:
 
 
 class Memo:
-    """The results of a function of local states, which are passed by process name."""
+    """The results of a function of local states, which are passed in a mapping or a sequence."""
 
     def __init__(self) -> None:
         self._root: dict[Any, Any] = {}
+        self._size = 0
 
-    def find(self, states: Mapping[Any, Any]) -> tuple[Any] | None:
+    def find(self, states: Any) -> tuple[Any] | None:
         """Return the result for these states in a 1-tuple, or None if it is not known."""
         node = self._root.get(None)
         while type(node) is _Node:
-            node = node.children.get(_key(states[node.process], node.field))
+            state = states[node.process]
+            node = node.children.get(state if state.has_aliases_ else getattr(state, node.field))
         return node
 
-    def add(self, states: Mapping[Any, Any], reads: Sequence[Read], result: object) -> None:
-        """Store a result that `find` did not know, with the reads that it depends on."""
-        # Set iteration may reorder reads, so follow the existing path and then add the fields that it lacks.
-        remaining = dict.fromkeys(_fields_read(states, reads))
-        children, key = self._root, None
-        while key in children or remaining:
-            if key not in children:
-                children[key] = _Node(next(iter(remaining)))
-            node = children[key]
-            remaining.pop((node.process, node.field), None)
+    def find_gap(self, states: Any) -> "Gap":
+        """Return the place for a result that `find` did not know."""
+        if self._size >= MAX_RESULTS:
+            self._root, self._size = {}, 0
+        self._size += 1
+        children, key, path = self._root, None, []
+        while (node := children.get(key)) is not None:
+            path.append((node.process, node.field))
             children, key = node.children, _key(states[node.process], node.field)
+        return Gap(states, path, children, key)
+
+
+class Gap(NamedTuple):
+    """A missing branch of a `Memo`. `path` has the fields that lead to it."""
+
+    states: Any
+    path: list[Read]
+    children: dict[Any, Any]
+    key: Any
+
+    def fill(self, reads: Sequence[Read], result: object) -> None:
+        """Store the result, with the reads that it depends on."""
+        # Set iteration may reorder reads, so the path is kept, and the fields that it lacks are added.
+        states, path, children, key = self
+        for read in _fields_read(states, reads):
+            if read not in path:
+                node = children[key] = _Node(read)
+                children, key = node.children, _key(states[node.process], node.field)
         children[key] = (result,)
 
 
@@ -60,16 +82,16 @@ def _key(state: Any, field: str) -> Any:
     return state if state.has_aliases_ else getattr(state, field)
 
 
-def _fields_read(states: Mapping[Any, Any], reads: Sequence[Read]) -> Sequence[Read]:
+def _fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
     """Return the state fields that were read, each once, in order. Methods and fixed peers are not state."""
     found: dict[Read, None] = {}
     for process, name in dict.fromkeys(reads):
         fields = states[process].names_
         if name in fields:
             found[process, name] = None
-        elif name == "is_stopped":
+        elif name in {"is_stopped", "is_stopped_"}:
             found[process, "is_stopped_"] = None
-        elif name in _WHOLE_OBJECT:
+        elif name in WHOLE_OBJECT:
             found |= {(process, field): None for field in fields}
     return list(found)
 

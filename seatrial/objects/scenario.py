@@ -26,16 +26,18 @@ from seatrial.objects.actions import compile_system
 from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
+from seatrial.objects.events import Dequeue, Do, With, call_of
 from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.origin import is_generated, is_user_module, user_location
 from seatrial.objects.process import MUTANT, Process, handler_names
 from seatrial.objects.properties import PropertyDefinition, PropertyFunction
-from seatrial.objects.reaction import Do, With, call_of
 from seatrial.objects.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.snapshot import Thawer
+from seatrial.objects.start import Unstarted
 from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
+from seatrial.objects.timeline import timelines
 
 F = TypeVar("F", bound=PropertyFunction)
 
@@ -136,6 +138,8 @@ class Scenario:
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
             name += f"-{earlier + 1}" if earlier else ""
         self.definitions.append(PropertyDefinition(name, function, when, after))
+        if (witness := getattr(function, "witness_", None)) is not None:  # see `linearizable`
+            self.sometimes(witness)
         return function
 
     def name_of(self, prop: object) -> str:
@@ -246,7 +250,7 @@ def _is_written_by_user(method: Any) -> bool:
 
 def _objects_of(system: core.System) -> System:
     """Return the system of objects that a core system was compiled from."""
-    return next(state.system_ for state in system.initial_locals if isinstance(state, State))
+    return next(state.system_ for state in system.initial_locals if isinstance(state, State | Unstarted))
 
 
 def _initial_states(system: System) -> object:
@@ -276,7 +280,9 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
 
     def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
         with _locating(source.make):
-            return compile_system(source.system(given, mutant, system.scope))
+            built = source.system(given, mutant, system.scope)
+            built.records_messages = system.records_messages  # compiling a property may have set it
+            return compile_system(built)
 
     return _Compiled(
         name=source.name,
@@ -290,6 +296,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         never=(source.never,) if isinstance(source.never, str) else tuple(source.never),
         source=source,
         scope=system.scope,
+        is_ordered=system.ordered,
         classes={name: type(process) for name, process in system.participants.items()},
     )
 
@@ -300,6 +307,7 @@ class _Compiled(CoreScenario):
 
     source: Any = field(default=None, eq=False)
     scope: Scope | None = field(default=None, eq=False)
+    is_ordered: bool = field(default=False, eq=False)
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
 
@@ -330,18 +338,19 @@ class _Compiled(CoreScenario):
         return _compile(self.source, self.parameters, values)
 
     def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
-        # Release 0.1 numbered the messages of ordered links even with merge_messages.
-        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
-            system = self.source.system(given, mutant, self.scope)
-            if system.has_queues:
-                system.use_sequence_numbers()
-            return compile_system(system)
-
         for action in actions:
             match action:
                 case {"message": {"payload": {"number": int()}}}:
-                    return evolve(self, build=build)
+                    return self.with_released_states()
         return self
+
+    def with_released_states(self) -> CoreScenario:
+        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
+            system = self.source.system(given, mutant, self.scope)
+            system.use_sequence_numbers()
+            return compile_system(system)
+
+        return evolve(self, build=build) if self.is_ordered else self
 
     def as_released(self, system: core.System, action: core.Action) -> core.Action:
         references = _objects_of(system).references
@@ -396,7 +405,10 @@ class ObjectDescription(Description):
             fields = {name: thaw(getattr(value, name)) for name in value.names_}
             stopped = {"is_stopped": value.is_stopped_} if value.system_.faults["stops"] else {}
             return SimpleNamespace(**{name: fields[name] for name, _ in value.shown_()}, **stopped)
-        return value
+        return str(value) if isinstance(value, Unstarted) else value
+
+    def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:
+        return timelines(run)
 
     def is_down(self, local: Any) -> bool:
         return isinstance(local, State) and local.is_stopped_
@@ -410,6 +422,8 @@ class ObjectDescription(Description):
 
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         call = event.event if isinstance(event, With) else event
+        if isinstance(call, Dequeue):
+            return f"an earlier message from {process} must arrive first"
         if isinstance(call, Do) and call.at is not None:
             return f"{process} cannot continue from {call.at} now"
         return f"{process} cannot run {call_of(call).method} now" if isinstance(local, State) else None

@@ -258,7 +258,18 @@ class _Items(_View, ItemsView[Any, Any]):
 
 
 class UnorderedDict(dict[Any, Any], metaclass=StandIn):
-    """A dict that was filled in the iteration order of a set."""
+    """A dict whose order is not part of the state, so that filling it in another order adds no states.
+
+    As with a set, a step or property whose result depends on that order is refused. A plain dict that is
+    filled from a set becomes one by itself.
+
+    Example:
+        >>> from seatrial import Process
+        >>> class Leader(Process):
+        ...     votes = UnorderedDict()
+        ...     def vote(self, voter, granted):
+        ...         self.votes[voter] = granted
+    """
 
     def __iter__(self) -> Iterator[Any]:
         return _iterate(self, sys._getframe(1))

@@ -77,13 +77,14 @@ class Freezer:
         self._shareable: set[int] = set()  # numbered, but never modified
         self._unbuilt: tuple[int, ...] = ()  # objects whose constructor arguments are being frozen
         self._checks_constants = True
-        self._processes: dict[str, Named] = {}
+        self.processes: dict[str, Named] = {}
+        """The processes that the values refer to, by name."""
         self.has_aliases = False
 
     @property
     def names(self) -> list[str]:
         """The names of the processes that the values refer to."""
-        return list(self._processes)
+        return list(self.processes)
 
     def object_ids(self) -> Iterable[int]:
         """Return the ids of the mutable objects in the values."""
@@ -127,7 +128,7 @@ class Freezer:
     def _fork(self, *, message: bool = False) -> "Freezer":
         """Return a freezer with its own numbering."""
         fork = Freezer(message=message)
-        fork._where, fork._processes = self._where, self._processes
+        fork._where, fork.processes = self._where, self.processes
         fork._checks_constants, fork._keeps_causes = self._checks_constants, self._keeps_causes
         return fork
 
@@ -237,7 +238,7 @@ class Freezer:
             raise ModelError(
                 f"{self._where} is a {type(value).__name__} that is not in the System; pass it to System too"
             ) from None
-        self._processes[name] = value
+        self.processes[name] = value
         return _process_reference(name)
 
     def _member(self, value: Any) -> Any:
@@ -312,7 +313,7 @@ class Freezer:
         """Return whether a round trip through the copy protocol preserves the whole object."""
         try:
             snapshot = self._fork()._by_protocol(value, layout_of(type(value)))
-            copy = Thawer(self._processes.__getitem__).thaw(snapshot)
+            copy = Thawer(self.processes.__getitem__).thaw(snapshot)
             return bool(self._fork()._any(copy) == self._fork()._any(value))
         except (Exception, ModelError):  # noqa: BLE001  # the class's own hooks may raise anything
             return False
@@ -628,4 +629,4 @@ def copy_default(cls: type, default: Any) -> Any:
         snapshot = freezer.freeze(default)
     except ModelError:  # System reports it, with the name of the field
         return default
-    return Thawer(freezer._processes.__getitem__).thaw(snapshot)
+    return Thawer(freezer.processes.__getitem__).thaw(snapshot)

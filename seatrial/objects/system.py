@@ -1,9 +1,10 @@
 """A system of named processes, and the conversion between live processes and their frozen states."""
 
 import weakref
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, cached_property
 from keyword import iskeyword
+from operator import attrgetter
 from typing import Any, ClassVar
 
 import attrs
@@ -55,6 +56,9 @@ class State:
     names_: ClassVar[tuple[str, ...]] = ()
     """The names of the process's fields."""
 
+    snapshots_of_: ClassVar[Callable[["State"], tuple[Any, ...]]]
+    """Returns the snapshots of those fields."""
+
     place_: ProcessId
     is_stopped_: bool
     links_: Any
@@ -75,8 +79,19 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
     # Without aliases, attrs would give ``term`` and ``_term`` the same parameter name.
     attributes = {field: attrs.field(alias=f"field{index}") for index, field in enumerate(fields)}
     cls: type[State] = attrs.make_class(name, attributes, (State,), frozen=True, cache_hash=True, slots=True)
-    cls.names_ = fields
+    getter = attrgetter(*fields, "place_", "place_")  # it returns a tuple only for several names
+    cls.names_, cls.snapshots_of_ = fields, lambda state: getter(state)[:-2]
     return cls
+
+
+def with_changes(state: State, changes: Iterable[tuple[int, Any]], links: Any) -> State:
+    """Return a state with other links, and with new snapshots for the fields at some indexes."""
+    values = [*state.snapshots_of_()]
+    for index, snapshot in changes:
+        values[index] = snapshot
+    return type(state)(
+        state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_, *values
+    )
 
 
 class System:
@@ -94,8 +109,11 @@ class System:
         partitions: The network splits into two groups, and may recover.
         ordered: Make each link FIFO. By default, messages arrive in any order.
         merge_messages: Ignore a message if an equal one is already in flight.
-        limits: Bounds on the ``messages`` in flight, the ``copies`` of one message, or the value or length of
-            ``<process, list or class>.<field>``. A step that exceeds one is pruned.
+        fair_loss: Assume that a message that can be delivered again and again is not lost every time. On
+            ordered links, this applies to each link as a whole.
+        limits: Bounds on the ``messages`` in flight, those on one ordered ``link``, the ``copies`` of one
+            message, or the value or length of ``<process, list or class>.<field>``. A step that exceeds one
+            is pruned.
         **processes: Processes, shared objects or lists of them. The members of ``clients`` are named client1,
             client2 and so on.
 
@@ -121,6 +139,7 @@ class System:
         partitions: float = 0,
         ordered: bool = False,
         merge_messages: bool = False,
+        fair_loss: bool = False,
         limits: Mapping[str, int] | None = None,
         **processes: Participant | Sequence[Participant],
     ) -> None:
@@ -128,14 +147,14 @@ class System:
             "crashes": crashes, "stops": stops, "losses": losses, "duplicates": duplicates, "cuts": cuts,
             "partitions": partitions,
         }  # fmt: skip
-        _check_options(budgets, {"ordered": ordered, "merge_messages": merge_messages}, limits)
+        switches = {"ordered": ordered, "merge_messages": merge_messages, "fair_loss": fair_loss}
+        _check_options(budgets, switches, limits)
         self.limits = dict(limits or {})
-        self.merge_messages = merge_messages
-        self.has_queues = bool(ordered and merge_messages)
+        self.ordered, self.merge_messages, self.fair_loss = map(bool, switches.values())
+        self.records_messages = self.ordered
+        """Whether each state has its process's messages in flight; see `seatrial.objects.links`."""
         self.sequence_modulus = 0
         """The modulus of sequence numbers, such that no two messages on a link have the same; 0 if unused."""
-        if ordered and not merge_messages:
-            self.use_sequence_numbers()
 
         self.groups: dict[str, tuple[str, ...]] = {}
         self.participants: dict[str, Participant] = {}
@@ -157,7 +176,7 @@ class System:
         self.scope = SCOPE.get()
         self.wired_peers: dict[str, dict[str, list[str]]] = {name: {} for name in self.participants}
         """The processes that each field was filled in with."""
-        self._wired = {name: self._fill_fields(name) for name in self.participants}
+        self.wired = {name: self._fill_fields(name) for name in self.participants}
         """Snapshots of the fields that were filled in and never change. States leave them out."""
         self.shared_objects = {name: self._shared_by(name) for name in self.participants}
         """The shared objects that each process can reach."""
@@ -185,11 +204,11 @@ class System:
     # Construction
 
     def use_sequence_numbers(self) -> None:
-        """Order links by numbering their messages, which then never merge."""
+        """Order links by numbering their messages, as the traces and checkpoints of release 0.1 do."""
         capacity = self.limits.get("messages", self.limits.get("in-flight"))
         if not isinstance(capacity, int):
             raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
-        self.sequence_modulus, self.has_queues = capacity + 1, False
+        self.sequence_modulus, self.records_messages = capacity + 1, False
 
     def _add(self, group: str, given: object) -> None:
         members: dict[str, object] = {group: given}
@@ -200,7 +219,7 @@ class System:
             if isinstance(process, type):
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
             if not isinstance(process, Participant):
-                options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "limits"]
+                options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "fair_loss", "limits"]
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({suggest_name(group, options)})"
@@ -280,10 +299,10 @@ class System:
     def _initial_state(self, name: str) -> State:
         cls = type(self.participants[name])
         values = {
-            field: value for field, value in self._initial[name].items() if field not in self._wired[name]
+            field: value for field, value in self._initial[name].items() if field not in self.wired[name]
         }
         for field in self._optional[name]:
-            if field not in self._wired[name]:
+            if field not in self.wired[name]:
                 values.setdefault(field, Unset.UNSET)
         for field in values:
             if not field.isidentifier() or iskeyword(field):
@@ -318,14 +337,23 @@ class System:
 
     # Steps
 
-    def activate(self, states: Sequence[State]) -> list[Participant]:
-        """Load states into the processes for a step. Call `deactivate` afterwards."""
+    def activate(self, states: Sequence[State], lazy: Sequence[Any]) -> list[Participant]:
+        """Load states into the processes for a step. Call `deactivate` afterwards.
+
+        For each state, `lazy` has the `LazyFields` to use, or None to load every field now.
+        """
         self.borrowed.clear()
+        SCOPE.set(self.scope)
         processes = [self.participants[state.place_] for state in states]
-        for process in processes:
-            _make_acting(process)
-        for process, state in zip(processes, states, strict=True):
-            self._load(process, state, self.participants)
+        for process, state, fields in zip(processes, states, lazy, strict=True):
+            if fields is None:
+                _make_acting(process)
+            else:
+                fields.begin(state)
+                attach(process, ACTING, fields)
+        for process, state, fields in zip(processes, states, lazy, strict=True):
+            if fields is None:
+                self.load(process, state, self.participants)
         return processes
 
     def deactivate(self, states: Sequence[State]) -> None:
@@ -334,12 +362,13 @@ class System:
             _set_fields(self.participants[state.place_], self._initial[state.place_])
             self._references[state.place_].attach()
 
-    def _load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
+    def load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
+        """Thaw every field of a state into a process. `processes` are the objects that fields refer to."""
         name, values = state.place_, {}
         SCOPE.set(self.scope)
         thawer = Thawer(processes.__getitem__)
         thaw, borrowed = thawer.thaw, state.borrowed_ if processes is self.participants else ()
-        wired = {field: thaw(value) for field, value in self._wired[name].items()}
+        wired = {field: thaw(value) for field, value in self.wired[name].items()}
         thawer.restart_numbering()
         for field in state.names_:
             value = getattr(state, field)
@@ -361,7 +390,7 @@ class System:
         name, values = before.place_, _get_fields(process)
         if self._optional[name]:
             values = dict.fromkeys(self._optional[name], Unset.UNSET) | values
-        wired, freezer, snapshots = self._wired[name], Freezer(), []
+        wired, freezer, snapshots = self.wired[name], Freezer(), []
         if len(values) != len(before.names_) + len(wired):
             raise self._changed_fields(before, values)
         for field, snapshot in wired.items():
@@ -400,7 +429,7 @@ class System:
 
     def _changed_fields(self, before: State, values: Mapping[str, Any]) -> ModelError:
         name = before.place_
-        declared = [*before.names_, *self._wired[name]]
+        declared = [*before.names_, *self.wired[name]]
         for field in values:
             if field not in declared:
                 return ModelError(
@@ -428,7 +457,12 @@ class System:
 
     @renamed(meet="linked", looks="reads")
     def thaw(
-        self, states: Iterable[State], *, linked: bool = True, reads: list[Read] | None = None
+        self,
+        states: Iterable[State],
+        *,
+        linked: bool = True,
+        reads: list[Read] | None = None,
+        keys: Mapping[str, Hashable] | None = None,
     ) -> dict[str, Any]:
         """Return new processes with the given states, by name, for reading.
 
@@ -436,24 +470,36 @@ class System:
             states: At most one state per process.
             linked: Whether fields that refer to these processes hold the new objects, not references.
             reads: A list to which each attribute access is appended.
+            keys: What stands for each process in `reads`. By default, its name.
 
         """
         by_name: dict[str, State] = {state.place_: state for state in states}
-        views = {name: _view(type(self.participants[name]), name, reads) for name in by_name}
+        views = {
+            name: _view(type(self.participants[name]), name, reads, keys[name] if keys else name)
+            for name in by_name
+        }
         processes = self.references | views if linked else self.references
         for name, view in views.items():
             _set_fields(view, self._initial[name])  # a user's __hash__ may run while loading
         for name, view in views.items():
-            self._load(view, by_name[name], processes)
+            self.load(view, by_name[name], processes)
         return views
 
 
 _get_fields, _set_fields = vars(Named)["__dict__"].__get__, vars(Named)["__dict__"].__set__
+_set_stopped = vars(Participant)["is_stopped"].__set__
 _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(object)["__setattr__"].__get__
 
 
 def _make_acting(process: Participant) -> None:
     set_role(process, ACTING, _bind_reader(process), _bind_writer(process))
+
+
+def attach(process: Participant, role: str, fields: dict[str, Any]) -> None:
+    """Make a dictionary hold the fields of a process, and answer every read of an attribute."""
+    _set_fields(process, fields)
+    _set_stopped(process, False)  # noqa: FBT003  # a slot
+    set_role(process, role, fields.__getitem__, _bind_writer(process))
 
 
 def _thread_labels(cls: type) -> frozenset[str]:
@@ -465,7 +511,16 @@ def _thread_labels(cls: type) -> frozenset[str]:
 thread_labels: Callable[[type], frozenset[str]] = per_check(_thread_labels)
 
 
-def _view(cls: type, name: str, reads: list[Read] | None) -> Participant:
+def as_position(cls: type, at: Any) -> Any:
+    """Return the field ``at`` as a property sees it: for a thread, a label that detects misspellings."""
+    if not thread_labels(cls):
+        return at
+    position = At(at)
+    position.labels_ = thread_labels(cls)
+    return position
+
+
+def _view(cls: type, name: str, reads: list[Read] | None, key: Hashable) -> Participant:
     """Return an empty instance that records which attributes are read."""
     view: Participant = object.__new__(cls)
     target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
@@ -473,16 +528,13 @@ def _view(cls: type, name: str, reads: list[Read] | None) -> Participant:
     def read(attribute: str) -> Any:
         process = target()
         if reads is not None and attribute != "name_":
-            reads.append((name, attribute))
+            reads.append((key, attribute))
         if attribute not in _get_fields(process):
             descriptor = class_attribute(cls, attribute)
             if isinstance(descriptor, cached_property):
                 return descriptor.func(process)  # caching would change the state
         value = object.__getattribute__(process, attribute)
-        if attribute == "at" and thread_labels(cls):
-            value = At(value)
-            value.labels_ = thread_labels(cls)
-        return value
+        return as_position(cls, value) if attribute == "at" else value
 
     set_role(view, VIEW, read, lambda attribute, value: object.__setattr__(target(), attribute, value))
     object.__setattr__(view, "name_", str(name))

@@ -140,9 +140,18 @@ class Dict(Opaque):
         )
 
 
+def _sorted_by_process(pairs: tuple[tuple[Any, Any], ...]) -> tuple[tuple[Any, Any], ...]:
+    """Sort pairs again if their keys are processes, which symmetry reduction renames."""
+    if all(type(key) is Who for key, _ in pairs):
+        return tuple(sorted(pairs, key=lambda pair: pair[0].name))
+    return pairs
+
+
 @frozen(cache_hash=True)
 class Unordered(Dict):
-    """A dict that was filled in the iteration order of a set."""
+    """An `UnorderedDict`, sorted by key."""
+
+    pairs: tuple[tuple[Any, Any], ...] = field(converter=_sorted_by_process)
 
 
 class Reference:

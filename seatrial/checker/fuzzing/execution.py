@@ -1,18 +1,19 @@
 """Execute actions one at a time on a `Table`, checking the properties after each, with cheap rewinding."""
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Callable, Iterator
 from typing import NamedTuple, Optional
 
 from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
-from seatrial.core.system import GlobalState
+from seatrial.core.system import Action, GlobalState
 
 History = Optional[tuple[Move, "History"]]  # noqa: UP045  # `|` cannot follow a forward reference
 """The moves so far as a linked list, latest first, so that snapshots share their common prefix."""
 
-Effect = tuple[tuple[Node, ...], tuple[Packet, ...], bool]
-"""The local states after a move, the messages that it sends, and whether a local state exceeds a bound."""
+Effect = tuple[tuple[Node, ...], tuple[Packet, ...], bool, tuple[Action, ...]]
+"""A move's next local states, its messages, whether a local state exceeds a bound, and its branches."""
 
 
 class Violated(CheckFailed):
@@ -53,7 +54,7 @@ class Execution:
         self.table, self._system, self._network = table, table.system, table.system.network
         self._urgent = [index for index, kind in enumerate(self._system.kinds) if kind.urgent]
         self.nodes = table.initial
-        self.in_flight: dict[Packet, int] = {}
+        self.in_flight: dict[Packet, int] = {**Counter(map(table.packet, self._system.initial().messages))}
         self.history: History = None
         self.depth = self.reached = self.ever_reached = self.steps = 0
         self.taken = [0] * len(self._system.kinds)
@@ -62,6 +63,8 @@ class Execution:
             self._record(table.check_local(node) if node.result is None else node.result)
         for node in self.nodes:
             self._record(self._check_views(node, (None,) * len(node.views)))
+        for packet in self.in_flight:
+            self._record(table.mask(table.inspector.of_message(packet.value)))
 
     def reset_counts(self) -> None:
         """Start counting `taken` and `ever_reached` afresh."""
@@ -105,6 +108,7 @@ class Execution:
             return None
         nodes = self.nodes
         sends: tuple[Packet, ...] = ()
+        branches: tuple[Action, ...] = ()
         passed, is_pruned = PASSED, False
         for process, event in move.parts:
             node = nodes[process]
@@ -116,19 +120,38 @@ class Execution:
                 reaction = self.table.react(node, event)
             if reaction is None:
                 return None
-            after, sent, passed, is_out_of_bounds = reaction
+            after, sent, passed, is_out_of_bounds, offered = reaction
             if after is not node:
                 nodes = (*nodes[:process], after, *nodes[process + 1 :])
             sends += sent
             is_pruned |= is_out_of_bounds
+            branches = offered or branches
         if move.waits and any(self.effect(other) for kind in self._urgent for other in self.candidates(kind)):
             self.is_blocked = True
             return None
-        return nodes, sends, is_pruned
+        return nodes, sends, is_pruned, branches
+
+    def resolve(self, move: Move, random: Callable[[], float] = float) -> tuple[Move, Effect] | None:
+        """Return an enabled move with its effect, or else None.
+
+        A move with branches is replaced by one of them, within the bounds if possible. `random` selects it;
+        by default, it is the first.
+        """
+        effect = self.effect(move)
+        if effect is None or effect[2] or not effect[3]:
+            return effect and (move, effect)
+        branches, first = effect[3], int(random() * len(effect[3]))
+        for index in range(first - len(branches), first):
+            move = self.table.move_of(branches[index])
+            effect = self.effect(move)
+            assert effect is not None, f"the branch is not enabled: {move.action}"
+            if self.network_after(move, effect) is not None:
+                break
+        return move, effect
 
     def network_after(self, move: Move, effect: Effect) -> dict[Packet, int] | None:
         """Return the messages in flight after an enabled move, or None if the move exceeds a bound."""
-        nodes, sends, is_pruned = effect
+        nodes, sends, is_pruned, _ = effect
         network, in_flight = self._network, self.in_flight
         if is_pruned and self._system.quotient is None:
             return None
@@ -153,15 +176,15 @@ class Execution:
 
     def take(self, move: Move) -> tuple[Packet, ...] | None:
         """Take a move, and return the messages that it sends. Return None if it is disabled or pruned."""
-        effect = self.effect(move)
-        return None if effect is None else self.apply(move, effect)
+        resolved = self.resolve(move)
+        return None if resolved is None else self.apply(*resolved)
 
     def apply(self, move: Move, effect: Effect) -> tuple[Packet, ...] | None:
-        """Like `take`, for a move whose effect is already known."""
+        """Like `take`, for a result of `resolve`."""
         in_flight = self.network_after(move, effect)
         if in_flight is None:
             return None
-        before, (nodes, sends, _) = self.nodes, effect
+        before, nodes, sends = self.nodes, effect[0], effect[1]
         self.nodes, self.in_flight, self.history = nodes, in_flight, (move, self.history)
         self.depth += 1
         self.steps += 1
@@ -199,6 +222,9 @@ class Execution:
         for old, new in changed:
             if new.views != old.views:
                 result |= self._check_views(new, old.views)
+        if table.inspector.has_transitions:
+            values = (tuple([node.value for node in side]) for side in (before, nodes))
+            result |= table.mask(table.inspector.of_transition(*values))
         return result
 
     def _check_views(self, node: Node, old_views: tuple[object, ...]) -> int:

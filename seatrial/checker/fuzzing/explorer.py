@@ -63,7 +63,8 @@ class Explorer:
         self._fault_weight = max((self._scheduler.user_weights[kind] for kind in self._faults), default=0)
         self._repairs = [kind for kind in kinds if table.system.kinds[kind].repair]
         self._routine = [kind for kind in kinds if kind not in self._faults]
-        unusual = {*self._faults, *self._repairs}
+        self._starts = [kind for kind in kinds if table.system.kinds[kind].name == table.system.start_kind]
+        unusual = {*self._faults, *self._repairs, *self._starts}
         self._actors = [process for process, own in enumerate(table.owned) if own.keys() - unusual]
         self._actor = len(table.owned) - 1
         self._peers: dict[int, None] = {}
@@ -159,6 +160,8 @@ class Explorer:
         self._fault_rate = self._flap_rate = self._uneven_rate = 0.0
         self._probe_rate = 0.15
         self._turn_length = random.choice((1, 3, 6)) * max(1, len(self._table.owned))
+        if self._starts and not self.execution.depth:
+            self._scheduler.take(self._table.static[self._starts[0]][0])
 
     def _play(self, turn: Turn, length: int = 1) -> None:
         """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""

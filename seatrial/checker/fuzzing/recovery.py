@@ -107,8 +107,8 @@ class _Recovery:
 
     def _take(self, move: Move) -> None:
         execution = self._execution
-        effect = execution.effect(move)
-        if effect is not None and execution.apply(move, effect) is None:
+        resolved = execution.resolve(move, self._random.random)
+        if resolved is not None and execution.apply(*resolved) is None:
             self._is_pruned = True
         if execution.is_violated:
             raise Violated(execution.violation())

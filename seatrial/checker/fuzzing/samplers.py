@@ -66,7 +66,8 @@ class Sampler:
             state = _mix(plan.seed ^ _mix((index + 1) * GOLDEN))
             for kind in range(len(weights)):
                 state = _mix(state + GOLDEN)
-                weights[kind] *= _fraction(state) >= OMIT_PROBABILITY
+                is_start = self.table.system.kinds[kind].name == self.table.system.start_kind
+                weights[kind] *= is_start or _fraction(state) >= OMIT_PROBABILITY
         first = _mix(plan.seed + (index + 1) * GOLDEN)
         draws = (_fraction(_mix(state)) for state in count(first + GOLDEN, GOLDEN))
         while execution.depth < plan.steps and (move := self._choose(weights, draws)) is not None:
@@ -94,22 +95,22 @@ class Sampler:
             items, share = choices[kind], ends[kind + 1] - ends[kind]
             if share > 0:
                 position = min(len(items) - 1, int((draw - ends[kind]) / share * len(items)))
-                if move := self._enabled(items[position], kind):
+                if move := self._enabled(items[position], kind, draws):
                     return move
         chosen, total = None, 0.0
         for kind, items in enumerate(choices):  # weighted reservoir sampling
             for item in items if ends[kind + 1] > ends[kind] else ():
-                if move := self._enabled(item, kind):
+                if move := self._enabled(item, kind, draws):
                     weight = (ends[kind + 1] - ends[kind]) / len(items)
                     total += weight
                     chosen = move if next(draws) * total < weight else chosen
         return chosen
 
-    def _enabled(self, item: Move | Packet | None, kind: int) -> Move | None:
+    def _enabled(self, item: Move | Packet | None, kind: int, draws: Iterator[float]) -> Move | None:
         move = self.table.message_move(item, kind) if isinstance(item, Packet) else item
-        if move is None or (effect := self.execution.effect(move)) is None:
+        if move is None or (resolved := self.execution.resolve(move, draws.__next__)) is None:
             return None
-        return None if self.execution.network_after(move, effect) is None else move
+        return None if self.execution.network_after(*resolved) is None else resolved[0]
 
 
 def _mix(number: int) -> int:

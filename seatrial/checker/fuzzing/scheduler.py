@@ -60,7 +60,7 @@ class Scheduler:
             moves: The candidates of each kind. By default, all moves are candidates.
             accept: A further condition on the move.
         """
-        random, weights, table, effect_of = self._random, self.weights, self._table, self._execution.effect
+        random, weights, table, resolve = self._random, self.weights, self._table, self._execution.resolve
         kinds = [kind for kind in kinds if weights[kind]]
         total = sum([weights[kind] for kind in kinds])
         while kinds:
@@ -77,20 +77,17 @@ class Scheduler:
             while untried:
                 item = untried.pop(int(random() * len(untried)))
                 move = table.message_move(item, kind) if isinstance(item, Packet) else item
-                if (
-                    move is None
-                    or (effect := effect_of(move)) is None
-                    or (accept and not accept(move, effect))
-                ):
+                resolved = None if move is None else resolve(move, random)
+                if resolved is None or (accept and not accept(*resolved)):
                     continue
-                if (sent := self._apply(move, effect)) is not None:
-                    return move, sent
+                if (sent := self._apply(*resolved)) is not None:
+                    return resolved[0], sent
         return None
 
     def take(self, move: Move) -> Sent | None:
         """Take a move, and return the messages that it sends; None if that is not possible."""
-        effect = self._execution.effect(move) if self.user_weights[move.kind] else None
-        return None if effect is None else self._apply(move, effect)
+        resolved = self._execution.resolve(move, self._random) if self.user_weights[move.kind] else None
+        return None if resolved is None else self._apply(*resolved)
 
     def deliver_all(self, packets: Iterable[Packet], unreachable: Collection[int] = ()) -> None:
         """Deliver messages and their replies in random order, until the network is quiet."""

@@ -223,6 +223,7 @@ def simulate(
         case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
+        case = case.resuming(checkpoint)
         simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         missing: tuple[str, ...] = ()

@@ -13,7 +13,7 @@ from attrs import Factory, define
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.process import Event, Local, Message, Passed, exceeded
 from seatrial.core.property import Property, Shape
-from seatrial.core.system import Action, System
+from seatrial.core.system import Action, Branching, System
 
 VIOLATION = 1
 """Property results are bit masks. This bit marks a violation, and each witness has a higher bit."""
@@ -24,8 +24,8 @@ MAX_SIZE = 1_000_000
 PASSED = -1
 """In place of an event id: the previous part of a joint action supplies the event."""
 
-Reaction = tuple["Node", tuple["Packet", ...], int, bool] | None
-"""The next local state, the messages sent, the passed event's id, and whether a bound is exceeded."""
+Reaction = tuple["Node", tuple["Packet", ...], int, bool, tuple[Action, ...]] | None
+"""The next local state, sent messages, passed event's id, whether a bound is exceeded, and any branches."""
 
 
 @define(eq=False)
@@ -100,6 +100,7 @@ class Table:
         self._index: dict[object, int] = {process: index for index, process in enumerate(system.processes)}
         self._nodes: list[dict[Local, Node]] = [{} for _ in system.processes]
         self._packets: dict[Message, Packet] = {}
+        self._branches: dict[Action, Move] = {}
         self._event_ids: dict[Event, int] = {}
         self._events: list[Event] = []
         self.size = 0
@@ -118,7 +119,8 @@ class Table:
         if outcome is not None:
             after = node if outcome.local is node.value else self._node(node.process, outcome.local)
             sent = tuple(map(self.packet, outcome.sends))
-            reaction = after, sent, self._event_id(outcome.passes), after.is_out_of_bounds
+            branches = outcome.branches if isinstance(outcome, Branching) else ()
+            reaction = after, sent, self._event_id(outcome.passes), after.is_out_of_bounds, branches
         node.reactions[event] = reaction
         self.size += 1
         return reaction
@@ -144,7 +146,12 @@ class Table:
 
     def move_of(self, action: Action) -> Move:
         """Return the move for one of the system's actions."""
+        if action in self._branches:
+            return self._branches[action]
         kind = next(index for index, kind in enumerate(self.system.kinds) if kind.name == action.kind)
+        if action.branch is not None:
+            packet = None if action.message is None else self.packet(action.message)
+            return self._branches.setdefault(action, self._move(action, kind, packet))
         if action.message is None:
             return next(move for move in self.static[kind] if move.action == action)
         move = self.message_move(self.packet(action.message), kind)

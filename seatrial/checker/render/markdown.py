@@ -28,6 +28,9 @@ def _lines(narrative: Narrative, replayed: Replay) -> Iterator[str]:
     yield f"- To reproduce it: {code(narrative.command)}"
     yield ""
     yield from fenced(trace_mermaid(narrative), "mermaid")
+    if narrative.timeline:
+        yield ""
+        yield from fenced("\n".join(narrative.timeline), "text")
     if narrative.mutated_source and narrative.correct_source:
         yield ""
         yield f"## The rule {escaped(narrative.rule or '')}"

@@ -42,6 +42,9 @@ SOFT_LOCK = "lock.soft"
 VERSION = "version of seatrial"
 """The key under which the version is stored among the options."""
 
+RELEASED_STATES = "states as in release 0.1"
+"""An option that is stored once a checkpoint of that release is resumed, if the model's states differ."""
+
 DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|numbers|(rows|node|data)-[0-9]+")
 """The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
 
@@ -145,6 +148,7 @@ class Checkpoint(CheckpointPart):
         self.progress: Mapping[str, Json] = {}
         """The stored progress at the time the directory was opened."""
         self.options = dict(options)
+        self.has_released_states = False
         self._version = self._written_by = version()
         self._min_interval, self._due = min_interval, monotonic() + min_interval
         self._generation, self._is_rebuilding, self._is_cleaned_up = 0, False, False
@@ -182,6 +186,7 @@ class Checkpoint(CheckpointPart):
             header["told"],
             header.get("format", 1),
         )
+        self.has_released_states = self.format == 1 or RELEASED_STATES in header["of"]
         self._written_by = str(header["of"].get(VERSION))
         self._select(header.get("generation", 0))
 

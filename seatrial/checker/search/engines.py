@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.search import reference
 from seatrial.checker.search.checkpoint import Checkpoint
@@ -63,8 +63,10 @@ class Engine:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
         if self.name == REFERENCE or system.quotient is not None:
             self._reject_compiled_options()
-            return reference.search(system, properties, limits, on_progress, until)
-        return self._load_backend().search(system, properties, limits, on_progress, until)
+            result = reference.search(system, properties, limits, on_progress, until)
+        else:
+            result = self._load_backend().search(system, properties, limits, on_progress, until)
+        return _without_placeholder(system, result)
 
     def explore(
         self,
@@ -84,7 +86,8 @@ class Engine:
 
             result = self.search(system, properties, limits, on_progress)
             return graph.with_graph(result, limits, partial(graph.explore, system))
-        return self._load_backend().explore(system, properties, limits, on_progress)
+        result, found = self._load_backend().explore(system, properties, limits, on_progress)
+        return _without_placeholder(system, result), found
 
     def _load_backend(self) -> "CompiledBackend":
         from seatrial.checker.search.backend import CompiledBackend  # noqa: PLC0415  # slow to import
@@ -98,3 +101,15 @@ class Engine:
                 f"{option} requires the compiled engine; this search uses the reference engine. "
                 f"Remove {option}."
             )
+
+
+def _without_placeholder(system: System, result: Result) -> Result:
+    """Leave out of the counts the placeholder from which a system reaches its several initial states."""
+    if system.start_kind is None or not result.states:
+        return result
+    return evolve(
+        result,
+        states=result.states - 1,
+        transitions=result.transitions - result.taken.get(system.start_kind, 0),
+        unreduced_states=result.unreduced_states and result.unreduced_states - 1,
+    )

@@ -46,6 +46,7 @@ class Inspector:
         self._raise_model_errors = raise_model_errors
         self._by_shape = {shape: [prop for prop in properties if prop.shape is shape] for shape in Shape}
         self._reflexive = [prop for prop in self._by_shape[Shape.PAIR] if prop.include_self]
+        self.has_transitions = bool(self._by_shape[Shape.TRANSITION])
         self.evaluated: set[str] = set()
         """The names of the properties evaluated at least once."""
         self._rank = {prop.name: rank for rank, prop in enumerate(properties)}
@@ -64,13 +65,24 @@ class Inspector:
         return self._sorted(observations)
 
     def of_step(self, before: GlobalState, after: GlobalState) -> Observations:
-        """Evaluate the step properties on each process that a step changes."""
+        """Evaluate the step properties on each process that a step changes, and on the step as a whole."""
         observations: Observations = ()
         if self._by_shape[Shape.STEP]:
             for old, new in zip(before.locals, after.locals, strict=True):
                 if old is not new and old != new:
                     observations += self.of_local_step(old, new)
+        if self.has_transitions:
+            observations += self.of_transition(before.locals, after.locals)
         return self._sorted(observations)
+
+    def of_transition(self, before: tuple[Local, ...], after: tuple[Local, ...]) -> Observations:
+        """Evaluate the properties that take all processes of one class before and after a step."""
+        observations: Observations = ()
+        for prop in self._by_shape[Shape.TRANSITION]:
+            old, new = (tuple([x for x in side if isinstance(x, prop.of)]) for side in (before, after))
+            if old != new and len(old) == len(new) and not (prop.skips and prop.skips(old, new)):
+                observations += self.evaluate((prop,), (), old, new)
+        return observations
 
     def of_run(self, system: System, actions: Iterable[Action]) -> Observations:
         """Evaluate the properties along a run. Every action must be enabled."""

@@ -124,6 +124,7 @@ class TableEncoder:
             ],
             "actionKinds": delta.actions_by_kind,
             "reactions": _columns(delta.reactions),
+            "branches": delta.branches,
             "classes": delta.classes,
             "results": [
                 {
@@ -181,6 +182,10 @@ class TableEncoder:
             "of": process,
             "label": [*map(self._texts, self._labels.get(action, (action.kind.replace("-", " "), "")))],
         }
+        if action.branch is not None:
+            kind, detail = self._labels.get(action.branch.base, (action.kind.replace("-", " "), ""))
+            encoded["label"] = [*map(self._texts, (kind, f"{detail} {action.branch.label}".strip()))]
+            encoded["isBranch"] = True
         if action.message is not None:
             encoded["message"] = numbers[action.message]
             encoded["consumes"] = action.consumes
@@ -192,6 +197,8 @@ class TableEncoder:
 
         This is the first process or host in the action's description, or else its only participant.
         """
+        if action.starts:
+            return -1, -1
         for word in action.description.split():
             if word in self._numbers and word not in self._background:
                 return self._locate_process(ProcessId(word))

@@ -13,7 +13,7 @@ from seatrial.checker.teaching.property_table import PropertyTable
 from seatrial.core.network import order_of
 from seatrial.core.process import Event, Local, Message, Passed
 from seatrial.core.property import Property, Shape
-from seatrial.core.system import Action, GlobalState, Reaction, System
+from seatrial.core.system import Action, Branching, GlobalState, Reaction, System
 
 
 @define
@@ -21,8 +21,9 @@ class TableDelta:
     """New entries of a table. Except for messages, ids follow the conventions of `TransitionTable`.
 
     A reaction is ``[local state, event, next local state, mask of exceeded bounds, *sent messages, forwarded
-    event]``, or only the first two if the event is disabled. `order` is each message's sort rank. `classes`
-    and `results` hold each property's equivalence classes of local states and its results for them.
+    event]``, or only the first two if the event is disabled. `branches` has ``[local state, event,
+    *actions]`` for each reaction that branches. `order` is each message's sort rank. `classes` and `results`
+    hold each property's equivalence classes of local states and its results for them.
     """
 
     locals: list[tuple[int, Local]] = Factory(list)
@@ -30,6 +31,7 @@ class TableDelta:
     actions: list[tuple[Action, list[int]]] = Factory(list)
     actions_by_kind: list[list[int]] = Factory(list)
     reactions: list[list[int]] = Factory(list)
+    branches: list[list[int]] = Factory(list)
     classes: list[list[int]] = Factory(list)
     results: list[dict[tuple[int, ...], str | None]] = Factory(list)
     order: list[int] | None = None
@@ -114,6 +116,8 @@ class LazyTable:
             self._delta.reactions.append([*key])
             return
         outcome, exceeded = reaction
+        if isinstance(outcome, Branching):
+            self._delta.branches.append([*key, *map(self._number_action, outcome.branches)])
         names = exceeded if self.system.quotient is None else ()  # a quotient bounds only representatives
         mask = sum(self.bounds.setdefault(name, 1 << len(self.bounds)) for name in names)
         sent = [self.number_message(message) for message in outcome.sends]
@@ -133,6 +137,9 @@ class LazyTable:
                 for index, (old, new) in enumerate(zip(before.locals, state.locals, strict=True)):
                     if old != new:
                         table.evaluate((self.number_local(index, old), numbers[index]), (old, new))
+            elif table.prop.shape is Shape.TRANSITION:
+                old_numbers = (self.number_local(index, local) for index, local in enumerate(before.locals))
+                table.evaluate((*old_numbers, *numbers), (before.locals, state.locals))
             elif is_new:
                 self._evaluate_locals(table, [table.classes[number] for number in numbers], state.locals)
 

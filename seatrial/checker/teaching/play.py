@@ -116,6 +116,7 @@ def build_page_data(
         properties = [item.prop for item in property_tables]
         models.append(
             encoder.encode_model(initial_ids, properties, table.bounds, passes=table.forwards_events)
+            | {"firstMessages": [table.message_numbers[item] for item in variant.system.initial().messages]}
         )
         encoded = encoder.encode_delta(_as_delta(table, property_tables), table.message_numbers)
         if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
@@ -184,6 +185,7 @@ def _as_delta(table: TransitionTable, property_tables: Sequence[PropertyTable]) 
         reactions=[
             [local, *reaction] for local, reactions in enumerate(table.reactions) for reaction in reactions
         ],
+        branches=table.branches,
         classes=[results.classes for results in property_tables],
         results=[
             {key: message for key, message in results.results.items() if message is not None}
@@ -205,7 +207,10 @@ class LivePage:
             initial_ids = [
                 table.number_local(index, local) for index, local in enumerate(variant.system.initial_locals)
             ]
-            self._models.append(encoder.encode_model(initial_ids, _properties(variant), {}, passes=True))
+            self._models.append(
+                encoder.encode_model(initial_ids, _properties(variant), {}, passes=True)
+                | {"firstMessages": [*map(table.number_message, variant.system.initial().messages)]}
+            )
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()

@@ -34,7 +34,7 @@ class PropertyTable:
 
     def classify(self, local: Local) -> None:
         """Classify the local state with the next id."""
-        if self.prop.shape in {Shape.MESSAGE, Shape.STEP}:
+        if self.prop.shape in {Shape.MESSAGE, Shape.STEP, Shape.TRANSITION}:
             return
         if not isinstance(local, self.prop.of):
             self.classes.append(-1)
@@ -53,6 +53,8 @@ class PropertyTable:
                     observations = inspector.of_message(*arguments)
                 case Shape.STEP, _:
                     observations = inspector.of_local_step(*arguments)
+                case Shape.TRANSITION, _:
+                    observations = inspector.of_transition(*arguments)
                 case Shape.ALL, _:
                     observations = inspector.of_all((self.prop,), arguments)
                 case _, 1:
@@ -89,6 +91,9 @@ def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query
             for after in sorted({after for _, after, exceeds, *_ in reactions if not exceeds} - {before}):
                 yield (before, after), (table.locals[before], table.locals[after])
         return
+    if shape is Shape.TRANSITION:
+        yield from _transitions(table)
+        return
     classes, processes = np.array(results.classes), range(len(table.bounded_locals))
     if shape is Shape.ALL:
         for row in table.combinations(classes, processes).tolist():
@@ -104,3 +109,17 @@ def _arguments(results: PropertyTable, table: TransitionTable) -> Iterator[Query
         }
         for class_id, other_id in sorted(pair for pair in pairs if min(pair) >= 0):
             yield (class_id, other_id), (examples[class_id], examples[other_id])
+
+
+def _transitions(table: TransitionTable) -> Iterator[Query]:
+    """Yield the local states before and after each reachable step."""
+    states = [table.system.initial()]
+    visited = {*states}
+    for before in states:  # the list grows
+        for _, after, exceeded in table.system.actions(before):
+            if not exceeded:
+                sides = before.locals, after.locals
+                yield tuple(table.local_ids[item] for side in sides for item in enumerate(side)), sides
+                if after not in visited:
+                    visited.add(after)
+                    states.append(after)

@@ -46,6 +46,8 @@ class TransitionTable:
     parts: list[list[int]]
     actions_by_kind: list[list[int]]
     reactions: list[list[list[int]]]
+    branches: list[list[int]]
+    """For each reaction that branches, ``[local state, event, *actions]``."""
     bounds: dict[str, int]
     """The bit of each bound in a mask."""
     bounded_locals: list[Array]
@@ -99,7 +101,7 @@ def transition_table(
 def _is_enumerable(prop: Property, tables: Tables, bounded_locals: list[list[int]]) -> bool:
     """Return whether a property has few enough argument combinations to evaluate them all."""
     if prop.shape is not Shape.ALL:
-        return True
+        return prop.shape is not Shape.TRANSITION
     by_process = ([tables.locals[local] for local in ids] for ids in bounded_locals)
     projections = (
         {
@@ -116,12 +118,13 @@ def _closure(tables: Tables) -> list[list[int]] | None:
     """Apply every event to every local state within the bounds, up to a fixed point.
 
     Returns each process's local states. Returns None if there are too many reactions, or if actions pass
-    events between parts, since such an event is valid for only one process.
+    events between parts, since such an event is valid for only one process, or if there are several initial
+    states.
     """
-    if (tables.program.parts[:, 1] == PASSED).any():  # column 1 is the event
+    if (tables.program.parts[:, 1] == PASSED).any() or tables.system.start_kind:  # column 1 is the event
         return None
     initial = tables.system.initial_locals
-    tables.row_of(tables.system.initial(), len(initial))
+    tables.row_of(tables.system.initial())
     bounded_locals = [{tables.local_ids[index, local]} for index, local in enumerate(initial)]
     events: list[list[int]] = [[] for _ in initial]
     evaluated: set[tuple[int, int]] = set()
@@ -151,7 +154,12 @@ def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> 
     rank = program.rank.tolist()
     forwards_events = bool((program.parts[:, 1] == PASSED).any())
     reactions: list[list[list[int]]] = [[] for _ in tables.locals]
+    branches = []
     for local, event, outcome in _reactions(tables):
+        if offset := program.branching[outcome]:
+            branches.append(
+                [local, event, *program.branches[offset + 1 :][: program.branches[offset]].tolist()]
+            )
         after, mask, start, end, *_ = program.outcomes[outcome].tolist()
         sent = [rank[message] for message in program.sent[start:end].tolist()]
         passed = [-1 - int(program.sent[end])] if forwards_events else []
@@ -173,6 +181,7 @@ def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> 
         parts=[program.parts[start:end, :2].ravel().tolist() for start, end, *_ in action_rows.tolist()],
         actions_by_kind=actions_by_kind,
         reactions=reactions,
+        branches=branches,
         bounds=tables.bound_bits,
         bounded_locals=bounded_locals,
         rows=rows,

@@ -88,6 +88,8 @@ def canonical(content: Json) -> str:
 
 def encode_action(action: Action) -> dict[str, Json]:
     """Return the JSON that identifies an action among the candidates of a state."""
+    if action.branch is not None:
+        return {**encode_action(action.branch.base), "choices": encode(action.branch.choices)}
     if action.message is not None:
         return {"kind": action.kind, "message": encode(action.message)}
     return {"kind": action.kind, "parts": [[process, encode(event)] for process, event in action.parts]}

@@ -35,6 +35,10 @@ class FlightTracker:
         self._label = label
         self._in_flight: defaultdict[Message, list[str]] = defaultdict(list)
 
+    def record_initial(self, messages: Sequence[Message]) -> tuple[str, ...]:
+        """Record the messages that are in flight at the start, and return their ids."""
+        return tuple(self._send(message, message.source, 0) for message in messages)
+
     def record_step(  # noqa: PLR0917  # all of them describe the step
         self,
         number: int,

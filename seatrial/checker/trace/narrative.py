@@ -195,6 +195,7 @@ class Narrative:
     Attributes:
         property_cites: The source of the property. The rule and the bug each have one too.
         explanation: The scenario's explanation of the violation.
+        timeline: The lines of the scenario's drawing of the run, if it has one.
         reproduces: Whether the current model still shows the violation. If not, see `stale_reason`.
         undetermined: Whether a bound prevents a verdict on the liveness property.
         command: The command that reproduces the trace.
@@ -231,6 +232,7 @@ class Narrative:
     mutated_source: tuple[str, ...] = ()
     divergence: Divergence | None = None
     prevented: tuple[Prevented, ...] = ()
+    timeline: tuple[str, ...] = ()
 
     def steps(self) -> tuple[Moment, ...]:
         """Return the moments that a step led to: all but the initial one."""

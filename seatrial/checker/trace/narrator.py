@@ -67,6 +67,7 @@ def narrate(replayed: Replay) -> Narrative:
         property_kind=replayed.kind,
         message=trace.finding,
         explanation=describer.explain_violation(trace.property, states, replayed.run) if reproduces else "",
+        timeline=tuple(scenario.description.timeline([state.locals for state in states])),
         reproduces=reproduces,
         stale_reason=replayed.why_gone,
         undetermined=replayed.undetermined,
@@ -143,6 +144,8 @@ class Narrator:
                     deviations=tuple(dict.fromkeys(effects.deviations)),
                     **asdict(events),
                 )
+            else:
+                moment = evolve(moment, sent=flights.record_initial(state.messages))
             moments.append(moment)
         return tuple(moments), tuple(flights.all.values())
 

@@ -181,7 +181,9 @@ def _decode_run(
         result = None if action is None else system.step(states[-1], action)
         after, exceeded_bounds = result or (None, ())
         if action is None or after is None or exceeded_bounds:
-            if action is None:
+            if action is None and "choices" in encoded:
+                reason = f"it cannot choose {canonical(encoded['choices'])} now"
+            elif action is None:
                 reason = f"its message is not in flight: {canonical(encoded.get('message'))}"
             elif after is None:
                 reason = str(system.disabled_reason(states[-1], action))

@@ -14,6 +14,7 @@ from attrs import frozen
 
 from seatrial.checker.search.runs import states_of
 from seatrial.core.encoding import Opaque, format_value
+from seatrial.core.faults import Environment
 from seatrial.core.system import Action, System
 
 
@@ -48,7 +49,12 @@ def steps_of(system: System, run: Sequence[Action]) -> tuple[Step, ...]:
     steps = []
     for action, (before, after) in zip(run, pairwise(states_of(system, run)), strict=True):
         locals_ = zip(system.processes, before.locals, after.locals, strict=True)
-        changed = [change for process, old, new in locals_ for change in changes(process, old, new)]
+        changed = [
+            change
+            for process, old, new in locals_
+            if not (action.starts and isinstance(new, Environment))  # it always starts without faults
+            for change in changes(process, old, new)
+        ]
         remaining = Counter(before.messages)
         if action.message is not None and action.consumes:
             remaining[action.message] -= 1

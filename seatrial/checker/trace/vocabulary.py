@@ -33,6 +33,7 @@ def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[st
         if not isinstance(kind, str) or kind not in kinds:
             known = ", ".join(kinds)
             raise WrongUsage(f"step {number} has an unknown kind: {kind!r}; the model has {known}")
+        base = {name: part for name, part in encoded.items() if name != "choices"}
         prefix = f"step {number} is not enabled ({kind})"
         if message:
             try:
@@ -42,7 +43,7 @@ def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[st
             if _shape(payload) is not None and not _is_record(payload):
                 unknown = f"{prefix}: the model sends no message like this one: {canonical(message)}"
                 unmatched.setdefault(canonical(_shape(payload)), unknown)
-        elif kinds[kind].for_message is None and canonical(encoded) not in static:
+        elif kinds[kind].for_message is None and canonical(base) not in static:
             raise WrongUsage(f"{prefix}: {_describe_missing(system, encoded)}")
     if unmatched:
         _discard_sent(unmatched, scenario, system)

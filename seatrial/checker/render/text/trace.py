@@ -54,6 +54,8 @@ def trace_lines(
         bug = mutant.description if mutant.protocol.__doc__ else ""
         yield from paragraph(phrases.describe_mutant(mutant.name, mutant.rule, bug, mutant.cites), "  ")
     yield ""
+    if narrative is not None and narrative.timeline:
+        yield from (f"  {line}".rstrip() for line in (*narrative.timeline, ""))
     yield from step_listing(trace, narrative)
     if narrative is not None and narrative.divergence is not None:
         yield ""

@@ -8,9 +8,16 @@ import numpy as np
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, resized
 from seatrial.checker.search.compiled.kernels.deduplicate import StepBuffer
-from seatrial.checker.search.compiled.kernels.expand import BOUNDS, DEADLOCKED, MISSED, ORBITS, TOO_WIDE
+from seatrial.checker.search.compiled.kernels.expand import (
+    BOUNDS,
+    DEADLOCKED,
+    MISSED,
+    ORBITS,
+    TOO_MANY,
+    TOO_WIDE,
+)
 from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
-from seatrial.checker.search.compiled.limits import check_width
+from seatrial.checker.search.compiled.limits import check_candidates, check_width
 from seatrial.checker.search.compiled.monitor import PropertyMonitor
 from seatrial.checker.search.compiled.store.levels import CHUNK, Level
 from seatrial.checker.search.compiled.store.memory import StateStore
@@ -77,9 +84,29 @@ class Expansion:
             worker.begin(*portion)
         while not all(worker.is_done for worker in workers):
             self._take_steps(level, next_level, first)
+        if self.inspector.has_transitions:
+            self._call_model(partial(self._check_transitions, level.block(first), begin, end))
         # Count steps before deduplication, whose result depends on the partition and hence on timing.
         steps = sum(int(worker.taken.sum()) for worker in workers)
         self.branching = max(self.branching, steps // (end - begin))
+
+    def _check_transitions(self, rows: Array, begin: int, end: int) -> None:
+        """Expand some rows again, this time building the target of every step, and check the steps."""
+        processes = len(self.system.processes)
+        worker = Worker(processes, len(self.tables.views))
+        worker.record_all_steps()
+        worker.begin(begin, end)
+        while not worker.is_done:  # repeats only if a buffer was full
+            worker.expand(self.tables.program, rows)
+        worker.fresh = np.ones(worker.found, np.bool_)
+        targets = Level(rows.shape[1])
+        sources, _ = worker.build(self.tables.program, rows, 0, targets, targets.reserve(worker.found))
+        for first, block, used in targets.blocks():
+            before = rows[sources[first : first + used], :processes]
+            for local_ids in dict.fromkeys(
+                map(tuple, np.hstack([before, block[:used, :processes]]).tolist())
+            ):
+                self.monitor.check_transition(local_ids)
 
     def _add_statistics(self, first: int) -> None:
         """Accumulate the workers' statistics for a batch in the block that starts at row `first`."""
@@ -110,6 +137,7 @@ class Expansion:
         missing = [worker.missing[: worker.counters[MISSED]] for worker in self.pool.workers]
         if any(map(len, missing)):
             self._call_model(partial(self._memoize, np.concatenate(missing)))
+        check_candidates(max(int(worker.counters[TOO_MANY]) for worker in self.pool.workers))
         widest = max(int(worker.counters[TOO_WIDE]) for worker in self.pool.workers)
         if widest:
             slots = self._message_slots(widest + 2)

@@ -18,6 +18,11 @@ def check_width(system: System, messages: int) -> None:
     """Raise WrongUsage if a state with this many messages could have too many candidate actions."""
     static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
     candidates = static + messages * sum(for_message is not None for _, for_message in system.action_table)
+    check_candidates(candidates)
+
+
+def check_candidates(candidates: int) -> None:
+    """Raise WrongUsage if a state has too many candidate actions."""
     _check(candidates, MAX_CANDIDATES, f"a state has up to {candidates:,} actions")
 
 

@@ -49,8 +49,11 @@ from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.resources import defer_sigint
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.encoding import fields_of
-from seatrial.core.property import Property
+from seatrial.core.errors import WrongUsage
+from seatrial.core.property import Property, Shape
 from seatrial.core.system import System
+
+UNSUPPORTED = "the macro-step search does not support {}; remove --late"
 
 CAPACITY = 64
 """The maximum number of messages in flight during a macro step."""
@@ -107,6 +110,8 @@ class _Search:
         late: int,
         abstraction: Callable[[Any], Hashable],
     ) -> None:
+        if system.initial_messages or any(prop.shape is Shape.TRANSITION for prop in properties):
+            raise WrongUsage(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
         self.system, self.late, self.abstraction = system, late, abstraction
         self.inspector = Inspector(
             [prop for prop in properties if not prop.is_witness], raise_model_errors=True
@@ -193,6 +198,8 @@ class _Search:
         missing = deferred[:left][deferred[:left, LOCAL] >= 0]
         if len(missing):
             self.tables.fill(missing[:, [LOCAL, EVENT]])
+            if self.tables.program.max_branches:
+                raise WrongUsage(UNSUPPORTED.format("choose() or several initial states"))
         return self._run_checks()
 
     def _find_peers(self) -> Array:

@@ -25,7 +25,7 @@ from seatrial.core.system import GlobalState
 if TYPE_CHECKING:
     from array import array
 
-LOCAL, MESSAGE, PAIR, STEP, GLOBAL = range(5)
+LOCAL, MESSAGE, PAIR, STEP, GLOBAL, TRANSITION = range(6)
 """The kinds of entry in the journal. Checkpoints store these numbers."""
 
 SEEN, CHECKED = 1, 2
@@ -67,12 +67,14 @@ class PropertyMonitor:
         return any(observation.is_violation for observation in observations)
 
     def check_initial(self, first: GlobalState) -> None:
-        """Check the initial state, which has no messages. The kernels report only later changes."""
+        """Check the initial state. The kernels report only later changes."""
 
         def evaluate(processes: Sequence[ProcessId], *local_states: Local) -> Observations:
             return self._inspector.of_state(GlobalState(self._in_order(processes, local_states)))
 
         self._violates(evaluate, self._tables.system.processes, *first.locals)
+        for message in first.messages:
+            self._violates(self._inspector.of_message, message)
 
     def check_queued(self, workers: Sequence[Worker]) -> None:
         """Check every argument that the kernels have reported since the last call."""
@@ -99,6 +101,8 @@ class PropertyMonitor:
             elif kind == MESSAGE:
                 tables.program.message_seen[first] = CHECKED
                 self._check_message(first)
+            elif kind == TRANSITION:
+                self.check_transition([first, *islice(entries, 2 * len(tables.system.processes) - 1)])
             elif kind == GLOBAL:
                 local_ids = [*islice(entries, len(tables.system.processes))]
                 self._check_combination(
@@ -160,6 +164,21 @@ class PropertyMonitor:
         old, new = self._tables.locals[before], self._tables.locals[after]
         if self._violates(self._inspector.of_local_step, old, new):
             self.bad_steps.add((before, after))
+
+    def check_transition(self, local_ids: Sequence[int]) -> None:
+        """Check a step, given as the local states of all processes before it and then those after it."""
+        self._record(TRANSITION, *local_ids)
+        processes = self._tables.system.processes
+        size = len(processes)
+
+        def evaluate(order: Sequence[ProcessId], *local_states: Local) -> Observations:
+            before, after = (
+                self._in_order(order, side) for side in (local_states[:size], local_states[size:])
+            )
+            return self._inspector.of_transition(before, after)
+
+        if self._violates(evaluate, processes, *map(self._tables.locals.__getitem__, local_ids)):
+            self.bad_steps.update(zip(local_ids[:size], local_ids[size:], strict=True))
 
     def _evaluate_global(
         self, view: int, processes: Sequence[ProcessId], *local_states: Local

@@ -168,7 +168,7 @@ class Exploration(Expansion):
     def _begin(self) -> tuple[Level, Level, int]:
         """Return the initial level, the empty next level, and the number of rows already expanded."""
         first = self.system.initial()
-        width = len(first.locals) + self._message_slots(INITIAL_WIDTH)
+        width = len(first.locals) + self._message_slots(max(INITIAL_WIDTH, len(first.messages)))
         level = self.store.level(width)
         block, offset, _ = level.span(level.reserve(1), 1)
         block[offset] = self.tables.row_of(first, width)

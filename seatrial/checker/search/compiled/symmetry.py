@@ -5,7 +5,7 @@ string whose type and value match a group member.
 """
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from enum import Enum
 from functools import cache
 from itertools import permutations, product
@@ -15,8 +15,8 @@ from typing import Any
 from seatrial.core.encoding import fields_of, map_fields
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
-from seatrial.core.process import Event, Local, Message, Outcome, ProcessId
-from seatrial.core.system import System
+from seatrial.core.process import Event, Local, Outcome, ProcessId
+from seatrial.core.system import Branching, System
 
 MAX_RENAMINGS = 5040
 """The maximum number of renamings: 7!, for seven servers."""
@@ -92,7 +92,7 @@ def check_symmetric(
     for renaming in others:
         renamed = ProcessId(renaming.process(process))
         permuted = system.reaction(renamed, renaming.of(local), renaming.of(event))
-        if (original and _unordered(renaming.of(original[0]))) != (permuted and _unordered(permuted[0])):
+        if (original and _unordered(original[0], renaming.of)) != (permuted and _unordered(permuted[0])):
             raise WrongUsage(
                 f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different "
                 "ways, so they are not interchangeable. Omit --symmetry"
@@ -105,6 +105,9 @@ def check_symmetric(
     return original and original[0]
 
 
-def _unordered(outcome: Outcome) -> tuple[Local, Counter[Message], Event]:
-    """Return an outcome without its send order, which depends on the names."""
-    return outcome.local, Counter(outcome.sends), outcome.passes
+def _unordered(outcome: Outcome, rename: Callable[[Any], Any] = lambda value: value) -> Hashable:
+    """Return a renamed outcome without the order of its messages and branches, which depends on the names."""
+    branches = outcome.branches if isinstance(outcome, Branching) else ()
+    choices = frozenset(rename(action.branch and action.branch.choices) for action in branches)
+    sends = frozenset(Counter(map(rename, outcome.sends)).items())
+    return rename(outcome.local), sends, rename(outcome.passes), choices

@@ -46,13 +46,19 @@ from seatrial.checker.search.compiled.kernels.program import (
     WAITS_FOR_URGENT,
     Program,
 )
-from seatrial.checker.search.compiled.limits import check_bounds, check_parts, check_sends
+from seatrial.checker.search.compiled.limits import (
+    MAX_CANDIDATES,
+    check_bounds,
+    check_candidates,
+    check_parts,
+    check_sends,
+)
 from seatrial.checker.search.compiled.symmetry import Renaming, check_symmetric
 from seatrial.core.encoding import contains_value
 from seatrial.core.network import order_of
 from seatrial.core.process import Event, Local, Message, Outcome, Passed, ProcessId, exceeded
 from seatrial.core.property import Property, Shape
-from seatrial.core.system import Action, GlobalState, MessageAction, System
+from seatrial.core.system import Action, ActionKind, Branching, GlobalState, MessageAction, System
 
 COLUMNS = 256
 """Events per process in the dense reaction table. Each column costs four bytes per local state."""
@@ -118,6 +124,8 @@ class Tables:
             "deltas": GrowableArray(np.uint64, Program.WIDTHS["deltas"]),
             "taken": GrowableArray(np.uint8),
             "sent": GrowableArray(np.int32),
+            "branching": GrowableArray(np.int32),
+            "branches": GrowableArray(np.int32),
             "local_hashes": GrowableArray(np.uint64, 2 * len(renamings)),
             "message_hashes": GrowableArray(np.uint64, 2 * len(renamings)),
             "local_seen": GrowableArray(np.uint8),
@@ -126,6 +134,10 @@ class Tables:
             "projections": GrowableArray(np.int32),
             "views": GrowableArray(np.uint64, len(self.views)),
         }
+        self._arrays["branches"].append(0)
+        self._branch_ids: dict[Action, int] = {}
+        self._branch_offsets: dict[tuple[Action, ...], int] = {}
+        self._priorities = {kind.name: _priority(kind) for kind in system.kinds}
         self._message_kinds: list[tuple[MessageAction, int]] = []  # action factory and priority
         self._kinds = self._compile_kinds()
         self._segments = self._make_segments(self._kinds)
@@ -137,9 +149,9 @@ class Tables:
 
     # Lookups
 
-    def row_of(self, state: GlobalState, width: int) -> Array:
-        """Encode a global state as a row of ids."""
-        row = np.full(width, NO_MESSAGE, np.int32)
+    def row_of(self, state: GlobalState, width: int | None = None) -> Array:
+        """Encode a global state as a row of ids, padded to `width`."""
+        row = np.full(width or len(state.locals) + len(state.messages), NO_MESSAGE, np.int32)
         ids = [self._intern_local(process_index, local) for process_index, local in enumerate(state.locals)]
         ids += map(self._intern_message, state.messages)
         row[: len(ids)] = ids
@@ -180,7 +192,7 @@ class Tables:
 
     def is_symmetric(self, state: GlobalState) -> bool:
         """Return whether a state is invariant under every renaming."""
-        row = self.row_of(state, len(state.locals) + len(state.messages))
+        row = self.row_of(state)
         totals = self._hash_rows(row[None])[0, ::2]
         return bool((totals == totals[0]).all())
 
@@ -223,6 +235,8 @@ class Tables:
         )
         arrays = [*map(self._used, names), program.kinds, np.array(self.sorted_message_ids, np.int64)]
         arrays += [self._used("actions")[:, [FIRST, LAST, CONSUMED, PRIORITY]], self._used("parts")[:, :2]]
+        if self._branch_ids:
+            arrays += map(self._used, ("branching", "branches"))
         for view in self._used("views").T:  # digest the partition of local states, not the hashes
             _, first, inverse = np.unique(view, return_index=True, return_inverse=True)
             arrays.append(first[inverse])
@@ -242,8 +256,8 @@ class Tables:
         """Return whether a reaction can be memoized without assigning any new id."""
         process, payload = self.events[event]
         outcome = self.system.react(process, self.locals[local], payload)
-        if outcome is None:
-            return True
+        if outcome is None or type(outcome) is Branching:
+            return outcome is None
         after = self.local_ids.get((self._process_indices[process], outcome.local))
         sent = outcome.sends, outcome.passes
         return after is not None and self._exceeded[after] is not None and sent in self._sent
@@ -271,7 +285,7 @@ class Tables:
     def _evaluate(self, local_states: list[int], events: list[int]) -> list[int]:
         """Call the model for each local state and event. Return an outcome id or DISABLED for each."""
         react = self.system.react if len(self.renamings) == 1 else self._react_renamed
-        ids, append = [], self._arrays["outcomes"].append
+        ids, append, branching = [], self._arrays["outcomes"].append, {}
         for local, event in zip(local_states, events, strict=True):
             (process, payload), before = self.events[event], self.locals[local]
             outcome = react(process, before, payload)
@@ -289,7 +303,22 @@ class Tables:
             first, last = self._sent.get(sent) or self._intern_sends(*sent)
             self._outcome_before.append(local)
             ids.append(append((after, self._exceeded[after], first, last)))
+            if type(outcome) is Branching:
+                branching[ids[-1]] = self._intern_branches(outcome.branches)
+        self._arrays["branching"].resize(len(self._outcome_before))
+        self._arrays["branching"].array[[*branching]] = [*branching.values()]
         return ids
+
+    def _intern_branches(self, actions: tuple[Action, ...]) -> int:
+        """Return the offset of a list of actions in `branches`."""
+        if actions not in self._branch_offsets:
+            check_candidates(len(actions))
+            self._branch_offsets[actions] = self._arrays["branches"].append(len(actions))
+            for action in actions:
+                if action not in self._branch_ids:
+                    self._branch_ids[action] = self._add_action(action, self._priorities[action.kind])
+                self._arrays["branches"].append(self._branch_ids[action])
+        return self._branch_offsets[actions]
 
     def _react_renamed(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if not self.system.trusts_symmetry:
@@ -396,9 +425,7 @@ class Tables:
         check_parts(len(action.parts))
         first, columns = self._arrays["parts"].size, []
         for process, event in action.parts:
-            event_id = (
-                PASSED if isinstance(event, Passed) else self._intern_event(process, event, action.message)
-            )
+            event_id = PASSED if isinstance(event, Passed) else self._intern_event(process, event, action)
             columns.append(-1 if event_id == PASSED else self._arrays["slots"].array[event_id])
             self._arrays["parts"].append((self._process_indices[process], event_id, columns[-1]))
         self.actions.append(action)
@@ -428,15 +455,15 @@ class Tables:
             )
         )
 
-    def _intern_event(self, process: ProcessId, event: Event, message: Message | None) -> int:
+    def _intern_event(self, process: ProcessId, event: Event, action: Action) -> int:
         event_id = self._event_ids.get((process, event))
         if event_id is not None:
             return event_id
         event_id = self._event_ids[process, event] = len(self.events)
         self.events.append((process, event))
-        # Events that carry a message can be numerous. Once the columns run out, they use the slower hash map.
-        column = self._columns[self._process_indices[process]]
-        if column >= COLUMNS and message is not None and contains_value(event, message):
+        # The events of branches use the slower hash map, as do those with a message once the columns run out.
+        column, message = self._columns[self._process_indices[process]], action.message
+        if action.branch or (column >= COLUMNS and message is not None and contains_value(event, message)):
             column = -1
         else:
             self._columns[self._process_indices[process]] += 1
@@ -456,7 +483,7 @@ class Tables:
     def _compile_kinds(self) -> Array:
         kinds: list[tuple[int, int, int, int]] = []
         for kind, (static, for_message) in zip(self.system.kinds, self.system.action_table, strict=True):
-            priority = URGENT if kind.urgent else WAITS_FOR_URGENT if kind.waits_for_urgent else 0
+            priority = _priority(kind)
             if for_message is not None:
                 kinds.append((len(self._message_kinds), 0, 0, priority))
                 self._message_kinds.append((for_message, priority))
@@ -516,6 +543,7 @@ class Tables:
             map_keys=self._map.keys,
             map_values=self._map.values,
             rank=self._ranks,
+            max_branches=MAX_CANDIDATES if self._branch_ids else 0,
             processes=len(self.system.processes),
             bag=network.bag,
             capacity=-1 if network.capacity is None else network.capacity,
@@ -524,6 +552,10 @@ class Tables:
             | COPIES_BIT * bool(network.bag and network.copies),
             **arrays,
         )
+
+
+def _priority(kind: ActionKind) -> int:
+    return URGENT if kind.urgent else WAITS_FOR_URGENT if kind.waits_for_urgent else 0
 
 
 def _digest(text: str, arrays: Iterable[Array]) -> str:

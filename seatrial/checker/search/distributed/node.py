@@ -143,7 +143,7 @@ class SearchNode(SyncedExpansion):
     def prepare(self, aliases: Mapping[HashPair, HashPair], digest: str) -> None:
         """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
         self.tables.hasher.add_aliases(aliases)
-        self.tables.row_of(self.system.initial(), len(self.system.processes))
+        self.tables.row_of(self.system.initial())
         self.compare(digest)
         if isinstance(self.store, DiskStore) and self.store.saved:
             self._newest = self.store.restore_level(self.store.saved["levels"][-1], self.tables)

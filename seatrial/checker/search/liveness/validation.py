@@ -33,7 +33,8 @@ def without_fairness(prop: LivenessProperty) -> LivenessProperty:
 def is_obligation(fairness: Fairness, action: Action) -> bool:
     """Return whether an action is weakly or strongly fair."""
     return (
-        action.kind in fairness.weak
+        action.starts
+        or action.kind in fairness.weak
         or action.kind in fairness.strong
         or (fairness.per_action and action.fair)
     )

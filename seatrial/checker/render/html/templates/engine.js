@@ -7,11 +7,11 @@ class Model {
     this.actionKinds.forEach((kind) => { kind.actions = []; });
     this.properties.forEach((item) => Object.assign(item, { classes: [], results: {} }));
     this.correct = { locals: [], messages: [] };
-    this.start = { locals: this.first, messages: [] };
+    this.start = { locals: this.first, messages: this.firstMessages };
   }
 
   // Add new entries to the table.
-  applyDelta({ figures, messages, order, actions, actionKinds, reactions, classes, results, correct }) {
+  applyDelta({ figures, messages, order, actions, actionKinds, reactions, branches, classes, results, correct }) {
     const add = (all, more) => more.forEach((item) => all.push(item));
     add(this.figures, figures);
     add(this.messages, messages);
@@ -24,6 +24,7 @@ class Model {
       const passed = this.passes && after !== null ? -1 - sent.pop() : null;
       this.reactions[local].set(events[at], after === null ? null : { after, exceeds, sent, passed });
     });
+    branches.forEach(([local, event, ...numbers]) => { this.reactions[local].get(event).branches = numbers; });
     this.actionKinds.forEach((kind, index) => add(kind.actions, actionKinds[index]));
     this.properties.forEach((item, index) => {
       add(item.classes, classes[index]);
@@ -45,7 +46,7 @@ class Model {
     return !this.incomplete;
   }
 
-  // Return an action's successor state, exceeded bounds and sent messages, or null if it is disabled.
+  // Return an action's successor state, exceeded bounds and sent messages; or its branches; or null if it is disabled.
   take(state, number) {
     const action = this.actions[number];
     const locals = state.locals.slice();
@@ -53,6 +54,7 @@ class Model {
     const sent = [];
     let exceeds = 0;
     let passed = null;
+    let branches = null;
     for (let part = 0; part < action.parts.length; part += 2) {
       const process = action.parts[part];
       const event = action.parts[part + 1];
@@ -64,8 +66,10 @@ class Model {
       locals[process] = reaction.after;
       exceeds |= reaction.exceeds;
       passed = reaction.passed;
+      branches = reaction.branches ?? branches;
       sent.push(...reaction.sent);
     }
+    if (branches && !exceeds) return { branches };
     const [isBag, capacity, copies] = this.network;
     if (action.consumes) messages.splice(messages.indexOf(action.message), 1);
     sent.forEach((item) => { if (isBag || !messages.includes(item)) messages.push(item); });
@@ -90,7 +94,8 @@ class Model {
         }
       }
     }
-    return found;
+    const branches = found.flatMap((step) => step.branches ?? []).map((number) => this.take(state, number));
+    return [...found.filter((step) => !step.branches), ...branches.filter(Boolean)];
   }
 
   // Evaluate the properties on a state and the step that led to it. Returns [property, message] pairs.
@@ -104,7 +109,7 @@ class Model {
       if (!this.fetchStates || !this.incomplete) this.resultCache.set(key, found);
       this.incomplete ||= wasIncomplete;
     }
-    return [...found, ...this.evaluateShapes(["message", "step"], state, before)];
+    return [...found, ...this.evaluateShapes(["message", "step", "transition"], state, before)];
   }
 
   evaluateShapes(shapes, { locals, messages }, before) {
@@ -112,7 +117,7 @@ class Model {
     this.properties.forEach(({ shape, classes, results }, property) => {
       if (!shapes.includes(shape)) return;
       const relevant = locals.map((item) => classes[item]).filter((item) => item >= 0);
-      const keys = shape === "message" ? messages
+      const keys = shape === "message" ? messages : shape === "transition" ? (before ? [`${before.locals},${locals}`] : [])
         : shape === "step" ? locals.flatMap((item, index) => (before && before.locals[index] !== item ? [`${before.locals[index]},${item}`] : []))
           : shape === "all" ? [relevant.join()]
             : shape === "one" ? relevant

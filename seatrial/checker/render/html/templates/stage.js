@@ -25,8 +25,9 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     const text = `${route} ${textAt(label)}${copies > 1 ? ` (${copies})` : ""}`;
     const matching = steps.filter((step) => model.actions[step.action].message === message);
     const outcome = (step) => model.actions[step.action].fate;
-    const main = matching.find((step) => outcome(step) === "received");
-    const others = matching.filter((step) => step !== main).map((step) => actionButton(step, SHORT[outcome(step)] ?? buttonLabel(step), { ariaLabel: describeAction(model, step.action) }));
+    const main = matching.find((step) => outcome(step) === "received" && !model.actions[step.action].isBranch);
+    const shortLabel = (step) => (model.actions[step.action].isBranch ? null : SHORT[outcome(step)]) ?? buttonLabel(step);
+    const others = matching.filter((step) => step !== main).map((step) => actionButton(step, shortLabel(step), { ariaLabel: describeAction(model, step.action) }));
     const item = withEpoch(createElement("li", { className: "chip" }, main ? actionButton(main, text) : createElement("span", {}, text), ...others), epoch);
     item.dataset.message = message;
     return item;

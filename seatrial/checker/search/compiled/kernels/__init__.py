@@ -6,10 +6,10 @@ the caller retries. `program` describes their data layout.
 
 from seatrial.checker.jit.dispatch import can_share_cache, is_cached
 from seatrial.checker.search.compiled.kernels.build import build
+from seatrial.checker.search.compiled.kernels.candidates import decode_actions
 from seatrial.checker.search.compiled.kernels.deduplicate import (
     add_pending,
     count_locals,
-    decode_actions,
     discard_pending,
     drop_recent,
     interleave,

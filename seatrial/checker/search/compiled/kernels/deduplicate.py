@@ -11,13 +11,6 @@ import numpy as np
 from seatrial.checker.jit.decorators import inline
 from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.search.compiled.kernels.hashing import PREFETCH_DISTANCE, look_up, prefetch_slot
-from seatrial.checker.search.compiled.kernels.program import (
-    KIND_COLUMN,
-    KIND_FIRST,
-    KIND_LAST,
-    ORDINAL_BITS,
-    ORDINAL_MASK,
-)
 
 
 class StepBuffer(NamedTuple):
@@ -114,33 +107,3 @@ def discard_pending(pending, min_keys, fingerprints, buckets, sentinel):
         slot = look_up(pending[buckets[i]], fingerprints[i])
         if slot >= 0 and pending[buckets[i], slot]:
             min_keys[buckets[i], slot] = sentinel
-
-
-@kernel
-def decode_actions(p, rows, keys, count, into):
-    """Convert the first `count` step keys (see `StepBuffer.keys`) to action ids."""
-    for i in range(count):
-        r, ordinal = keys[i] >> ORDINAL_BITS, keys[i] & ORDINAL_MASK
-        for kind in range(p.kinds.shape[0]):
-            column, first, last = (
-                p.kinds[kind, KIND_COLUMN],
-                p.kinds[kind, KIND_FIRST],
-                p.kinds[kind, KIND_LAST],
-            )
-            if column < 0:
-                if ordinal < last - first:
-                    into[i] = first + ordinal
-                    break
-                ordinal -= last - first
-                continue
-            position, is_found = p.processes, False
-            while position < rows.shape[1] and rows[r, position] >= 0 and not is_found:
-                is_copy = position > p.processes and rows[r, position - 1] == rows[r, position]
-                if not is_copy and p.message_actions[rows[r, position], column] >= 0:
-                    is_found = ordinal == 0
-                    if is_found:
-                        into[i] = p.message_actions[rows[r, position], column]
-                    ordinal -= 1
-                position += 1
-            if is_found:
-                break

@@ -11,6 +11,7 @@ import numpy as np
 from seatrial.checker.jit.decorators import cold_path, inline
 from seatrial.checker.jit.dispatch import kernel
 from seatrial.checker.jit.primitives import flat, lowest_bit, scratch
+from seatrial.checker.search.compiled.kernels.candidates import branches_of, listed_action
 from seatrial.checker.search.compiled.kernels.hashing import QUEUED, add_key, pack_key
 from seatrial.checker.search.compiled.kernels.program import (
     ANY_ENABLED,
@@ -36,6 +37,7 @@ from seatrial.checker.search.compiled.kernels.program import (
     MESSAGE_DELTA,
     ONE,
     ORDINAL_BITS,
+    ORDINAL_MASK,
     PART_COLUMN,
     PART_PROCESS,
     PLAIN,
@@ -72,14 +74,15 @@ DEADLOCKED = 4  # the first deadlocked row, or -1
 MISSED = 5  # reactions missing from the tables
 TOO_WIDE = 6  # message slots required, if the rows are too narrow
 PRUNED = 7  # steps pruned by a bound
-COUNTERS = 8
+TOO_MANY = 8  # the candidate actions of a row, if their ordinals would overflow
+COUNTERS = 9
 
 BLOOM_SENTINEL = np.uint64(1 << 63)
 """Set in every row's Bloom filter, so that even an empty one intersects a full one."""
 
-ENABLED, RETRY = 4, 8
+ENABLED, RETRY, BRANCHED = 4, 8, 16
 """Row flags, combined with the priorities of the enabled actions. ENABLED: an action other than a fault was
-enabled but produced no step. RETRY: the row must be expanded again."""
+enabled but produced no step. RETRY: the row must be expanded again. BRANCHED: an action has branches."""
 
 
 class WorkItem(NamedTuple):
@@ -109,6 +112,7 @@ def expand(p, rows, work, begin, end, steps, watched):
         scratch(message_slots, np.int64),
         64 * p.action_masks.shape[1] // MASK_COLUMNS + message_slots * p.message_actions.shape[1],
     )
+    max_steps += p.max_branches
     capacity = p.capacity if message_slots > p.capacity >= 0 else message_slots
     for index in range(begin, end):
         r, found, pruned = remaining[index], counters[FOUND], counters[PRUNED]
@@ -118,6 +122,10 @@ def expand(p, rows, work, begin, end, steps, watched):
         orbit_size = _hash_renamings(p, rows[r], in_flight, base) if len(base) > 2 else 1
         source = rows, r, in_flight, capacity - in_flight, bloom, base, base[0], base[1]
         steps_end, flags = _take_all(p, source, messages, distinct, found, work, steps, watched)
+        if flags & (BRANCHED | RETRY) == BRANCHED:
+            steps_end, flags = _take_branches(
+                p, rows, r, in_flight, base, steps_end, flags, work, steps, watched
+            )
         if flags & RETRY:
             counters[PRUNED] = pruned
             remaining[counters[REMAINING]] = r
@@ -227,6 +235,30 @@ def _take_all(p, source, messages, distinct, found, work, steps, watched):
     return found, flags
 
 
+@cold_path
+def _take_branches(p, rows, r, in_flight, base, found, flags, work, steps, watched):
+    """Continue `_take_all` with the branches of a row's actions."""
+    listed = ORDINAL_MASK + 1 + listed_action(p, rows, r, ORDINAL_MASK + 1) + 1
+    ordinal, priorities = listed, 0
+    for index in range(listed):
+        offset, priorities = branches_of(p, rows, r, listed_action(p, rows, r, index), priorities)
+        if ordinal + p.branches[offset] > ORDINAL_MASK + 1:
+            work.counters[TOO_MANY] = ordinal + p.branches[offset]
+            return found, flags | RETRY
+        for i in range(p.branches[offset]):
+            action_id = p.branches[offset + 1 + i]
+            status, primary, secondary = _take_slow_path(
+                p, rows, r, action_id, in_flight, base, work, watched
+            )
+            if status == 0:
+                _write(steps, found, action_id, (r << ORDINAL_BITS) + ordinal, primary, secondary)
+                found += 1
+            elif status != DISABLED:
+                flags |= ENABLED * p.actions[action_id, PROGRESS] if status == ENABLED else status
+            ordinal += 1
+    return found, flags
+
+
 @inline
 def _take(p, source, action_id, key, found, flags, work, steps, watched):
     """Write an action's step at index `found` if it has one. Return the next free index and the flags.
@@ -321,7 +353,7 @@ def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
     """Apply an action part by part, recording missing reactions and changes for the step properties.
 
     Returns a status and the successor's two hashes. The status is 0 on success, DISABLED, ENABLED if a bound
-    prunes the step, or RETRY.
+    prunes the step, BRANCHED, or RETRY.
     """
     sends, used = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32)
     result = scratch(RESULT_SIZE, np.int64)
@@ -337,6 +369,10 @@ def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
             p.dense[local, p.slots[event]] = REQUESTED
     if count < 0 or watched.sizes[QUEUED] + MAX_PARTS > len(watched.pending):
         return DISABLED if count == DISABLED else RETRY, ZERO, ZERO
+    if p.max_branches and not mask:
+        for i in range(action[LAST] - action[FIRST]):
+            if p.branching[used[i]]:  # never marked as taken, so it always comes here
+                return BRANCHED, ZERO, ZERO
     removed = action[CONSUMED]
     count, copies = filter_sends(rows, r, p.processes, p.processes + in_flight, removed, p.bag, sends, count)
     after = in_flight + count - (removed >= 0)

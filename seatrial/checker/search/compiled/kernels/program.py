@@ -125,6 +125,10 @@ class Program(NamedTuple):
     """int32: each outcome's messages, then the id of the event it passes on. Add a process index to that id
     to get the event's id at that process.
     """
+    branching: Any
+    """int32 [outcomes]: for an outcome that branches, an offset in `branches`; otherwise 0."""
+    branches: Any
+    """int32: lists of action ids, each after its length. The first list is empty."""
     rank: Any
     """int32 [messages]: position in sort order."""
     local_hashes: Any
@@ -145,6 +149,8 @@ class Program(NamedTuple):
     """int32 [locals]: id of the projection that pairwise properties read, or -1 if none applies."""
     views: Any
     """uint64 [locals, views]: hash of the projection that each group of global properties reads."""
+    max_branches: int
+    """An upper bound on the branches in one state."""
     processes: int
     bag: bool
     capacity: int

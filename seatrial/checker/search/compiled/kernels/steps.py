@@ -155,7 +155,7 @@ def precompute(p, local_states, events, outcomes, begins, static):
             _compute_deltas(p, local, outcome)
             mask = p.outcomes[outcome, OUTCOME_BOUNDS]
             count = p.outcomes[outcome, LAST_SENT] - p.outcomes[outcome, FIRST_SENT]
-            is_change = count > 0 or p.outcomes[outcome, NEXT_LOCAL] != local
+            is_change = count > 0 or p.outcomes[outcome, NEXT_LOCAL] != local or p.branching[outcome] > 0
         if events[i] + 1 >= begins.shape[0]:
             continue  # only message actions use this event
         for k in range(begins[events[i]], begins[events[i] + 1]):

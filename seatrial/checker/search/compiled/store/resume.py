@@ -65,7 +65,7 @@ def _replay(search: "Exploration", store: DiskStore, digest: str) -> bool:
     tables, first = search.tables, search.system.initial()
     tables.hasher.adopt(store.stored_hashes())
     try:
-        tables.row_of(first, len(first.locals))
+        tables.row_of(first)
         for pairs in store.queries():
             if pairs.min() < 0 or (pairs.max(axis=0) >= (len(tables.locals), len(tables.events))).any():
                 return False

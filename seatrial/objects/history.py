@@ -1,0 +1,205 @@
+"""Record the calls and returns of clients, and check that they are linearizable."""
+
+from collections.abc import Callable, Hashable, Iterator
+from copy import deepcopy
+from typing import Any, NamedTuple
+
+from seatrial.core.errors import ModelError, WrongUsage, suggest_name
+from seatrial.objects.process import Shared, StepDisabled
+from seatrial.objects.sets import UnorderedDict, members
+from seatrial.objects.snapshot import Freezer, Thawer
+
+OperationId = tuple[Hashable, int]
+"""A client, and the index of an operation among its calls."""
+
+
+class History(Shared):
+    """The operations of clients, for `linearizable`. Pass one to `System`, and give clients a field for it.
+
+    It keeps only which operations ended before which others began, so it adds as few states as possible.
+
+    Example:
+        >>> from seatrial import Process, initially
+        >>> class Client(Process):
+        ...     history: History
+        ...     server: "Server"
+        ...     @initially
+        ...     def read(self):
+        ...         self.history.call(self, "read")
+        ...         self.server.get(self)
+        ...     def got(self, value):
+        ...         self.history.returns(self, value)
+    """
+
+    def __init__(self) -> None:
+        self.calls: dict[Hashable, list[tuple[Any, ...]]] = UnorderedDict()
+        self.results: dict[Hashable, dict[int, Any]] = UnorderedDict()
+        # Traces do not show these: the operations that have returned, now and at each call.
+        self.returned_: frozenset[OperationId] = frozenset()
+        self.earlier_: dict[Hashable, list[frozenset[OperationId]]] = UnorderedDict()
+
+    def call(self, client: Hashable, method: str, /, *arguments: Any) -> None:
+        """Record that a client calls a method of the specification.
+
+        If its previous operation has not returned, that one stays pending: it may take effect at any later
+        time, or never. So record a call once, not for each retry.
+
+        Args:
+            client: The process, or any hashable value that identifies a client.
+            method: The name of the method.
+            *arguments: Its arguments, which are copied.
+        """
+        if type(method) is not str:
+            raise ModelError(
+                f'History.call takes a client and a method name, not {method!r}; write call(self, "read")'
+            )
+        self.calls.setdefault(client, []).append((method, *deepcopy([*arguments])))
+        self.earlier_.setdefault(client, []).append(self.returned_)
+
+    def returns(self, client: Hashable, result: Any = None, /) -> None:
+        """Record that a client's latest operation returns.
+
+        Args:
+            client: As passed to `call`.
+            result: What the client observed, which is copied. The specification must return an equal value.
+
+        Raises:
+            RuntimeError: If the client has no operation in progress. That is a violation of ``no-failure``.
+        """
+        index = len(self.calls.get(client, ())) - 1
+        if index < 0 or (client, index) in self.returned_:
+            raise RuntimeError(f"{client} has no operation in progress; ignore a late or duplicate reply")
+        [self.results.setdefault(client, {})[index]] = deepcopy([result])
+        self.returned_ |= {(client, index)}
+
+
+class Operation(NamedTuple):
+    """One call in a history. `earlier` are the operations that returned before it."""
+
+    id: OperationId
+    method: str
+    arguments: tuple[Any, ...]
+    earlier: frozenset[OperationId]
+    has_returned: bool
+    result: Any
+
+    def __str__(self) -> str:
+        call = f"{self.method}({', '.join(map(repr, self.arguments))})"
+        return f"{call} → {self.result!r}" if self.has_returned else call
+
+
+def operations_of(history: History) -> list[Operation]:
+    """Return the operations of a history, by client and then in order."""
+    operations = []
+    for client in members(history.calls):
+        results = history.results.get(client, {})
+        for index, (method, *arguments) in enumerate(history.calls[client]):
+            earlier = history.earlier_[client][index]
+            operations.append(
+                Operation(
+                    (client, index), method, (*arguments,), earlier, index in results, results.get(index)
+                )
+            )
+    return operations
+
+
+def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool | str]:
+    """Make the invariant that each `History` is linearizable.
+
+    That is so if its operations can be put in an order in which the specification returns the same results,
+    and in which an operation that returned before another was called comes first. Pending operations may be
+    left out. The verdict is vacuous if no operation ever returns.
+
+    Args:
+        specification: A plain, deterministic class with a method for each operation, or a function that
+            returns a new instance. A method that raises an exception or fails a `require` cannot run then.
+
+    Returns:
+        A function to pass to `Scenario.always`.
+
+    Raises:
+        WrongUsage: If the specification is not callable.
+
+    Example:
+        >>> from seatrial import System, scenario
+        >>> class Register:
+        ...     value = None
+        ...     def write(self, value):
+        ...         self.value = value
+        ...     def read(self):
+        ...         return self.value
+        >>> model = scenario(lambda: System(history=History()))
+        >>> _ = model.always(linearizable(Register))
+    """
+    given: object = specification
+    if not callable(given):
+        raise WrongUsage(f"linearizable takes a class, not an instance; pass {type(given).__name__}")
+
+    def check(history: History) -> bool | str:
+        """Operations appear to take effect one at a time, each between its call and its return."""
+        return _explain(operations_of(history), specification()) or True
+
+    def operation_returns(history: History) -> bool:
+        """An operation returns."""
+        return bool(history.returned_)
+
+    check.__name__ = "linearizable"
+    vars(check)["witness_"] = operation_returns  # read by `Scenario.always`
+    return check
+
+
+def _explain(operations: list[Operation], initial: Any) -> str | None:
+    """Search for a linearization, depth first. Return None if there is one, and otherwise the reason."""
+    for operation in operations:
+        if not callable(getattr(initial, operation.method, None)):
+            methods = [name for name in dir(initial) if not name.startswith("_")]
+            raise ModelError(
+                f"{type(initial).__name__} has no method {operation.method}, which {operation.id[0]} calls "
+                f"({suggest_name(operation.method, methods)}); add it, or correct the call"
+            )
+    required = frozenset(operation.id for operation in operations if operation.has_returned)
+    processes: dict[str, Any] = {}
+    first = frozenset[OperationId](), _freeze(initial, processes)
+    pending, visited, obstacle = [(*first, list[Operation]())], {first}, (-1, "")
+    while pending:
+        done, snapshot, order = pending.pop()
+        if required <= done:
+            return None
+        for operation in _ready(operations, done):
+            instance = Thawer(processes.__getitem__).thaw(snapshot)
+            mismatch = _run(instance, operation)
+            if mismatch is None:
+                after = done | {operation.id}, _freeze(instance, processes)
+                if after not in visited:
+                    visited.add(after)
+                    pending.append((*after, [*order, operation]))
+            elif operation.has_returned and len(done & required) > obstacle[0]:
+                prefix = f"after {', '.join(map(str, order))}" if order else "at first"
+                obstacle = (
+                    len(done & required),
+                    f"{operation.id[0]} saw {operation}, but {prefix} it {mismatch}",
+                )
+    return f"no order of the operations explains their results: {obstacle[1]}"
+
+
+def _ready(operations: list[Operation], done: frozenset[OperationId]) -> Iterator[Operation]:
+    return (operation for operation in operations if operation.id not in done and operation.earlier <= done)
+
+
+def _freeze(instance: Any, processes: dict[str, Any]) -> Any:
+    """Return the snapshot of a specification, and add the processes that it refers to."""
+    freezer = Freezer()
+    snapshot = freezer.freeze(instance, type(instance).__name__)
+    processes.update(freezer.processes)
+    return snapshot
+
+
+def _run(instance: Any, operation: Operation) -> str | None:
+    """Apply an operation to a specification. Return how that contradicts the history, if it does."""
+    try:
+        result = getattr(instance, operation.method)(*deepcopy([*operation.arguments]))
+    except StepDisabled:
+        return "cannot run"
+    except Exception as error:  # noqa: BLE001  # as when popping from an empty list
+        return f"raises {type(error).__name__}: {error}"
+    return f"returns {result!r}" if operation.has_returned and result != operation.result else None
