@@ -154,11 +154,11 @@ class Description:
         """Return the failed links, each as its two ends or as one isolated process."""
         return ()
 
-    @renamed(stated="prop")
     def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:
         """Return the lines of a drawing in a fixed-width font. `run` has the local states after each step."""
         return ()
 
+    @renamed(stated="prop")
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
     ) -> str | None:

@@ -45,7 +45,7 @@ class LazyFields(dict[str, Any]):
     """
 
     __slots__ = (
-        "_indexes", "_key", "_labels", "_named", "_reads", "_wired", "is_abandoned", "process", "state",
+        "_indexes", "_key", "_labels", "_named", "_optional", "_reads", "_wired", "is_abandoned", "process", "state",
     )  # fmt: skip
 
     def __init__(
@@ -54,6 +54,7 @@ class LazyFields(dict[str, Any]):
         name = object.__getattribute__(process, "name_")
         self.process, self.state, self.is_abandoned = process, system.start[name], False
         self._key, self._named, self._reads, self._wired = key, named, reads, system.wired[name]
+        self._optional = system.optional[name]
         self._indexes = {field: index for index, field in enumerate(self.state.names_)}
         self._labels = {field: f"{name}.{field}" for field in (*self._indexes, *self._wired)}
 
@@ -67,7 +68,7 @@ class LazyFields(dict[str, Any]):
         snapshot = getattr(self.state, field)
         if type(snapshot) in PLAIN:
             self[field] = snapshot
-        elif snapshot is not Unset.UNSET:
+        elif snapshot is not Unset.UNSET or field not in self._optional:
             self[field] = Thawer(self._named.__getitem__).thaw(snapshot)
 
     def __missing__(self, name: str) -> Any:
@@ -81,7 +82,7 @@ class LazyFields(dict[str, Any]):
             raise NeedsAllFields
         else:
             return self.read_other(name)
-        if snapshot is Unset.UNSET:
+        if snapshot is Unset.UNSET and name in self._optional:
             return self.read_other(name)
         value = self[name] = snapshot if type(snapshot) in PLAIN else self._thaw(snapshot)
         return value

@@ -188,7 +188,7 @@ class System:
             if self.budgets.allows("crashes", name) and not isinstance(process, Shared):
                 check_can_crash(process)
                 self.resets[name] = Reset(process)
-        self._optional = {
+        self.optional = {
             name: tuple(optional_fields(type(process))) for name, process in self.participants.items()
         }
         self._initial = {name: vars(process) for name, process in self.participants.items()}
@@ -301,7 +301,7 @@ class System:
         values = {
             field: value for field, value in self._initial[name].items() if field not in self.wired[name]
         }
-        for field in self._optional[name]:
+        for field in self.optional[name]:
             if field not in self.wired[name]:
                 values.setdefault(field, Unset.UNSET)
         for field in values:
@@ -333,7 +333,7 @@ class System:
             freezer.freeze(values[field])
             if not freezer.object_ids() and not freezer.names:
                 constants[field] = values[field]
-        return Reference(process, {*values, *self._optional[name]}, constants, self.handlers[name])
+        return Reference(process, {*values, *self.optional[name]}, constants, self.handlers[name])
 
     # Steps
 
@@ -375,7 +375,7 @@ class System:
             values[field] = value if type(value) in PLAIN else thaw(value)
             if borrowed:
                 self.borrowed.watch(thawer, borrowed, f"{name}.{field}")
-        for field in self._optional[name]:
+        for field in self.optional[name]:
             if values.get(field) is Unset.UNSET:
                 del values[field]
         values.update(wired)
@@ -388,8 +388,8 @@ class System:
         `others` collects the freezers of one step, whose processes must not share a mutable object.
         """
         name, values = before.place_, _get_fields(process)
-        if self._optional[name]:
-            values = dict.fromkeys(self._optional[name], Unset.UNSET) | values
+        if self.optional[name]:
+            values = dict.fromkeys(self.optional[name], Unset.UNSET) | values
         wired, freezer, snapshots = self.wired[name], Freezer(), []
         if len(values) != len(before.names_) + len(wired):
             raise self._changed_fields(before, values)

@@ -11,7 +11,7 @@ def test_every_fragmentation_of_a_request() -> None:
     """However a request is split, it is received in order and eventually answered."""
     report = check(exchange)
     assert {"heard-in-order": "holds", "answered": "holds"} == report.property_statuses()
-    assert (189, 363) == (report.result.states, report.result.transitions)
+    assert (179, 358) == (report.result.states, report.result.transitions)
 
 
 def test_parser_rejects_reordered_fragments() -> None:
