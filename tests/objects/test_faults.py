@@ -8,7 +8,6 @@ from systems.hearsay import Server, Tired, hearsay
 from seatrial import check
 from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import REFERENCE, Engine
-from seatrial.core.errors import WrongUsage
 
 ORDERED = {"ordered": True, "limits": {"messages": 2}}
 
@@ -40,11 +39,14 @@ def test_counts_without_faults() -> None:
         ({"servers": 2, "cuts": 1, "partitions": 1, "limits": {"messages": 2}}, (500, 1933)),
         ({"merge_messages": True}, (18, 20)),  # more: sending a word twice differs from sending it once
         (ORDERED, (17, 20)),  # more: (a, b) and (b, a) differ while in flight
-        ({**ORDERED, "losses": 1}, (22, 34)),
+        ({**ORDERED, "losses": 1}, (22, 34 + 2)),  # 2: the second of (a, b) or (b, a) is lost
         ({**ORDERED, "duplicates": 1}, (37, 50)),
         ({**ORDERED, "servers": 2, "limits": {"messages": 3}, "crashes": 1}, (490, 855)),
         ({"limits": {"copies": 1}, "duplicates": 1}, (36, 44)),
-        ({**ORDERED, "limits": {"messages": 1}}, (13, 12)),  # sequence numbers wrap around
+        (
+            {**ORDERED, "limits": {"messages": 1}},
+            (13, 12),
+        ),  # the first word arrives before the second is sent
         ({"client": Tired}, (19, 23)),  # the timeout fires only when no message is in flight
         ({"client": Tired, "cuts": 1}, (61, 103)),  # undeliverable messages do not block it
         ({"client": Tired, "stops": 1}, (59, 86)),
@@ -83,7 +85,6 @@ def test_state_is_reachable_only_with_fault(predicate: Any, fault: str) -> None:
     assert ["vacuous", "holds"] == verdicts
 
 
-def test_ordered_links_need_a_limit() -> None:
-    """Sequence numbers would be unbounded without a limit on messages."""
-    with pytest.raises(WrongUsage, match=r"ordered links need a limit on messages, such as limits="):
-        check(hearsay(ordered=True))
+def test_ordered_links_need_no_limit() -> None:
+    result = check(hearsay(ordered=True)).result
+    assert (17, 20) == (result.states, result.transitions)
