@@ -17,7 +17,10 @@ EXAMPLES = {
     "idempotent_consumer": ({}, (218, 928), 218),
     "leader_lease": ({"until": 1}, (504, 2988), 17748),
     "lease_lock": ({"writes": 1, "leases": 1}, (132, 320), 3388),
+    "linearizable_register": ({"replicas": 2, "reads": 1}, (2285, 6071), 78798),
+    "paxos": ({"acceptors": 2}, (1032, 3576), 202816),
     "peterson": ({}, (20, 34), 20),
+    "primary_backup": ({"operations": 1}, (1584, 3379), 11954),
     "register": ({"replicas": 2, "reads": 1}, (341, 876), 37946),
     "saga": ({}, (266, 1105), 266),
     "ticket_lock": ({}, (124, 228), 124),
@@ -43,7 +46,7 @@ def test_example_holds(name: str) -> None:
 
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_state_and_transition_counts(name: str) -> None:
-    """Both engines find the counts that tests/oracle confirms independently."""
+    """Both engines find the pinned counts. tests/oracle independently confirms those that it can run."""
     parameters, counts, _ = EXAMPLES[name]
     for engine in (Engine(), Engine(REFERENCE)):
         result = search(load_scenario(name), parameters, engine=engine).result
