@@ -51,8 +51,8 @@ if TYPE_CHECKING:
     from seatrial.objects.message import InFlight
     from seatrial.objects.process import Durable, Process, Shared, remote, require
     from seatrial.objects.scenario import Scenario, scenario
-    from seatrial.objects.sets import UnorderedDict
     from seatrial.objects.system import System
+    from seatrial.objects.unordered import UnorderedDict
 else:
     _EXPORTS = {
         "seatrial.checker.assertion": ("check",),
@@ -64,7 +64,7 @@ else:
         "seatrial.objects.process": ("Durable", "Process", "Shared", "remote", "require"),
         "seatrial.objects.choose": ("choose",),
         "seatrial.objects.history": ("History", "linearizable"),
-        "seatrial.objects.sets": ("UnorderedDict",),
+        "seatrial.objects.unordered": ("UnorderedDict",),
         "seatrial.objects.marks": ("initially", "may", "timeout", "will"),
         "seatrial.objects.scenario": ("Scenario", "scenario"),
         "seatrial.objects.system": ("System",),

@@ -8,7 +8,7 @@ from collections.abc import Callable, Hashable
 from enum import Enum, StrEnum
 from functools import cache, lru_cache
 from types import ModuleType
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from attrs import field, frozen
 
@@ -59,6 +59,17 @@ class Shape(Enum):
     """A step that changes any process: ``check(before, after)``, each a tuple as for `ALL`."""
 
 
+class Footprint(Protocol):
+    """The parts of local states that a property has read so far. `size` grows whenever they do.
+
+    Once the property has been evaluated, it has the same result for any arguments with equal footprints.
+    """
+
+    size: int
+
+    def __call__(self, local: Any, /) -> Hashable: ...
+
+
 @renamed(sentence="description", sees="projection", itself="include_self")
 @frozen
 class Property:
@@ -74,7 +85,9 @@ class Property:
     projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
     include_self: bool = False
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
-    """For a step property: returns whether to ignore a step, which then does not count as exercising it."""
+    """For a step or all processes: returns whether to ignore arguments, which then do not exercise it."""
+    footprint: Footprint | None = field(default=None, eq=False, kw_only=True)
+    """For a property of all processes: lets an engine skip arguments that differ only in unread parts."""
 
     def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)

@@ -28,7 +28,8 @@ def compile_system(system: System) -> core.System:
     """Return the core system that is equivalent to a system of objects."""
     has_environment = any(system.faults.values())
     reactions = Reactions(system)
-    kinds = list(_method_kinds(system, reactions))
+    stutters: dict[Hashable, Stutter] = {}
+    kinds = list(_method_kinds(system, reactions, stutters))
     if _has_messages(system):
         urgent = any(kind.waits_for_urgent for kind in kinds)
         kinds.insert(
@@ -41,7 +42,7 @@ def compile_system(system: System) -> core.System:
             ),
         )
     kinds += faults_of(system)
-    reactions.branch_of = Branches(kinds).branch_of
+    reactions.branch_of = Branches(kinds, stutters).branch_of
     compiled = core.System(
         processes=(*map(ProcessId, system.participants), *([system.environment] if has_environment else [])),
         initial_locals=(*system.start.values(), *([system.budgets.initial()] if has_environment else [])),
@@ -91,21 +92,30 @@ def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
     }
 
 
-def _method_kinds(system: System, reactions: Reactions) -> Iterator[ActionKind]:
-    """Yield the kinds of the methods that are marked as actions."""
+def _method_kinds(
+    system: System, reactions: Reactions, stutters: dict[Hashable, Stutter]
+) -> Iterator[ActionKind]:
+    """Yield the kinds of the methods that are marked as actions, and fill in `stutters` by fairness unit."""
     names = _kind_names(system)
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
     for process, instance in system.participants.items():
         for method in step_methods(type(instance)):
             kind = names[type(instance), method]
-            kinds[kind] += _actions(system, reactions, process, method, kind)
+            kinds[kind] += _actions(system, reactions, process, method, kind, stutters)
     for kind, actions in kinds.items():
         description = f"a process: {kind.replace('-', ' ')}"
         yield ActionKind(kind, description, tuple(actions), waits_for_urgent=kind in timeouts, required=True)
 
 
-def _actions(system: System, reactions: Reactions, process: str, method: str, kind: str) -> Iterator[Action]:
+def _actions(  # noqa: PLR0917  # private
+    system: System,
+    reactions: Reactions,
+    process: str,
+    method: str,
+    kind: str,
+    stutters: dict[Hashable, Stutter],
+) -> Iterator[Action]:
     """Yield an action for each choice of arguments and, for a thread, each position."""
     cls = type(system.participants[process])
     positions = getattr(action_methods(cls)[method], "stops", {None: ""})
@@ -130,14 +140,13 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
                 )
             )
             events_by_unit[fairness_unit].append(event)
-    # With a single choice and weak fairness, having no effect is the same as being disabled.
-    stutters = {
-        fairness_unit: _stutter(system, reactions, process, events)
-        for fairness_unit, events in events_by_unit.items()
-        if strong or len(events) > len(positions)
+    stutters |= {
+        unit: _stutter(system, reactions, process, events) for unit, events in events_by_unit.items()
     }
     for event, fairness_unit, description in calls:
         parts = parts_of(system, process, event)
+        # With a single choice and weak fairness, having no effect is the same as being disabled.
+        can_stutter = strong or len(events_by_unit[fairness_unit]) > len(positions)
         yield Action(
             kind,
             parts,
@@ -145,7 +154,7 @@ def _actions(system: System, reactions: Reactions, process: str, method: str, ki
             unit=fairness_unit,
             fair=fair,
             strong=strong,
-            stutter=stutters.get(fairness_unit),
+            stutter=stutters[fairness_unit] if can_stutter else None,
         )
 
 

@@ -14,6 +14,7 @@ from attrs import frozen
 from seatrial.core.annotations import signature
 from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.bytecode import layers
+from seatrial.objects.fields import classes_by_name
 from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
 from seatrial.objects.system import System
@@ -93,6 +94,17 @@ class Binding:
         return [value for _, value in values[: self.positional]], dict(values[self.positional :])
 
 
+class _SystemView(SimpleNamespace):
+    """The whole system, as a step property sees it."""
+
+    def __getattr__(self, name: str) -> Any:
+        if name == IN_FLIGHT:
+            raise ModelError(f"it reads {name} by a computed name; write before.{name} or after.{name}")
+        if name.startswith("__"):
+            raise AttributeError(name)
+        raise ModelError(f"the System has no {name} ({suggest_name(name, [*vars(self), IN_FLIGHT])})")
+
+
 def _value(argument: Argument, objects: Mapping[Any, Any]) -> Any:
     if isinstance(argument, Group):
         return argument.container([objects[name] for name in argument.names])
@@ -103,7 +115,7 @@ def _value(argument: Argument, objects: Mapping[Any, Any]) -> Any:
             group: objects[side, names] if isinstance(names, str) else [objects[side, name] for name in names]
             for group, names in argument.groups.items()
         }
-        return SimpleNamespace(**messages, **groups)
+        return _SystemView(**messages, **groups)
     if isinstance(argument, Fixed):
         return argument.value
     if argument == MESSAGES:
@@ -309,9 +321,12 @@ class Binder:
             return None
         functions = layers(self._function)
         namespace = functions[-1].__globals__ if functions else {}
-        classes = [cls for process in self._system.participants.values() for cls in type(process).__mro__]
+        processes = self._system.participants.values()
+        classes = [cls for process in processes for cls in type(process).__mro__]
         local = {
-            cls.__name__: cls for cls in classes if not any(namespace.get(cls.__name__) is c for c in classes)
+            name: cls
+            for name, cls in classes_by_name(processes).items()
+            if not any(namespace.get(name) is other for other in classes)
         }
         # These may have been imported inside a function, or only for type checkers.
         fallback = {"InFlight": InFlight, "System": System, **vars(sys.modules[Sequence.__module__])}

@@ -1,6 +1,6 @@
 """Derive the action for particular choices from the action whose step makes them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import Any
 
@@ -8,15 +8,15 @@ from attrs import evolve
 
 from seatrial.core.encoding import format_value
 from seatrial.core.process import Event, ProcessId
-from seatrial.core.system import Action, ActionKind, Branch
+from seatrial.core.system import Action, ActionKind, Branch, Stutter
 from seatrial.objects.events import Chosen, Drop, With
 
 
 class Branches:
     """The branches of a system's actions. `branch_of` returns the same object for the same arguments."""
 
-    def __init__(self, kinds: Sequence[ActionKind]) -> None:
-        self._kinds = kinds
+    def __init__(self, kinds: Sequence[ActionKind], stutters: Mapping[Hashable, Stutter]) -> None:
+        self._kinds, self._stutters = kinds, stutters
         self.branch_of = cache(self._make_branch)
 
     @cached_property
@@ -39,6 +39,7 @@ class Branches:
             parts=tuple((name, replacements.get(part, part)) for name, part in base.parts),
             description=f"{base}, {label}",
             unit=base.unit or base,
+            stutter=self._stutters.get(base.unit),  # another choice may have no effect
             branch=Branch(base, choices, label),
         )
 

@@ -12,6 +12,7 @@ from attrs import frozen
 
 from seatrial.core.annotations import signature
 from seatrial.core.errors import WrongUsage
+from seatrial.objects.fields import classes_by_name
 from seatrial.objects.marks import definitions_of, local_types_of, marks_of, parameters_of
 from seatrial.objects.process import Process
 from seatrial.objects.snapshot import Freezer
@@ -72,9 +73,7 @@ def _is_default(value: object, parameter: Parameter) -> bool:
 
 def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any, Mapping[str, Any]]:
     """Return the nearest annotation of a parameter, and the namespace in which to evaluate it."""
-    classes = {
-        base.__name__: base for process in system.participants.values() for base in type(process).__mro__
-    }
+    classes = classes_by_name(system.participants.values())
     for owner, layer in definitions_of(cls, method):
         if isinstance(layer, FunctionType):
             parameter = signature(layer, follow_wrapped=False).parameters.get(name)

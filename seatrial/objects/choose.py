@@ -8,6 +8,7 @@ from attrs import frozen
 
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
+from seatrial.objects.elements import Elements
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.sets import UnorderedDict, members
 from seatrial.objects.snapshot import PLAIN, Freezer
@@ -59,6 +60,8 @@ def choose(options: Iterable[T]) -> T:
         )
     if STEP.is_disabled:  # the model has caught the exception
         raise StepDisabled
+    if isinstance(options, Elements):
+        options = options.options()
     is_unordered = isinstance(options, set | frozenset | UnorderedDict)
     items = members(options) if is_unordered else [*islice(options, MAX_OUTCOMES + 1)]
     if len(items) > MAX_OUTCOMES:

@@ -118,7 +118,7 @@ class _Evaluation(Generic[T]):
                 where = choices[-1][1] if choices else self.location
                 raise ModelError(
                     "its result depends on the iteration order of a set, or of a dict filled from a set; "
-                    f"use sorted(), or make the choice a parameter of an action ({where})"
+                    f"use sorted() or choose(), or make the choice a parameter of an action ({where})"
                 )
             combinations = list(islice(other.alternatives(), budget))
             budget -= len(combinations)

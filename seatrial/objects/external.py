@@ -27,6 +27,7 @@ from types import (
     MethodType,
     MethodWrapperType,
     ModuleType,
+    WrapperDescriptorType,
 )
 from typing import Any
 
@@ -194,6 +195,8 @@ class ExternalState:
 
     def _visit(self, value: Any, label: str) -> None:  # noqa: C901  # one branch per type
         kind = type(value)
+        if kind in {WrapperDescriptorType, MethodWrapperType, FunctionType, BuiltinFunctionType}:
+            self.may_bypass_attributes |= value.__name__ in _BYPASSES
         if kind is FunctionType:
             self._visit_function(value)
         elif issubclass(kind, type):

@@ -3,7 +3,7 @@
 import dataclasses
 import sys
 from collections import ChainMap
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import KW_ONLY, MISSING, InitVar
 from functools import cache, cached_property, partial
 from types import BuiltinFunctionType, FrameType, MemberDescriptorType
@@ -91,6 +91,12 @@ def class_location(cls: type) -> str:
 def user_bases(cls: type) -> list[type]:
     """Return a class with its bases and mixins, except seatrial's own, the most derived last."""
     return [base for base in reversed(cls.__mro__[:-1]) if not is_internal(base.__module__)]
+
+
+def classes_by_name(processes: Iterable[object]) -> dict[str, type]:
+    """Return the classes and bases of some processes. The user's hide seatrial's, and later ones earlier."""
+    bases = [base for process in processes for base in type(process).__mro__]
+    return {base.__name__: base for base in sorted(bases, key=lambda base: not is_internal(base.__module__))}
 
 
 def class_attribute(cls: type, name: str) -> Any:

@@ -59,6 +59,8 @@ class History(Shared):
     def returns(self, client: Hashable, result: Any = None, /) -> None:
         """Record that a client's latest operation returns.
 
+        It cannot tell which call a reply answers, so the client must ignore late and duplicate replies.
+
         Args:
             client: As passed to `call`.
             result: What the client observed, which is copied. The specification must return an equal value.
@@ -160,7 +162,7 @@ def _explain(operations: list[Operation], initial: Any) -> str | None:
     required = frozenset(operation.id for operation in operations if operation.has_returned)
     processes: dict[str, Any] = {}
     first = frozenset[OperationId](), _freeze(initial, processes)
-    pending, visited, obstacle = [(*first, list[Operation]())], {first}, (-1, "")
+    pending, visited, obstacle = [(*first, list[Operation]())], {first}, ((-1, 0), "")
     while pending:
         done, snapshot, order = pending.pop()
         if required <= done:
@@ -173,10 +175,10 @@ def _explain(operations: list[Operation], initial: Any) -> str | None:
                 if after not in visited:
                     visited.add(after)
                     pending.append((*after, [*order, operation]))
-            elif operation.has_returned and len(done & required) > obstacle[0]:
+            elif operation.has_returned and (progress := (len(done & required), -len(done))) > obstacle[0]:
                 prefix = f"after {', '.join(map(str, order))}" if order else "at first"
                 obstacle = (
-                    len(done & required),
+                    progress,
                     f"{operation.id[0]} saw {operation}, but {prefix} it {mismatch}",
                 )
     return f"no order of the operations explains their results: {obstacle[1]}"

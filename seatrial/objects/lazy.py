@@ -6,16 +6,18 @@ state in which fields share objects, need `System.load` instead.
 
 import sys
 from collections.abc import Hashable, Mapping
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from seatrial.objects.attempt import current
+from seatrial.objects.elements import CONTAINERS, SHAPE, Elements, Part
 from seatrial.objects.fields import class_attribute, user_bases
+from seatrial.objects.operands import is_only_inspected
 from seatrial.objects.process import Participant
 from seatrial.objects.read_cache import WHOLE_OBJECT, Read
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.system import State, System, as_position, thread_labels
-from seatrial.objects.values import Unset
+from seatrial.objects.values import Truth, Unset, Who
 
 _HOOKS = {"__getattribute__", "__setattr__", "__delattr__"}
 
@@ -45,7 +47,8 @@ class LazyFields(dict[str, Any]):
     """
 
     __slots__ = (
-        "_indexes", "_key", "_labels", "_named", "_optional", "_reads", "_wired", "is_abandoned", "process", "state",
+        "_eager", "_indexes", "_key", "_labels", "_named", "_optional", "_parts", "_reads", "_wired",
+        "is_abandoned", "process", "state",
     )  # fmt: skip
 
     def __init__(
@@ -53,39 +56,60 @@ class LazyFields(dict[str, Any]):
     ) -> None:
         name = object.__getattribute__(process, "name_")
         self.process, self.state, self.is_abandoned = process, system.start[name], False
-        self._key, self._named, self._reads, self._wired = key, named, reads, system.wired[name]
+        self._key, self._named, self._reads, self._wired = key, named.__getitem__, reads, system.wired[name]
         self._optional = system.optional[name]
         self._indexes = {field: index for index, field in enumerate(self.state.names_)}
+        self._parts: dict[str, Elements] = {}
+        self._eager = {*self._indexes} - {*self._optional, "at"}
         self._labels = {field: f"{name}.{field}" for field in (*self._indexes, *self._wired)}
 
     def begin(self, state: State) -> None:
         """Start a run with no field loaded."""
         self.clear()
+        self._parts.clear()
         self.state, self.is_abandoned = state, False
 
-    def preload(self, field: str) -> None:
+    def preload(self, field: str | Part) -> None:
         """Load a field that the run is expected to read. That is quicker than during the run."""
+        if field not in self._eager:
+            return
         snapshot = getattr(self.state, field)
-        if type(snapshot) in PLAIN:
-            self[field] = snapshot
-        elif snapshot is not Unset.UNSET or field not in self._optional:
-            self[field] = Thawer(self._named.__getitem__).thaw(snapshot)
+        self[field] = snapshot if type(snapshot) in PLAIN else Thawer(self._named).thaw(snapshot)
 
     def __missing__(self, name: str) -> Any:
         if name in self._indexes:
-            self._reads.append((self._key, name))
             snapshot = getattr(self.state, name)
-        elif name in self._wired:
-            snapshot = self._wired[name]
-        elif name in WHOLE_OBJECT:
+            if type(snapshot) in CONTAINERS and is_only_inspected(sys._getframe(1), name):  # noqa: SLF001  # documented
+                return self._parts[name] if name in self._parts else self._stand_in(name, snapshot)
+            return self._load(name, snapshot)
+        if name in self._wired:
+            value = self[name] = self._thaw(self._wired[name])
+            return value
+        if name in WHOLE_OBJECT:
             self.is_abandoned = True
             raise NeedsAllFields
-        else:
-            return self.read_other(name)
+        return self.read_other(name)
+
+    def _load(self, name: str, snapshot: Any) -> Any:
+        self._reads.append((self._key, name))
         if snapshot is Unset.UNSET and name in self._optional:
             return self.read_other(name)
-        value = self[name] = snapshot if type(snapshot) in PLAIN else self._thaw(snapshot)
+        value = snapshot if type(snapshot) in PLAIN else self._thaw(snapshot)
+        if name in self._parts:
+            self._parts[name].merge(value)
+        if name not in self:  # it may have been assigned while a subscript was pending
+            self[name] = value
         return value
+
+    def _stand_in(self, name: str, snapshot: Any) -> Elements:
+        def on_read(position: int) -> None:
+            self._reads.append((self._key, (name, position)))
+
+        on_read(SHAPE)
+        elements = self._parts[name] = Elements(
+            snapshot, self._thaw, on_read, partial(self._load, name, snapshot)
+        )
+        return elements
 
     def read_other(self, name: str) -> Any:
         """Read an attribute that is not a field."""
@@ -93,13 +117,17 @@ class LazyFields(dict[str, Any]):
 
     def _thaw(self, snapshot: Any) -> Any:
         """Thaw a snapshot during a run, as if before it: constructors are not the model's step."""
+        if type(snapshot) is Who:
+            return self._named(snapshot.name)
+        if type(snapshot) is Truth:
+            return snapshot is Truth.YES
         hook, attempt = sys.getprofile(), current.attempt
         if attempt is None or not attempt.is_running:
-            return Thawer(self._named.__getitem__).thaw(snapshot)
+            return Thawer(self._named).thaw(snapshot)
         try:
             sys.setprofile(None)
             attempt.is_running = False
-            return Thawer(self._named.__getitem__).thaw(snapshot)
+            return Thawer(self._named).thaw(snapshot)
         finally:
             attempt.is_running = True
             sys.setprofile(hook)
@@ -116,6 +144,11 @@ class LazyFields(dict[str, Any]):
                     return None
             elif snapshot != getattr(state, field):
                 changes.append((self._indexes[field], snapshot))
+        for field, elements in self._parts.items():
+            if field not in self and (
+                snapshot := elements.freeze(freezer, self._labels[field])
+            ) is not getattr(state, field):
+                changes.append((self._indexes[field], snapshot))
         return None if freezer.has_aliases else changes
 
     def used(self) -> list[Read]:
@@ -124,19 +157,17 @@ class LazyFields(dict[str, Any]):
 
 
 class LazyViewFields(LazyFields):
-    """The fields of a process as a property sees it."""
+    """The fields of a process as a property sees it. They are loaded whole, because messages show them."""
 
     __slots__ = ()
 
-    def preload(self, field: str) -> None:
-        if field not in {"at", "is_stopped_"}:
-            super().preload(field)
-
     def __missing__(self, name: str) -> Any:
+        if name not in self._indexes:
+            return super().__missing__(name)
         if name == "at" and thread_labels(type(self.process)):
             self._reads.append((self._key, name))
             return as_position(type(self.process), getattr(self.state, name))
-        return super().__missing__(name)
+        return self._load(name, getattr(self.state, name))
 
     def read_other(self, name: str) -> Any:
         descriptor = class_attribute(type(self.process), name)

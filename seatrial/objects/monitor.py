@@ -136,16 +136,16 @@ class Monitor:
         codes, caches = self._external.codes, self._external.caches
 
         def hook(frame: FrameType, event: str, argument: Any) -> None:
-            if event == "c_call":
+            if event == "return":
+                if caches and id(frame.f_code) in caches:
+                    self._on_result(frame, argument)
+            elif event == "c_call":
                 owner = argument.__self__
-                is_pure = owner is sys or owner is builtins or type(owner) in PURE_OWNERS
+                is_pure = type(owner) in PURE_OWNERS or owner is sys or owner is builtins or owner is set
                 if not is_pure or argument is input:
                     self._on_c_call(frame, argument)
-            elif event == "call":
-                if id(frame.f_code) not in codes:
-                    self._on_new_code(frame)
-            elif caches and event == "return" and id(frame.f_code) in caches:
-                self._on_result(frame, argument)
+            elif event == "call" and id(frame.f_code) not in codes:
+                self._on_new_code(frame)
 
         return hook
 

@@ -19,7 +19,7 @@ from seatrial.objects.lazy import NeedsAllFields
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
-from seatrial.objects.read_cache import Memo, Read, describe_state, describe_step
+from seatrial.objects.read_cache import UNSEEN, FieldFootprint, Gap, Memo, Read, describe_state, describe_step
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
@@ -49,6 +49,7 @@ class Predicate:
     ) -> None:
         self._name, self._function, self._when, self._system = name, function, when, system
         self.preflight = Preflight(function, system)
+        self.footprint = FieldFootprint()
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
 
     def title(self, subject: str) -> str:
@@ -150,10 +151,11 @@ class Predicate:
 
         def check(states: States) -> PropertyResult:
             nonlocal is_lazy, is_path_exact
-            cached: tuple[PropertyResult] | None = memo.find(states)
-            if cached is not None:
-                return cached[0]
-            gap, runs, result = memo.find_gap(states), list[list[Read]](), None
+            gap: tuple[PropertyResult] | Gap = memo.find(states)
+            if isinstance(gap, tuple):
+                return gap[0]
+            runs: list[list[Read]] = []
+            result = None
             inputs = [states[key] for key in keys]
             system = inputs[0].system_ if inputs else self._system
             if is_lazy and not any([state.has_aliases_ for state in inputs]):  # noqa: C419  # quicker
@@ -168,8 +170,13 @@ class Predicate:
                 result = self._evaluate(binding, states, Views(system, sides, linked=linked), (), runs)
             is_path_exact &= len(runs) == 1
             reads = [*chain(*runs)]
-            text = describe(states, result, reads)
-            gap.fill([*reads, *assigned], text)
+            is_reported = result[0] == (self._when is PropertyKind.SOMETIMES)
+            text = (
+                describe(states, result, [read for read in reads if read[1] != UNSEEN])
+                if is_reported
+                else None
+            )
+            self.footprint.add(gap.fill([*reads, *assigned], text))
             return text
 
         return check

@@ -23,8 +23,8 @@ class Preflight:
         self._reachable = list(reachable(self.bodies))
         self._attributes = {pair for body in self._reachable for pair in _attribute_reads(body)}
         ops = [op for body in self._reachable for op in body.instructions]
-        self.attributes = {op.argval for op in ops if op.opname in ATTRIBUTE_LOADS}
-        """The names of the attributes that the code reads."""
+        self.attributes = {op.argval for op in ops if isinstance(op.argval, str)}
+        """The names and strings in the code, among them the attributes that it reads."""
         self.assigned = [op.argval for op in ops if op.opname == "STORE_ATTR"]
         """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
         if {"setattr", "__setattr__", "__getattribute__"}.intersection(map(loaded_name, ops)):

@@ -3,6 +3,7 @@
 import warnings
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache
+from itertools import chain
 from typing import Any
 
 from attrs import evolve, field, frozen
@@ -83,7 +84,8 @@ class PropertyDefinition:
             return self._liveness(system, parameters, predicate, bindings)
         if _has_messages(bindings):
             system.records_messages = True
-            return [self._property(Shape.ALL, State, _goal(predicate, bindings))]
+            prop = self._property(Shape.ALL, State, _goal(predicate, bindings))
+            return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
         return [self._state_property(predicate, bindings)]
 
     def _bindings(
@@ -122,19 +124,24 @@ class PropertyDefinition:
             )
         used = {name for scope in checks for name in scope}
 
+        all_checks = [*chain(*checks.values())]
+
         def check_some(*local_states: State) -> PropertyResult:
             states = _by_name(local_states)
-            return _first_message(check(states) for check in checks.get(tuple(states), ()))
+            return _first_message(checks.get(tuple(states), ()), states)
 
         def check_all(local_states: tuple[State | None, ...]) -> PropertyResult:
-            states = _by_name(local_states)  # without failed processes, which no-failure reports
-            complete = (scope for scope in checks if all(map(states.__contains__, scope)))
-            return _first_message(check(states) for scope in complete for check in checks[scope])
+            states = _by_name(local_states)
+            if states.keys() >= used:
+                return _first_message(all_checks, states)
+            complete = (checks[scope] for scope in checks if states.keys() >= {*scope})
+            return _first_message(chain(*complete), states)  # no-failure reports the other processes
 
         size = len(bindings[0].singles)
         if size <= 2 and all(len(scope) == size for scope in checks):
             return self._property(Shape.PAIR if size == 2 else Shape.ONE, State, check_some)
-        return self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
+        prop = self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
+        return evolve(prop, footprint=predicate.footprint)
 
     def _liveness(
         self, system: System, parameters: Mapping[str, Any], goal: Predicate, bindings: Sequence[Binding]
@@ -183,9 +190,8 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
             messages = dict.fromkeys(flying(local_states).messages)
             variants = [{**variants[0], MESSAGE: Flying((message,))} for message in messages]
         for states in variants:
-            for check in checks:
-                if (message := check(states)) is not None:
-                    return text or message
+            if (message := _first_message(checks, states)) is not None:
+                return text or message
         return None
 
     return goal
@@ -200,12 +206,19 @@ def _has_messages(bindings: Sequence[Binding]) -> bool:
     return bindings[0].names != bindings[0].processes
 
 
+def _has_no_message(local_states: Sequence[State]) -> bool:
+    return not any(state.links_ for state in local_states)
+
+
 def _changes_only_links(before: Sequence[State], after: Sequence[State]) -> bool:
     return all(old == new or only_links_differ(old, new) for old, new in zip(before, after, strict=True))
 
 
-def _first_message(messages: Iterable[PropertyResult]) -> PropertyResult:
-    return next(filter(None, messages), None)
+def _first_message(checks: Iterable[Callable[[States], PropertyResult]], states: States) -> PropertyResult:
+    for check in checks:
+        if (message := check(states)) is not None:
+            return message
+    return None
 
 
 def _by_name(local_states: Iterable[State | None]) -> States:

@@ -1,5 +1,6 @@
 """Detect and refuse impure calls: clocks, randomness, I/O and object addresses."""
 
+import builtins
 import io
 import random
 import sys
@@ -39,7 +40,9 @@ _TOOL_PACKAGES = {
 }
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
-CHOICE_REMEDY = "make the value a parameter of an action, so that every possibility is checked"
+CHOICE_REMEDY = (
+    "make the value a parameter of an action, or use choose(), so that every possibility is checked"
+)
 
 PURE_OWNERS = frozenset(
     {
@@ -70,7 +73,8 @@ def impure_name(function: Any) -> str | None:
     name = function.__name__
     if owner is GLOBAL_RANDOM:
         return f"random.{name}"
-    if isinstance(owner, io.StringIO | io.BytesIO) or name in _PURE_NAMES:
+    is_plain = type(owner) in PURE_OWNERS or (owner is builtins and name != "input")
+    if is_plain or isinstance(owner, io.StringIO | io.BytesIO) or name in _PURE_NAMES:
         return None
     if name in {"write", "writelines", "flush", "isatty"} and owner in (sys.stdout, sys.stderr):
         return None
@@ -123,6 +127,8 @@ def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> Non
 def guard_impure(function: Any) -> Any:
     """Wrap an impure C function, because the profile hook misses calls from C code such as `map`."""
     target = function.func if type(function) is partial else function
+    if type(target) is BuiltinFunctionType and type(target.__self__) in PURE_OWNERS:
+        return function
     attempt = running_attempt()
     if attempt is None or type(target) is not BuiltinFunctionType:
         return function

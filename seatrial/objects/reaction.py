@@ -65,16 +65,16 @@ class Reactions:
     def has_no_effect(self, local: State, event: Do, seen: States) -> bool:
         """Return whether an action can run to its end, but change and send nothing."""
         states = (local, *seen)
-        return _can_run(local, event) and any(
-            result == (states, ()) for _, result in self.results(states, event)
-        )
+        return _can_run(local, event) and any(_is_idle(result) for _, result in self.results(states, event))
 
-    def results(self, states: States, event: Event) -> Iterator[tuple[Choices, Effect | Failure]]:
-        """Yield each sequence of choices with which a step is enabled, and its result."""
+    def results(
+        self, states: States, event: Event, *, needs_states: bool = False
+    ) -> Iterator[tuple[Choices, Effect | Failure]]:
+        """Yield each sequence of choices with which a step is enabled, and its result; see `Stepper.run`."""
         run, pending, runs = self._steppers[states[0].place_].run, list[Choices]([()]), 0
         while pending:
             choices, runs = pending.pop(), runs + 1
-            result = run(states, Chosen(event, choices) if choices else event)
+            result = run(states, Chosen(event, choices) if choices else event, needs_states=needs_states)
             if not isinstance(result, frozenset):
                 if result is not None:
                     yield choices, result
@@ -90,7 +90,7 @@ class Reactions:
             f"{MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several steps{where}"
         )
 
-    def _step(self, states: States, event: Event) -> Outcome | None:
+    def _step(self, states: States, event: Event) -> Outcome | None:  # noqa: PLR0911
         """Run an event for the first of `states`. The others are its shared objects."""
         system, local = self._system, states[0]
         plain = event.event if type(event) is Chosen else event
@@ -103,8 +103,10 @@ class Reactions:
                 return None
             links = links if isinstance(plain, ReceiveOnce) else advanced
         result: Result = self._steppers[local.place_].run(states, event)
-        if result is None or (type(event) is Do and result == (states, ())):
+        if result is None:
             return None
+        if type(result) is Effect and not is_message:
+            return None if result.is_idle and type(plain) is Do else self.outcome(result, links)
         if isinstance(result, frozenset):
             return self._branch(states, event) if event is plain else None
         if is_message:
@@ -117,15 +119,15 @@ class Reactions:
         """Return the branches of a step that calls `choose`."""
         process = states[0].place_
         try:
-            is_idle = {choices: result == (states, ()) for choices, result in self.results(states, event)}
+            results = [*self.results(states, event)]
         except WrongUsage as error:  # an error only if the search gets here
             return Outcome(Refusal(str(error)), (), Become(states[1:]))
-        if not is_idle or (type(event) is Do and all(is_idle.values())):
-            return None
-        branches = [(self.branch_of(process, event, choices), idle) for choices, idle in is_idle.items()]
-        # A choice without effect satisfies fairness, so it must remain possible.
-        kept = [action for action, idle in branches if not idle or action.fair or type(event) is not Do]
-        return Branching(states[0], (), Become(states[1:]), tuple(kept))
+        branches = tuple(
+            self.branch_of(process, event, choices)
+            for choices, result in results
+            if not (type(event) is Do and _is_idle(result))
+        )
+        return Branching(states[0], (), Become(states[1:]), branches) if branches else None
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
         """Lose a message. If it matters which copy is lost, each position is a branch."""
@@ -141,13 +143,17 @@ class Reactions:
 
     def outcome(self, effect: Effect, links: Any) -> Outcome:
         """Return the outcome of a step, in which its messages are added to the sender's `links`."""
-        system, (states, sends) = self._system, effect
+        system, states, sends = self._system, effect.states, effect.sends
         if sends and system.records_messages:
             links = enqueue(links, sends, ordered=system.ordered, merges=system.merge_messages)
         elif system.sequence_modulus:
             links, sends = number_messages(links, sends, system.sequence_modulus)
-        local = states[0] if links == states[0].links_ else with_changes(states[0], (), links)
+        local = states[0] if links is states[0].links_ else with_changes(states[0], (), links)
         return Outcome(local, sends, Become(states[1:]) if len(states) > 1 else _DONE)
+
+
+def _is_idle(result: Effect | Failure) -> bool:
+    return isinstance(result, Effect) and result.is_idle
 
 
 def _can_run(local: State, event: Event) -> bool:

@@ -4,82 +4,124 @@ Which field a function reads next depends only on the values it has read so far.
 decision tree: each node is a field, each branch a value, and each leaf a result.
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from itertools import filterfalse
+from typing import Any
 
 from seatrial.core.encoding import format_value
+from seatrial.objects.elements import part_of
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import Freezer
 
-Read = tuple[Any, str]
-"""A read of an attribute: the key of a local state, such as the name of its process, and the attribute."""
+Read = tuple[Any, Any]
+"""The key of a local state, such as the name of its process, and an attribute or an `elements.Part`."""
 
 MAX_RESULTS = 1 << 18
 """The number of results at which a memo is emptied, which bounds the memory of long runs."""
 
-WHOLE_OBJECT = {"__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"}
+UNSEEN = "<unseen>"
+"""In place of an attribute: any field may have been read. Messages do not show it."""
+
+WHOLE_OBJECT = {UNSEEN, "__dict__", "__getattribute__", "__getstate__", "__reduce__", "__reduce_ex__"}
 """Attributes that give access to every field."""
 
 
 class _Node:
-    """A field. For each value, `children` has the next node, or a result in a 1-tuple."""
+    """A field or a part of one. For each value, `children` has the next node, or a result in a 1-tuple."""
 
-    __slots__ = ("children", "field", "process")
+    __slots__ = ("children", "field", "parent", "position", "process", "read")
 
-    def __init__(self, read: Read) -> None:
-        self.process, self.field = read
+    def __init__(self, read: Read, parent: "_Node | None") -> None:
+        self.parent, self.read, (self.process, field) = parent, read, read
+        self.field, self.position = field if type(field) is tuple else (field, None)
         self.children: dict[Any, Any] = {}
+
+    def key(self, states: Any) -> Any:
+        """Return the frozen value, or the whole state if the value may refer to another field."""
+        state = states[self.process]
+        if state.has_aliases_:
+            return state
+        value = getattr(state, self.field)
+        return value if self.position is None else part_of(value, self.position)
 
 
 class Memo:
     """The results of a function of local states, which are passed in a mapping or a sequence."""
 
     def __init__(self) -> None:
-        self._root: dict[Any, Any] = {}
+        self._root = _Node((None, None), None)
         self._size = 0
 
-    def find(self, states: Any) -> tuple[Any] | None:
-        """Return the result for these states in a 1-tuple, or None if it is not known."""
-        node = self._root.get(None)
-        while type(node) is _Node:
-            state = states[node.process]
-            node = node.children.get(state if state.has_aliases_ else getattr(state, node.field))
-        return node
-
-    def find_gap(self, states: Any) -> "Gap":
-        """Return the place for a result that `find` did not know."""
-        if self._size >= MAX_RESULTS:
-            self._root, self._size = {}, 0
+    def find(self, states: Any) -> "tuple[Any] | Gap":
+        """Return the result for these states in a 1-tuple or, if it is not known, the place for it."""
+        node, key = self._root, None
+        while type(child := node.children.get(key)) is _Node:
+            node, state = child, states[child.process]  # `child.key`, inlined
+            if state.has_aliases_:
+                key = state
+            elif child.position is None:
+                key = getattr(state, child.field)
+            else:
+                key = part_of(getattr(state, child.field), child.position)
+        if child is not None:
+            return child  # type: ignore[no-any-return]
         self._size += 1
-        children, key, path = self._root, None, []
-        while (node := children.get(key)) is not None:
-            path.append((node.process, node.field))
-            children, key = node.children, _key(states[node.process], node.field)
-        return Gap(states, path, children, key)
+        if self._size > MAX_RESULTS:
+            self._root, self._size = _Node((None, None), None), 0
+            return self.find(states)
+        return Gap(states, node, key)
 
 
-class Gap(NamedTuple):
+class Gap:
     """A missing branch of a `Memo`. `path` has the fields that lead to it."""
 
-    states: Any
-    path: list[Read]
-    children: dict[Any, Any]
-    key: Any
+    __slots__ = ("_key", "_node", "_states", "path")
 
-    def fill(self, reads: Sequence[Read], result: object) -> None:
-        """Store the result, with the reads that it depends on."""
+    def __init__(self, states: Any, node: _Node, key: Any) -> None:
+        self._states, self._node, self._key = states, node, key
+        self.path: list[Read] = []
+        while node.parent is not None:
+            self.path.append(node.read)
+            node = node.parent
+        self.path.reverse()
+
+    def fill(self, reads: Sequence[Read], result: object) -> list[Read]:
+        """Store the result, with the reads that it depends on. Return the fields that the path lacked."""
         # Set iteration may reorder reads, so the path is kept, and the fields that it lacks are added.
-        states, path, children, key = self
-        for read in _fields_read(states, reads):
-            if read not in path:
-                node = children[key] = _Node(read)
-                children, key = node.children, _key(states[node.process], node.field)
-        children[key] = (result,)
+        states, node, key, known = self._states, self._node, self._key, {*self.path}
+        added = [
+            read
+            for read in _fields_read(states, [*filterfalse(known.__contains__, reads)])
+            if read not in known
+        ]
+        for read in added:
+            node.children[key] = node = _Node(read, node)
+            key = node.key(states)
+        node.children[key] = (result,)
+        return added
 
 
-def _key(state: Any, field: str) -> Any:
-    """Return a field's frozen value, or the whole state if the value may refer to another field."""
-    return state if state.has_aliases_ else getattr(state, field)
+class FieldFootprint:
+    """The fields that a property has read in any state; see `seatrial.core.property.Footprint`."""
+
+    def __init__(self) -> None:
+        self.size = 0
+        self._reads: set[Read] = set()
+        self._fields = defaultdict[Any, list[str]](list)
+
+    def add(self, reads: Sequence[Read]) -> None:
+        """Add the reads that `Gap.fill` returns."""
+        for read in reads:
+            if read not in self._reads:
+                self._reads.add(read)
+                self._fields[read[0]].append(read[1])
+                self.size += 1
+
+    def __call__(self, local: Any, /) -> Hashable:
+        if getattr(local, "has_aliases_", True):  # or it is not the state of a process
+            return (local,)
+        return tuple([getattr(local, field) for field in self._fields[local.place_]]), None
 
 
 def _fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
@@ -87,7 +129,7 @@ def _fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
     found: dict[Read, None] = {}
     for process, name in dict.fromkeys(reads):
         fields = states[process].names_
-        if name in fields:
+        if name in fields or type(name) is tuple:
             found[process, name] = None
         elif name in {"is_stopped", "is_stopped_"}:
             found[process, "is_stopped_"] = None

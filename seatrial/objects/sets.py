@@ -258,18 +258,7 @@ class _Items(_View, ItemsView[Any, Any]):
 
 
 class UnorderedDict(dict[Any, Any], metaclass=StandIn):
-    """A dict whose order is not part of the state, so that filling it in another order adds no states.
-
-    As with a set, a step or property whose result depends on that order is refused. A plain dict that is
-    filled from a set becomes one by itself.
-
-    Example:
-        >>> from seatrial import Process
-        >>> class Leader(Process):
-        ...     votes = UnorderedDict()
-        ...     def vote(self, voter, granted):
-        ...         self.votes[voter] = granted
-    """
+    """A dict without an order: one that was filled from a set, or was created as unordered."""
 
     def __iter__(self) -> Iterator[Any]:
         return _iterate(self, sys._getframe(1))
@@ -288,6 +277,14 @@ class UnorderedDict(dict[Any, Any], metaclass=StandIn):
 
     def items(self) -> Any:
         return _Items(self)
+
+    def copy(self) -> Any:
+        return UnorderedDict(dict.items(self)) if type(self) is UnorderedDict else super().copy()
+
+    def __or__(self, other: Any) -> Any:
+        if type(self) is not UnorderedDict or not isinstance(other, dict):
+            return super().__or__(other)
+        return UnorderedDict([*dict.items(self), *dict.items(other)])
 
     def popitem(self) -> tuple[Any, Any]:
         if not self:

@@ -5,16 +5,20 @@ differs only in other fields.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import AsyncGenerator, Callable, Coroutine, Generator, Sequence
+from collections.abc import AsyncGenerator, Callable, Container, Coroutine, Generator, Sequence
 from functools import partial
+from operator import attrgetter
 from types import FunctionType
-from typing import Any, NamedTuple
+from typing import Any
+
+from attrs import define
 
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.objects.attempt import current
 from seatrial.objects.determinism import evaluate
+from seatrial.objects.elements import changed_elements
 from seatrial.objects.events import Chosen, Crash, Do, Stop, call_of
 from seatrial.objects.fields import class_attribute
 from seatrial.objects.lazy import LazyFields, NeedsAllFields, can_be_lazy
@@ -22,7 +26,7 @@ from seatrial.objects.marks import call_action, parameters_of
 from seatrial.objects.message import POSITIONAL, Call, Sent, handler_of
 from seatrial.objects.origin import is_internal
 from seatrial.objects.process import STEP, Participant, StepDisabled, is_method, missing_attribute, name_of
-from seatrial.objects.read_cache import Memo, Read
+from seatrial.objects.read_cache import Gap, Memo, Read
 from seatrial.objects.scope import per_check
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.system import State, System, with_changes
@@ -37,20 +41,23 @@ States = tuple[State, ...]
 """The state of the acting process, then those of its shared objects."""
 
 Changes = Sequence[tuple[int, Any]]
-"""The index and the new snapshot of each changed field."""
+"""The index of each changed field, and its new snapshot or a list of changed elements."""
 
 
-class Effect(NamedTuple):
-    """The result of a step that ran to its end. A state that has not changed is the same object."""
+@define(eq=False)
+class Effect:
+    """The result of a step that ran to its end. `is_idle` means that it changed and sent nothing."""
 
     states: States
     sends: tuple[Message, ...]
+    is_idle: bool
 
 
-class _Delta(NamedTuple):
-    """An `Effect` on whatever states agree in the fields that the step used."""
+@define(eq=False)
+class _Delta:
+    """An `Effect` on whatever states agree in the fields that the step used, by index of changed state."""
 
-    changes: Sequence[Changes]
+    changes: Sequence[tuple[int, Changes]]
     sends: tuple[Message, ...]
 
 
@@ -74,18 +81,25 @@ class Stepper:
         """By method, `_fields` without those that it has needed in full."""
         self._memos = defaultdict[Event, Memo](Memo)
 
-    def run(self, states: States, event: Event) -> Result:
-        """Return the result of an event."""
+    def run(self, states: States, event: Event, *, needs_states: bool = True) -> Result:
+        """Return the result of an event. Without `needs_states`, an effect may have the old states."""
         for state in states:
             if state.has_aliases_ or state.borrowed_:
                 return self._evaluate(states, event, [None] * len(states), ())
-        memo = self._memos[event]
-        if (found := memo.find(states)) is not None:
-            known: _Delta | Result = found[0]
-            return _apply(states, known) if isinstance(known, _Delta) else known
+        gap = self._memos[event].find(states)
+        if isinstance(gap, tuple):
+            known: _Delta | Result = gap[0]
+            if not isinstance(known, _Delta):
+                return known
+            after = _apply(states, known) if needs_states else states
+            return Effect(after, known.sends, not (known.changes or known.sends))
         if isinstance(event.event if type(event) is Chosen else event, Crash | Stop):
             return self._evaluate(states, event, [None] * len(states), ())
-        gap, lazy = memo.find_gap(states), self._lazy[call_of(event).method]
+        return self._fill(gap, states, event)
+
+    def _fill(self, gap: Gap, states: States, event: Event) -> Result:
+        """Run a step whose result is not known, and memoize that."""
+        lazy = self._lazy[call_of(event).method]
         while True:
             try:
                 result = self._evaluate(states, event, lazy, gap.path)
@@ -97,8 +111,8 @@ class Stepper:
                     for fields, is_abandoned in zip(lazy, abandoned, strict=True)
                 ]
         if type(result) is Effect:
-            if (changes := _changes(states, result.states)) is not None:
-                gap.fill(self._reads, _Delta(changes, result.sends))
+            if (delta := _delta(states, result, {*self._reads})) is not None:
+                gap.fill(self._reads, delta)
         elif not isinstance(result, Failure):
             gap.fill(self._reads, result)
         return result
@@ -110,13 +124,24 @@ class Stepper:
         self._reads.clear()
         try:
             attempt = partial(self._attempt, states, event, lazy, expected)
-            return evaluate(attempt, partial(_comparable, states, event), cache_key=(event, states))
+            result: Result = evaluate(attempt, partial(self._comparable, event), cache_key=(event, states))
         except (ModelError, WrongUsage) as error:
             method = call_of(event).method
             reason = f"{self._name} in {method}: {error}"
             if ", line " not in reason:
                 reason += location_of(class_attribute(type(self._system.participants[self._name]), method))
             return Refusal(reason)
+        return result
+
+    def _comparable(self, event: Event, result: Result) -> object:
+        """Return what must not depend on the order of a set. It excludes the text of an error."""
+        if not isinstance(result, Effect):
+            return Failure if isinstance(result, Failure) else result
+        if isinstance(event, Do) and result.is_idle:
+            return None  # the same as being disabled
+        if self._system.ordered:
+            return result.states, sorted(result.sends, key=attrgetter("destination"))
+        return result.states, Counter(result.sends)
 
     def _attempt(  # noqa: C901  # one branch for each way in which a step can end
         self,
@@ -159,10 +184,11 @@ class Stepper:
             system.deactivate(states)
         if after is None:
             return STEP.options or None
-        for old, new in zip(states, after, strict=True):
-            if old is not new:
-                system.check_private(old, new)
-        return Effect(after, tuple([Message(self._name, ProcessId(name), call) for name, call in outbox]))
+        changed = [(old, new) for old, new in zip(states, after, strict=True) if old is not new]
+        for pair in changed:
+            system.check_private(*pair)
+        sends = tuple([Message(self._name, ProcessId(name), payload) for name, payload in outbox])
+        return Effect(after, sends, not (changed or sends))
 
     def _record_reads(self, states: States, lazy: Sequence[LazyFields | None]) -> None:
         """Complete `_reads`. Raises NeedsAllFields if the run may have missed a field."""
@@ -224,31 +250,28 @@ class Stepper:
             _check_result(result, event)
 
 
-def _apply(states: States, delta: _Delta) -> Effect:
-    after = [
-        with_changes(state, changes, state.links_) if changes else state
-        for state, changes in zip(states, delta.changes, strict=True)
-    ]
-    return Effect(tuple(after), delta.sends)
+def _apply(states: States, delta: _Delta) -> States:
+    after = [*states]
+    for index, changes in delta.changes:
+        after[index] = with_changes(states[index], changes, states[index].links_)
+    return tuple(after)
 
 
-def _changes(before: States, after: States) -> list[Changes] | None:
-    """Return the changes of each state, or None if they cannot be applied to other states."""
-    changes: list[Changes] = []
-    for old, new in zip(before, after, strict=True):
+def _delta(before: States, effect: Effect, reads: Container[Read]) -> _Delta | None:
+    """Return the changes of an effect, or None if they cannot be applied to other states."""
+    changed = []
+    for key, (old, new) in enumerate(zip(before, effect.states, strict=True)):
         if new.has_aliases_ or new.borrowed_ or new.is_stopped_:
             return None
-        pairs = () if old is new else enumerate(zip(old.snapshots_of_(), new.snapshots_of_(), strict=True))
-        changes.append([(index, now) for index, (was, now) in pairs if was is not now])
-    return changes
-
-
-def _comparable(before: States, event: Event, result: Result) -> object:
-    """Return what must not depend on the order of a set: all but the order of sends and an error's text."""
-    if isinstance(result, Effect):
-        is_idle = isinstance(event, Do) and result == (before, ())  # the same as being disabled
-        return None if is_idle else (result.states, Counter(result.sends))
-    return Failure if isinstance(result, Failure) else result
+        if old is not new:
+            fields = enumerate(zip(old.names_, old.snapshots_of_(), new.snapshots_of_(), strict=True))
+            changes = [
+                (index, now if (key, name) in reads else changed_elements(was, now))
+                for index, (name, was, now) in fields
+                if was is not now
+            ]
+            changed.append((key, changes))
+    return _Delta(changed, effect.sends)
 
 
 @per_check

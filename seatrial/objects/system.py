@@ -19,6 +19,7 @@ from seatrial.core.system import check_process_count
 from seatrial.objects.borrowed import Borrowed
 from seatrial.objects.budgets import Budgets, check_budget
 from seatrial.objects.crash import Reset, check_can_crash, check_durable_syntax
+from seatrial.objects.elements import with_elements
 from seatrial.objects.fields import UNKNOWN, class_attribute, class_location, fields_of, optional_fields
 from seatrial.objects.message import Reference
 from seatrial.objects.process import (
@@ -85,10 +86,10 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
 
 
 def with_changes(state: State, changes: Iterable[tuple[int, Any]], links: Any) -> State:
-    """Return a state with other links, and with new snapshots for the fields at some indexes."""
+    """Return a state with other links, and for some indexes a new field or a list of its changed elements."""
     values = [*state.snapshots_of_()]
     for index, snapshot in changes:
-        values[index] = snapshot
+        values[index] = with_elements(values[index], snapshot) if type(snapshot) is list else snapshot
     return type(state)(
         state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_, *values
     )

@@ -9,7 +9,7 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.attempt import current
 from seatrial.objects.lazy import LazyFields, LazyViewFields, NeedsAllFields, can_be_lazy
 from seatrial.objects.process import VIEW
-from seatrial.objects.read_cache import Read
+from seatrial.objects.read_cache import UNSEEN, Read
 from seatrial.objects.reads import clear_cached_properties, clear_default_entries
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import Freezer
@@ -41,7 +41,10 @@ class Views:
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:
         """Return what was read. Raises ModelError if the property changed a process."""
+        assert current.attempt is not None
         reads = self._reads.copy()
+        if current.attempt.may_bypass_attributes:
+            reads += [(key, UNSEEN) for key in self._objects]
         for key, view in self._objects.items():
             state = states[key]
             if self.system.freeze(view, state) != state and _without_reads(view, state) != _without_reads(

@@ -7,7 +7,7 @@ from typing import Any, Self, get_args, get_origin
 
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.field_types import Undefined, alternatives
-from seatrial.objects.fields import class_location, fields_of, scope_of
+from seatrial.objects.fields import class_location, classes_by_name, fields_of, scope_of
 from seatrial.objects.process import Participant
 
 COLLECTIONS: dict[Any, type] = {
@@ -24,8 +24,7 @@ def wire(name: str, field: str, processes: Mapping[str, Participant]) -> Any:
     """Return the value for a field without a default. Raises WrongUsage unless its annotation implies one."""
     cls = type(processes[name])
     hint, owner, _ = fields_of(cls)[field]
-    classes = {base.__name__: base for process in processes.values() for base in type(process).__mro__}
-    classes |= {base.__name__: base for base in cls.__mro__}
+    classes = classes_by_name([*processes.values(), processes[name]])
     scope = ChainMap(classes, dict(scope_of(owner)))
     remedy = f"give it a default or pass {cls.__name__}({field}=…){class_location(cls)}"
 

@@ -33,7 +33,7 @@ RELEASE = "self.lock.release(self.token)"
 INVARIANT = "return store.writes == sorted(store.writes)"
 WITNESS = "return a.token and b.token"
 
-NONDETERMINISTIC = "which is not determined by the state; make the value a parameter of an action, so that every possibility is checked"
+NONDETERMINISTIC = "which is not determined by the state; make the value a parameter of an action, or use choose(), so that every possibility is checked"
 NO_SNAPSHOT = (
     "which cannot be part of the state; use numbers, strings, lists, sets, dicts, and objects made of them"
 )
@@ -140,7 +140,7 @@ USAGE_ERRORS: dict[str, tuple[Changes, str]] = {
             FIELDS: f"{FIELDS}    waiting = set()\n",
             "require(self.free)": "self.waiting.add(client); client = next(iter(self.waiting)); require(self.free)",
         },
-        "lock in acquire: its result depends on the iteration order of a set, or of a dict filled from a set; use sorted(), or make the choice a parameter of an action (lock.py, line N)",
+        "lock in acquire: its result depends on the iteration order of a set, or of a dict filled from a set; use sorted() or choose(), or make the choice a parameter of an action (lock.py, line N)",
     ),
     "thread-local as a field": (
         {FIELDS: f"{FIELDS}    guard: object = field(default_factory=threading.local)\n",

@@ -137,8 +137,10 @@ class Inspector:
 
     def of_all(self, properties: Sequence[Property], local_states: tuple[Local, ...]) -> Observations:
         """Evaluate properties that take all processes of one class. Skip them if there are none."""
-        matching = tuple(local for local in local_states if isinstance(local, properties[0].of))
-        return self.evaluate(properties, matching, matching) if matching else ()
+        of = properties[0].of
+        matching = tuple([local for local in local_states if isinstance(local, of)])
+        applicable = [prop for prop in properties if matching and not (prop.skips and prop.skips(matching))]
+        return self.evaluate(applicable, (), matching)
 
     def evaluate(self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any) -> Observations:
         """Call each property whose type matches all `subjects`. An exception counts as a violation."""

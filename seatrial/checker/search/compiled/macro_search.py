@@ -49,11 +49,10 @@ from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.resources import defer_sigint
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.encoding import fields_of
-from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import System
 
-UNSUPPORTED = "the macro-step search does not support {}; remove --late"
+UNSUPPORTED = "{}, which macro steps do not support"
 
 CAPACITY = 64
 """The maximum number of messages in flight during a macro step."""
@@ -111,7 +110,7 @@ class _Search:
         abstraction: Callable[[Any], Hashable],
     ) -> None:
         if system.initial_messages or any(prop.shape is Shape.TRANSITION for prop in properties):
-            raise WrongUsage(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
+            raise LimitReached(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
         self.system, self.late, self.abstraction = system, late, abstraction
         self.inspector = Inspector(
             [prop for prop in properties if not prop.is_witness], raise_model_errors=True
@@ -199,7 +198,7 @@ class _Search:
         if len(missing):
             self.tables.fill(missing[:, [LOCAL, EVENT]])
             if self.tables.program.max_branches:
-                raise WrongUsage(UNSUPPORTED.format("choose() or several initial states"))
+                raise LimitReached(UNSUPPORTED.format("choose() or several initial states"))
         return self._run_checks()
 
     def _find_peers(self) -> Array:

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, add_new_keys, unpack_key
+from seatrial.checker.search.compiled.footprints import FootprintFilter
 from seatrial.checker.search.compiled.store.levels import Level
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.compiled.worker import Worker
@@ -42,6 +43,11 @@ class PropertyMonitor:
         self._tables = tables
         self._inspector = inspector
         self._known_pairs, self._known_combinations, self._known_steps = set[int](), set[int](), set[int]()
+        self._filters = {
+            view: FootprintFilter(properties, tables.locals)
+            for view, properties in enumerate(tables.views)
+            if len(tables.renamings) == 1 and all(prop.footprint for prop in properties)
+        }
         self.witnesses: dict[str, str] = {}
         self.violated: set[str] = set()
         self.bad_locals: set[int] = set()
@@ -84,8 +90,9 @@ class PropertyMonitor:
                 self._check_pair(*unpack_key(key))
         for worker in workers:
             keys, rows = worker.combinations.drain()
-            for key, (view, *local_ids) in zip(keys.tolist(), rows.tolist(), strict=True):
-                self._check_combination(key, view, local_ids)
+            for view in range(len(self._tables.views)):
+                is_in_view = rows[:, 0] == view
+                self._check_combinations(keys[is_in_view].tolist(), view, rows[is_in_view, 1:])
         for worker in workers:
             for key in add_new_keys(worker.watched.drain()[0].tolist(), self._known_steps):
                 self._check_step(*unpack_key(key))
@@ -150,6 +157,18 @@ class PropertyMonitor:
         if self._violates(self._inspector.of_pair, self._tables.projections[a], self._tables.projections[b]):
             self.bad_pairs.add(_key(a, b))
 
+    def _check_combinations(self, keys: Sequence[int], view: int, rows: Array) -> None:
+        def is_violation(index: int) -> bool:
+            self._check_combination(keys[index], view, rows[index].tolist())
+            return (view, keys[index]) in self.bad_combinations
+
+        if view in self._filters and self.journal is None:  # after a resume, the properties may read more
+            self._filters[view].check(rows, is_violation)
+            self._known_combinations.update(keys)
+        else:
+            for key, local_ids in zip(keys, rows.tolist(), strict=True):
+                self._check_combination(key, view, local_ids)
+
     def _check_combination(self, key: int, view: int, local_ids: Sequence[int]) -> None:
         if key in self._known_combinations:
             return
@@ -188,6 +207,8 @@ class PropertyMonitor:
 
     def _in_order(self, processes: Sequence[ProcessId], local_states: Sequence[Local]) -> tuple[Local, ...]:
         """Sort local states into the system's process order."""
+        if processes is self._tables.system.processes:
+            return tuple(local_states)
         by_process = dict(zip(processes, local_states, strict=True))
         return tuple(by_process[process] for process in self._tables.system.processes)
 

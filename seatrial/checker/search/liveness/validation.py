@@ -220,16 +220,15 @@ def _find_starvation(
     # Taking any action of a unit satisfies the whole unit.
     units = [{action.unit or action for action in enabled} for enabled in enabled_by_state]
     taken = {action.unit or action for action in run}
-    for action in dict.fromkeys(action for enabled in enabled_by_state for action in enabled):
+    actions = dict.fromkeys(action for enabled in enabled_by_state for action in enabled)
+    taken |= {
+        action.unit or action for action in actions if any(_can_stutter(action, state) for state in states)
+    }
+    for action in actions:
         unit = action.unit or action
         is_required = is_strongly_fair(fairness, action) or all(unit in enabled for enabled in units)
         stays = action.message is None or persistent is None or action.message in persistent
-        if (
-            is_required
-            and stays
-            and unit not in taken
-            and not any(_can_stutter(action, state) for state in states)
-        ):
+        if is_required and stays and unit not in taken:
             return action, {name for enabled in enabled_by_state for name in enabled.get(action, ())}
     return None
 
