@@ -55,6 +55,7 @@ class Action:
         branch: Set if the action is one of the branches of another; see `Branching`.
         starts: Whether it leads from a placeholder to an initial state, in a system that has several. The
             placeholder is not counted as a state, and every run leaves it.
+        bookkeeper: A process that takes part only to update a record, and that diagrams leave out.
 
     Example:
         >>> print(Action("tick", ((ProcessId("clock"), "tick"),), description="the clock ticks"))
@@ -72,6 +73,7 @@ class Action:
     strong: bool = field(default=False, eq=False)
     branch: "Branch | None" = field(default=None, eq=False, repr=False)
     starts: bool = field(default=False, eq=False, repr=False)
+    bookkeeper: ProcessId | None = field(default=None, eq=False, repr=False)
 
     def __str__(self) -> str:
         return self.description

@@ -36,7 +36,14 @@ def delivery_action(system: System, message: Message, event: type[Receive] = Rec
     description = f"{message.destination} gets {message.payload} from {message.source}"
     unit = ("deliver", link, message.source) if system.fair_loss and system.ordered else None
     return Action(
-        "deliver", parts, message, description=description, unit=unit, fair=True, strong=system.fair_loss
+        "deliver",
+        parts,
+        message,
+        description=description,
+        unit=unit,
+        fair=True,
+        strong=system.fair_loss,
+        bookkeeper=message.source if system.records_messages and len(link) == 2 else None,
     )
 
 
@@ -49,7 +56,9 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         missed: Parts = ((message.destination, Miss(message)),) if system.sequence_modulus else ()
         if system.records_messages:
             missed = ((message.source, Drop(message)),)
-        return Action("lose", (*missed, *_spend_budget(system, "losses")), message, description=description)
+        parts = (*missed, *_spend_budget(system, "losses"))
+        bookkeeper = message.source if system.records_messages else None
+        return Action("lose", parts, message, description=description, bookkeeper=bookkeeper)
 
     def duplicate(message: Message) -> Action:
         once = delivery_action(system, message, ReceiveOnce)

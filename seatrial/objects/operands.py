@@ -1,6 +1,7 @@
 """Find the attribute loads whose value is only indexed, measured or searched, and so cannot be kept.
 
-In ``self.table[key]`` or ``len(self.table)``, nothing but that one operation sees the container.
+In ``self.table[key]`` or ``len(self.table)``, nothing but that one operation sees the container. The same
+goes for ``table = self.table``, if the function uses that variable only in those ways.
 """
 
 import builtins
@@ -20,6 +21,7 @@ _COMPUTATIONS = {
 """With `_PUSHES`, the instructions that may compute a subscript. Each replaces its operands by a result."""
 
 _TESTS = ("CONTAINS_OP", "UNARY_NOT", "TO_BOOL", "POP_JUMP_")
+_INTROSPECTION = {"locals", "vars", "eval", "exec", "f_locals"}
 _VARIABLES = {"LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF"}
 
 _INSPECTORS = {
@@ -50,17 +52,60 @@ def _find(code: CodeType, namespace: Mapping[str, Any]) -> dict[int, str]:
     original, verdicts = instructions_of(code), dict[Any, bool]()
     for index, op in enumerate(original):
         if op.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
-            key, following = (op.positions, op.argval), original[index + 1 :]
+            key = op.positions, op.argval
             verdicts[key] = verdicts.get(key, True) and (
-                following[0].opname.startswith(_TESTS)
-                or _is_indexed(following)
-                or _is_inspector_argument(original[: index + 1], following[0], namespace)
+                _is_inspected(original, index, namespace) or _is_stored_to_inspect(original, index, namespace)
             )
     return {
         op.offset: op.argval
         for op in dis.get_instructions(code)
         if op.opname == "LOAD_ATTR" and verdicts.get((op.positions, op.argval))
     }
+
+
+def _is_inspected(ops: Sequence[dis.Instruction], index: int, namespace: Mapping[str, Any]) -> bool:
+    """Return whether the value that an instruction loads goes to an operation that accepts a stand-in."""
+    following = ops[index + 1 :]
+    return (
+        following[0].opname.startswith(_TESTS)
+        or _is_indexed(following)
+        or _is_inspector_argument(ops[: index + 1], following[0], namespace)
+    )
+
+
+def _is_stored_to_inspect(ops: Sequence[dis.Instruction], index: int, namespace: Mapping[str, Any]) -> bool:
+    """Return whether the value goes to a local variable, every load of which passes `_is_inspected`."""
+    variable = _variable_assigned(ops[index + 1 :])
+    if variable is None or any(op.argval in _INTROSPECTION for op in ops if isinstance(op.argval, str)):
+        return False
+    for position, op in enumerate(ops):
+        names = op.argval if isinstance(op.argval, tuple) else (op.argval,)
+        is_use = op.opcode in dis.haslocal and variable in names and op.opname != "STORE_FAST"
+        if is_use and not (op.opname in _VARIABLES and _is_inspected(ops, position, namespace)):
+            return False
+    return True
+
+
+def _variable_assigned(following: Sequence[dis.Instruction]) -> str | None:
+    """Return the local variable that gets the value on top of the stack, as in ``a, b = self.a, self.b``."""
+    depth = 0
+    for op in following:
+        if op.opname == "STORE_FAST" and not depth:
+            return str(op.argval)
+        if op.opname == "SWAP":
+            depth = {0: op.argval - 1, op.argval - 1: 0}.get(depth, depth)
+        elif op.opname == "STORE_FAST" or _stays_above(op, depth):
+            depth += dis.stack_effect(op.opcode, op.arg)
+        else:
+            break
+    return None
+
+
+def _stays_above(op: dis.Instruction, depth: int) -> bool:
+    """Return whether an instruction leaves alone the value that has `depth` others above it on the stack."""
+    if op.opname in _COMPUTATIONS:
+        return min(depth, depth + dis.stack_effect(op.opcode, op.arg)) > 0
+    return op.opname.startswith(_PUSHES)
 
 
 def _is_indexed(following: Sequence[dis.Instruction]) -> bool:
@@ -76,10 +121,9 @@ def _is_indexed(following: Sequence[dis.Instruction]) -> bool:
         ] * 2
         if depth == 1 and (is_subscript or is_augmented):
             return True
-        after = depth + dis.stack_effect(op.opcode, op.arg)
-        if not op.opname.startswith(_PUSHES) and not (op.opname in _COMPUTATIONS and min(depth, after) > 0):
+        if not _stays_above(op, depth):
             return False
-        depth = after
+        depth += dis.stack_effect(op.opcode, op.arg)
     return False
 
 

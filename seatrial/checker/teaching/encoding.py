@@ -182,6 +182,8 @@ class TableEncoder:
             "of": process,
             "label": [*map(self._texts, self._labels.get(action, (action.kind.replace("-", " "), "")))],
         }
+        if action.bookkeeper is not None:
+            encoded["bookkeeper"] = self._numbers[action.bookkeeper]
         if action.branch is not None:
             kind, detail = self._labels.get(action.branch.base, (action.kind.replace("-", " "), ""))
             encoded["label"] = [*map(self._texts, (kind, f"{detail} {action.branch.label}".strip()))]

@@ -199,7 +199,9 @@ class _StepEffects:
         monitor: RuleMonitor | None,
     ) -> None:
         self.by_network = message_status == "lost"
-        self.participants = tuple(dict.fromkeys(process for process, _ in action.parts))
+        self.participants = tuple(
+            dict.fromkeys(process for process, _ in action.parts if process != action.bookkeeper)
+        )
         self.active = set[ProcessId]()
         self.sends = list[tuple[ProcessId, Message]]()
         self.deviations = list[Deviation]()

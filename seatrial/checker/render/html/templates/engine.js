@@ -79,6 +79,11 @@ class Model {
     return { action: number, locals, messages, exceeds, sent };
   }
 
+  // Whether the step that led to a node of a run visibly changed a process.
+  hasChanged(process, { parent, state, action }) {
+    return Boolean(parent) && parent.state.locals[process] !== state.locals[process] && this.actions[action].bookkeeper !== process;
+  }
+
   // Return the enabled steps in the model's order, including those that exceed a bound.
   steps(state) {
     const found = [];

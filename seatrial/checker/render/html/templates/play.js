@@ -149,7 +149,7 @@
   ];
   const stepSummary = ({ model, current }, fresh) => {
     const changed = current.state.locals.map((_, index) => index)
-      .filter((index) => current.parent.state.locals[index] !== current.state.locals[index] && !model.processes[index][1])
+      .filter((index) => model.hasChanged(index, current) && !model.processes[index][1])
       .map((index) => `${processName(model, index)}: ${textAt(model.figures[current.state.locals[index]].summary)}`);
     const sent = current.sent.map((item) => gettext("{} sends “{}”", processName(model, model.messages[item][0]), textAt(model.messages[item][2])));
     return [

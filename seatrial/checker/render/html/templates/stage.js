@@ -63,7 +63,7 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     const { model, current } = run;
     const [name] = model.cards[cardIndex];
     const matching = steps.filter((step) => model.actions[step.action].at === cardIndex && model.actions[step.action].message === undefined);
-    const isNew = (process) => current.parent && current.parent.state.locals[process] !== current.state.locals[process];
+    const isNew = (process) => model.hasChanged(process, current);
     const process = model.processes.findIndex(([, isBackground, of]) => of === cardIndex && !isBackground);
     const figure = process < 0 ? null : model.figures[current.state.locals[process]];
     const parts = current.state.locals.flatMap((local, of) => (model.figures[local].parts ?? []).filter(([at]) => at === cardIndex).map((part) => renderComponent(part, isNew(of), matching.filter((step) => model.actions[step.action].of === of))));

@@ -30,7 +30,7 @@ const createTimeline = ({ gettext, describeAction }, jump) => {
         const part = fate === "lost" ? 0.6 : 1;
         parts.push(line(`flight ${fate}`, x(start), from, x(start) + (x(at) - x(start)) * part, from + (to - from) * part));
       }
-      const changed = item.state.locals.flatMap((local, process) => (local === item.parent.state.locals[process] ? [] : [model.processes[process][2]]));
+      const changed = item.state.locals.flatMap((_, process) => (model.hasChanged(process, item) ? [model.processes[process][2]] : []));
       const actor = message === undefined ? card : fate === "lost" ? null : ends[1];
       lanes.filter((lane) => lane === actor || changed.includes(lane))
         .forEach((lane) => parts.push(shape("circle", { class: item.deviation ? "wrong" : "dot", cx: x(at), cy: y(lane), r: 0.28 })));
