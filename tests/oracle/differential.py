@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from hypothesis import HealthCheck, given, seed, settings
 from oracle_api import load
-from oracle_search import Outcome, Search
+from oracle_search import EXHAUSTIVE, Outcome, Search
 from program_features import FEATURES
 from random_programs import ENVIRONMENTS, programs
 
@@ -91,6 +91,7 @@ def _check(module, limits, engine):
         () if verdict == "deadlock" else _function_names(result.violated),
         _function_names(result.witnesses),
         result.violation.message if result.violation else " ".join(report.unexercised),
+        result.transitions if verdict in EXHAUSTIVE else None,
     )
 
 

@@ -24,9 +24,22 @@ class Refused(BaseException):
     """The model did something that the semantics exclude."""
 
 
+class Undecided(BaseException):
+    """A step calls `choose` more often than its path says. The argument is the number of options."""
+
+
 def require(condition):
     if not condition:
         raise Disabled
+
+
+def choose(options):
+    return _RUNNING[0].pick(options)
+
+
+def set_running(execution):
+    """Make an execution answer the calls of `choose`."""
+    _RUNNING[:] = [execution]
 
 
 def _mark(mode, function=None, *, strong=False):
@@ -36,10 +49,10 @@ def _mark(mode, function=None, *, strong=False):
     return function
 
 
-may, will, timeout = (partial(_mark, mode) for mode in ("may", "will", "timeout"))
+may, will, timeout, initially = (partial(_mark, mode) for mode in ("may", "will", "timeout", "initially"))
 hints = cache(partial(get_type_hints, include_extras=True))
 signature = cache(inspect.signature)
-_SENTINELS = {}
+_SENTINELS, _RUNNING = {}, []
 
 
 def clone(value, replacements=()):
@@ -88,6 +101,9 @@ class Member:
     def __deepcopy__(self, memo):
         return self
 
+    def __str__(self):
+        return self._name
+
     def __lt__(self, other):
         return self._name < other._name
 
@@ -113,8 +129,9 @@ class Process(Member):
 
 
 class System:
-    def __init__(self, *, limits=(), ordered=False, merge_messages=False, **named):
+    def __init__(self, *, limits=(), ordered=False, merge_messages=False, fair_loss=False, **named):
         self.limits, self.ordered, self.merge_messages = dict(limits), ordered, merge_messages
+        self.fair_loss, self.groups = fair_loss, named
         self.allowed = {fault: named.pop(fault, 0) for fault in FAULTS}
         self.members = {}
         for name, value in named.items():

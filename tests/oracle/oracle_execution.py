@@ -10,7 +10,18 @@ from math import inf
 from types import BuiltinFunctionType, FunctionType
 from typing import Literal, get_args, get_origin
 
-from oracle_api import InFlight, Member, Process, clone, hints, member_class, require, signature
+from oracle_api import (
+    InFlight,
+    Member,
+    Process,
+    Undecided,
+    clone,
+    hints,
+    member_class,
+    require,
+    set_running,
+    signature,
+)
 from oracle_threads import Thread
 
 ATOMS = int | str | bytes | float | range | Enum | type | FunctionType | BuiltinFunctionType | None
@@ -55,6 +66,11 @@ def _describe_attributes(value, seen):
 @cache
 def actions(cls):
     """Map the name of each action to "may", "will", "strong" or "timeout"."""
+    return {name: mode for name, mode in _marks(cls).items() if mode != "initially"}
+
+
+@cache
+def _marks(cls):
     members = (item for base in reversed(cls.__mro__) for item in vars(base).items())
     return {name: member.mode for name, member in members if hasattr(member, "mode")}
 
@@ -74,9 +90,13 @@ def _durable_fields(cls):
 
 
 class Execution:
-    """The state after a path. A step is the name of one of the methods below, followed by its arguments."""
+    """The state after a path, which begins with the step "start".
 
-    def __init__(self, scenario, path=()):
+    A path pairs each step with the indexes of the options that it chooses. A step is the name of one of the
+    methods below, followed by its arguments.
+    """
+
+    def __init__(self, scenario, path):
         self.system = scenario.build(**scenario.parameters)
         self.named = scenario.parameters | self.system.named
         self.members, self.budgets = self.system.members, dict(self.system.allowed)
@@ -87,8 +107,7 @@ class Execution:
                 processes = [name for name, member in self.members.items() if isinstance(member, Process)]
                 self.budgets[fault] = inf if any(self._has_quota(fault, name) for name in processes) else 0
         self.messages, self.stopped, self.down, self.threads = [], set(), set(), {}
-        self.running, self.has_sent = None, False
-        self.sequence_numbers = Counter()
+        self.running, self.has_sent, self.picks = None, False, []
         for name, member in self.members.items():
             member._name, member._execution = name, self
             for field, hint in hints(type(member)).items():
@@ -98,8 +117,9 @@ class Execution:
             self._start_thread(member)
         if self.budgets["crashes"]:
             self.initial = {name: clone(attributes(member)) for name, member in self.members.items()}
-        for step in path:
-            self.take(step)
+        set_running(self)
+        for step, picks in path:
+            self.take(step, picks)
 
     def instances(self, cls):
         return [member for member in self.members.values() if isinstance(member, cls)]
@@ -111,7 +131,6 @@ class Execution:
         threads = tuple(describe(thread.state(), seen) for thread in self.threads.values())
         if self.system.ordered:
             network = tuple(describe(message, {}) for message in sorted(self.messages, key=_link))
-            network += tuple(sorted(self.sequence_numbers.elements()))
         else:
             network = frozenset(self._copies().items())
         return (
@@ -124,12 +143,13 @@ class Execution:
             *self.quotas.values(),
         )
 
-    def is_within_limits(self):
-        return all(size <= limit for name, limit in self.system.limits.items() for size in self._sizes(name))
+    def exceeded_limits(self):
+        limits = self.system.limits.items()
+        return {name for name, limit in limits if any(size > limit for size in self._sizes(name))}
 
     def _sizes(self, limit):
-        if limit == "copies" and self.system.ordered:  # sequence numbers or merging make each message unique
-            return [1] * len(self.messages)
+        if limit == "link":
+            return Counter(map(_link, self.messages)).values()
         if limit in {"messages", "copies"}:
             return self._copies().values() if limit == "copies" else [len(self.messages)]
         owner, *path = limit.split(".")
@@ -155,9 +175,6 @@ class Execution:
         self.has_sent = True
         if not (self.system.merge_messages and describe(message, {}) in self._copies()):
             self.messages.append(message)
-        if self.system.ordered and not self.system.merge_messages:
-            self.sequence_numbers[_link(message)] += 1
-            self.sequence_numbers[_link(message)] %= self.system.limits["messages"] + 1
 
     def candidates(self):
         """Yield the steps to try, deliveries first."""
@@ -173,7 +190,7 @@ class Execution:
         targets = {
             "crashes": [name for name in alive if self._has_quota("crashes", name)],
             "stops": [name for name in alive if self._has_quota("stops", name)],
-            "losses": heads,
+            "losses": self._distinct_losses() if self.system.ordered else heads,
             "duplicates": heads,
             "cuts": [link for link in map(frozenset, combinations(names, 2)) if link not in self.down],
             "partitions": [] if self.down else sides,
@@ -183,6 +200,15 @@ class Execution:
             yield from (("repair", {link}) for link in self.down)
         if self.system.allowed["partitions"] and self.down:
             yield "repair", set(self.down)
+
+    def _distinct_losses(self):
+        """Return the indexes of the messages that differ from their predecessor on the link."""
+        latest, indexes = {}, []
+        for index, message in enumerate(self.messages):
+            if latest.get(_link(message)) != describe(message, {}):
+                indexes.append(index)
+            latest[_link(message)] = describe(message, {})
+        return indexes
 
     def _quota_keys(self, fault, name):
         return [
@@ -209,15 +235,34 @@ class Execution:
                 values.append([(parameter, value) for value in domain])
         return product(product(*processes), product(*values))
 
-    def take(self, step):
+    def pick(self, options):
+        """Return the option that the path selects. Equal options count once, unless they are mutable."""
+        if isinstance(options, set | frozenset):
+            options = sorted(options, key=lambda option: repr(describe(option, {})))
+        distinct = {}
+        for option in options:
+            mutable_parts = {}
+            description = describe(option, mutable_parts)
+            distinct.setdefault((description, id(option) if mutable_parts else None), option)
+        if not self.picks:
+            raise Undecided(len(distinct))
+        return list(distinct.values())[self.picks.pop(0)]
+
+    def take(self, step, picks):
         kind, *arguments = step
-        self.has_sent = False
+        self.has_sent, self.picks = False, list(picks)
         if kind in self.budgets:
             self.budgets[kind] -= 1
             for key in self._quota_keys(kind, arguments[0]):
                 self.quotas[key] -= 1
         getattr(self, kind)(*arguments)
         self.running = None
+
+    def start(self):
+        for name, member in self.members.items():
+            for method, mode in _marks(type(member)).items():
+                if mode == "initially":
+                    self.act(name, method, *self.pick(self._choices(name, method)))
 
     def act(self, name, action, processes, values):
         self.running = self.members[name]

@@ -1,9 +1,10 @@
 """Binding and evaluating properties, and deciding liveness from the definition of fairness."""
 
 from itertools import product
+from types import SimpleNamespace
 from typing import get_origin
 
-from oracle_api import InFlight, hints, member_class, signature
+from oracle_api import InFlight, System, hints, member_class, signature
 
 
 def bindings(execution, *functions):
@@ -29,6 +30,8 @@ def results(function, execution, binding, **given):
             domains.append([given.get(name) or execution.members[binding[name]]])
         elif hint is InFlight:
             domains.append(execution.messages)
+        elif hint == list[InFlight]:
+            domains.append([execution.messages])
         elif name in execution.named:
             domains.append([execution.named[name]])
         else:
@@ -51,6 +54,11 @@ def in_state(function, execution):
 
 
 def in_step(function, before, after):
+    if hints(function)["after"] is System:
+        old, new = (
+            SimpleNamespace(in_flight=side.messages, **side.system.groups) for side in (before, after)
+        )
+        return list(results(function, after, {}, before=old, after=new))
     return [
         result
         for process in after.instances(hints(function)["after"])
@@ -58,15 +66,15 @@ def in_step(function, before, after):
     ]
 
 
-def liveness(nodes, kind, goal, trigger):
-    """Return "violated", "undetermined", "holds" or "untriggered". `nodes` starts with the initial state."""
+def liveness(nodes, initial, kind, goal, trigger):
+    """Return "violated", "undetermined", "holds" or "untriggered"."""
     verdicts = {"untriggered"}
     for binding in bindings(nodes[0].execution, goal, trigger or goal):
         bad = {node for node in nodes if not all(results(goal, node.execution, binding))}
         if trigger:
             starts = [node for node in nodes if all(results(trigger, node.execution, binding))]
         else:
-            starts = nodes[:1] if kind == "eventually" else nodes
+            starts = initial if kind == "eventually" else nodes
         region = set(nodes) if kind == "eventually_always" else _reachable(starts, bad)
         if _has_fair_run(region, bad):
             return "violated"

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from oracle_api import FAULTS, Disabled, Refused
+from oracle_api import FAULTS, Disabled, Refused, Undecided
 from oracle_execution import Execution, actions, describe
 from oracle_properties import in_state, in_step, liveness
 
@@ -17,6 +17,8 @@ class Outcome:
     violated: tuple[str, ...] = ()
     witnesses: tuple[str, ...] = ()
     detail: str = field(default="", compare=False)
+    transitions: int | None = None
+    """Only after an exhaustive search."""
 
 
 @dataclass(eq=False)
@@ -30,16 +32,23 @@ class Node:
     """Whether a limit forbids a step that is subject to fairness."""
 
 
+EXHAUSTIVE = {"holds", "vacuous", "undetermined", "liveness violated"}
+
+
 class Search:
     def __init__(self, scenario):
         self.scenario = scenario
         self.nodes, self.depth, self.transitions = {}, 0, 0
         self.violated, self.witnesses, self.occurred = set(), set(), set()
         self.initial_globals = self._globals()
+        self.constructed, self.initial, self.is_start_cut_short = Execution(scenario, ()), [], False
 
     def run(self, *, deadlock=False, max_states=float("inf")):
         """Return the outcome. It is incomplete if a level, number `self.depth`, exceeds `max_states`."""
-        level = [self._visit(Execution(self.scenario), ())]
+        try:
+            level = self.initial = self._start()
+        except Refused as error:
+            return Outcome("refused", detail=str(error))
         while level and not self.violated:
             if len(self.nodes) > max_states:
                 return self._outcome("incomplete")
@@ -53,6 +62,34 @@ class Search:
             level = list(self.nodes.values())[known:]
             self.depth += 1
         return self._outcome("violated", self.depth) if self.violated else self._exhausted()
+
+    def _start(self):
+        """Return the initial nodes. If there are several, choosing one is a step, and subject to limits."""
+        starts = list(self._branches((), ("start",)))
+        if not starts or not all(execution for _, execution in starts):
+            raise Refused("no initial state, or an exception in one")
+        self.depth = int(len(starts) > 1)
+        if not self.depth and starts[0][1].exceeded_limits() & {"messages", "copies"}:
+            raise Refused("too many messages at the start")
+        for path, execution in starts:
+            if self.depth and execution.exceeded_limits():
+                self.is_start_cut_short = True
+            else:
+                self._visit(execution, path)
+        return list(self.nodes.values())
+
+    def _branches(self, path, step, picks=()):
+        """Yield the path and the execution for each sequence of choices with which a step is enabled."""
+        longer = (*path, (step, picks))
+        try:
+            execution = self._execute(longer)
+        except Disabled:
+            return
+        except Undecided as options:
+            for index in range(options.args[0]):
+                yield from self._branches(path, step, (*picks, index))
+        else:
+            yield longer, execution
 
     def _globals(self):
         namespace = self.scenario.build.__globals__
@@ -92,35 +129,37 @@ class Search:
         """Try every step, and return whether any but a fault is enabled."""
         enabled, state = set(), node.execution.state()
         for step in node.execution.candidates():
-            kind, path = step[0], (*node.path, step)
+            kind = step[0]
             mode, obligation = _classify(node.execution, step)
             if mode == "timeout" and "deliver" in enabled:
                 continue
-            try:
-                execution = self._execute(path)
-            except Disabled:
-                continue
-            if execution and kind == "act" and not execution.has_sent and execution.state() == state:
-                node.edges.append((obligation, node))  # not a step, but it satisfies fairness
-                continue
-            enabled.add(kind)
-            node.obligations |= {obligation} - {None}
-            if execution is None:
-                self.violated.add("no_failure")
-            elif execution.is_within_limits():
-                self.transitions += 1
-                self.occurred.add((step[2], mode == "timeout") if kind == "act" else kind)
-                node.edges.append((obligation, self._visit(execution, path)))
-                for _, function, _ in self._properties("each_step"):
-                    self._record(function, in_step(function, node.execution, execution))
-            elif obligation:
-                node.is_cut_short = True
+            for path, execution in self._branches(node.path, step):
+                if execution and kind == "act" and not execution.has_sent and execution.state() == state:
+                    node.edges.append((obligation, node))  # not a step, but it satisfies fairness
+                else:
+                    self._take(
+                        node, path, execution, (step[2], mode == "timeout") if mode else kind, obligation
+                    )
+                    enabled.add(kind)
         return bool(enabled - set(FAULTS))
+
+    def _take(self, node, path, execution, kind, obligation):
+        node.obligations |= {obligation} - {None}
+        if execution is None:
+            self.violated.add("no_failure")
+        elif not execution.exceeded_limits():
+            self.transitions += 1
+            self.occurred.add(kind)
+            node.edges.append((obligation, self._visit(execution, path)))
+            for _, function, _ in self._properties("each_step"):
+                self._record(function, in_step(function, node.execution, execution))
+        elif obligation:
+            node.is_cut_short = True
 
     def _exhausted(self):
         nodes = list(self.nodes.values())
         verdicts = {
-            goal.__name__: liveness(nodes, kind, goal, trigger)
+            goal.__name__: liveness(nodes, self.initial, kind, goal, trigger) if nodes else "untriggered"
             for kind, goal, trigger in self._properties(
                 "eventually", "always_eventually", "eventually_always"
             )
@@ -129,9 +168,9 @@ class Search:
         self.occurred |= self.witnesses | {name for name in verdicts if verdicts[name] == "holds"}
         if self.violated:
             return self._outcome("liveness violated")
-        if "undetermined" in verdicts.values():
+        if "undetermined" in verdicts.values() or (verdicts and self.is_start_cut_short):
             return self._outcome("undetermined")
-        execution = nodes[0].execution
+        execution = self.constructed
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
         for member in execution.members.values():
             expected |= {(name, mode == "timeout") for name, mode in actions(type(member)).items()}
@@ -142,7 +181,8 @@ class Search:
     def _outcome(self, verdict, length=None, detail=""):
         states = None if "no_failure" in self.violated else len(self.nodes)
         violated = () if verdict == "deadlock" else tuple(sorted(self.violated))
-        return Outcome(verdict, states, length, violated, tuple(sorted(self.witnesses)), detail)
+        transitions = self.transitions if verdict in EXHAUSTIVE else None
+        return Outcome(verdict, states, length, violated, tuple(sorted(self.witnesses)), detail, transitions)
 
 
 def _classify(execution, step):
@@ -152,7 +192,10 @@ def _classify(execution, step):
     """
     match step:
         case "deliver", index:
-            return None, (False, describe(execution.messages[index], {}))
+            message, system = execution.messages[index], execution.system
+            if system.fair_loss and system.ordered:
+                return None, (True, message.source, message.destination)
+            return None, (system.fair_loss, describe(message, {}))
         case "act", name, action, processes, _:
             mode = actions(type(execution.members[name]))[action]
             return mode, None if mode == "may" else (mode == "strong", name, action, processes)

@@ -36,6 +36,22 @@ FEATURES = {
     "threads": Feature(),
     "choices": Feature(),
     "bindings": Feature(),
+    "initial states": Feature(module="from seatrial import choose, initially"),
+    "message properties": Feature(needs=("messages",)),
+    "system steps": Feature(),
+    "choose": Feature(
+        module="from seatrial import choose",
+        updates=[
+            "self.n = choose(range(3))",
+            "self.n = choose(range(self.n, 3))",
+            "self.n = choose(k for k in (0, 2) if k < self.n)",
+            "self.n = choose((0, 1)) + choose({0, 1}); require(self.n != 1)",
+            "if choose([False, True]):\n    self.slot = choose('ab')",
+            "self.slot = [[0], [0]]; choose(self.slot)[0] = 1",
+        ],
+        values=["choose((1, True, 1.0, 1))", "choose({self, *self.peers})", "choose([None, [self.n]])"],
+        conditions=["self.slot == 'b'", "self.slot is True", "self.slot == [[0], [1]]"],
+    ),
     "assertions": Feature(module="def expect(condition):\n    assert condition"),
     "decorators": Feature(
         module="""

@@ -25,6 +25,11 @@ ENVIRONMENTS = [
     *({fault: inf} for fault in ("crashes", "losses", "duplicates", "cuts", "partitions")),
     {"crashes": {"node1": 1}},
     {"stops": {"Node": 1, "node1": 0}},
+    {"ordered": True, "losses": 1},
+    {"ordered": True, "duplicates": 1},
+    {"ordered": True, "losses": inf, "fair_loss": True},
+    {"losses": inf, "fair_loss": True},
+    {"cuts": inf, "fair_loss": True},
 ]
 NETWORK = {"losses", "duplicates", "cuts", "partitions", "ordered", "merge_messages"}
 
@@ -55,7 +60,7 @@ class Program:
 def programs(draw, features=tuple(FEATURES), environments=({}, {}, {}, *ENVIRONMENTS)):
     """Draw a program with up to four of the `features`, in one of the `environments`."""
     # One draw for all decisions is much faster than one for each. Zero selects the simplest option.
-    return _Writer(iter(draw(st.binary(min_size=160, max_size=160))), features, environments).program()
+    return _Writer(iter(draw(st.binary(min_size=200, max_size=200))), features, environments).program()
 
 
 def block(header, *lines):
@@ -77,6 +82,9 @@ class _Writer:
         self.features = {name: FEATURES[name] for name in chosen}
         sizes = (2, 2, 2, 3) if {"messages", "inheritance", "bindings"} & set(chosen) else (1, 1, 2)
         self.names = ["node1", "node2", "node3"][: self.pick(*sizes)]
+        # Fair loss matters only to a process that sends forever, and to a goal that needs a delivery.
+        self.resends = "fair_loss" in self.options and self.pick(0, 1) == 1
+        self.is_grouped = self.pick(0, 0, 1) == 1
 
     def pick(self, *options):
         return options[next(self.decisions, 0) % len(options)]
@@ -117,10 +125,29 @@ class _Writer:
     def send(self):
         if "messages" not in self.features:
             return ""
+        if self.resends:
+            return block("for peer in self.peers", self.pick("peer.put(1, self)", "peer.put(self.n, self)"))
         call = self.pick("peer.put({}, self)", "peer.put(sender=self, value={})", "self.send(peer, {})")
         guard = self.pick("", "require(not self.sent); self.sent = True\n", "require(not self.n)\n")
         targets = self.pick("self.peers", "self.peers", "self.peers", "[self, *self.peers]")
-        return guard + block(f"for peer in {targets}", call.format(self.value()))
+        targets = self.pick(targets, *self.options_of("choose", "[choose(self.peers)]"))
+        values = [self.value(), *self.pick([], [], [], ["2", "0"] if self.options.get("ordered") else [])]
+        return guard + block(f"for peer in {targets}", *map(call.format, values))
+
+    def start(self):
+        """Return an `initially` method. It updates at most once, so that no field starts beyond its limit."""
+        parameters, body = self.pick(
+            ("", "self.n = choose((0, 1))"),
+            ("", "self.n = choose(range(1 + 2 * self.active)); require(self.n != 1)"),
+            ("", block("if self.active", self.update())),
+            (", flag: bool", "require(self.active or not flag)\n" + block("if flag", self.update())),
+            *self.options_of(
+                "messages",
+                ("", block("if self.active", f"choose(self.peers).put({self.value()}, self)")),
+                ("", block("if self.active and choose((0, 1))", "choose(self.peers).put(1, self)")),
+            ),
+        )
+        return "@initially\n" + block(f"def begin(self{parameters})", body)
 
     def method(self, mark, header, *lines):
         decorators = self.pick([mark], *self.options_of("decorators", [mark, "@traced"], ["@traced", mark]))
@@ -171,23 +198,29 @@ class _Writer:
         return self.mark() + "\n" + block("def run(self)", *self.pick(lines, [block("while True", *lines)]))
 
     def methods(self):
-        yield self.method(
-            self.mark(), "step(self)", "require(self.active)", self.send(), self.update(), self.statement()
+        rest = (
+            [self.pick("", "self.n = int(not self.n)")] if self.resends else [self.update(), self.statement()]
         )
+        mark = "@will" if self.resends else self.mark()
+        yield self.method(mark, "step(self)", "require(self.active)", self.send(), *rest)
         if "threads" in self.features:
             yield self.thread()
         elif self.pick(0, 1):
             yield self.method(self.mark(), "turn(self)", self.update(), self.pick("require(self.active)", ""))
+        if "initial states" in self.features:
+            yield self.start()
         if "choices" in self.features:
             yield self.choice()
         if "messages" in self.features:
             store = self.pick("self.slot = value", "self.slot = value", "self.slot = sender", "")
             reply = self.pick("", "sender.ack()", "self.ack()")
-            yield self.method("", "put(self, value, sender)", store, self.statement(), reply)
+            body = ["self.slot = value"] if self.resends else [store, self.statement(), reply]
+            yield self.method("", "put(self, value, sender)", *body)
             yield "def receive(self, value, sender):\n    self.put(value, sender)"
             yield self.method("", "ack(self)", self.pick("self.sent = False", self.update()))
         if "crashes" in self.options and self.pick(0, 1):
-            yield block("def restart(self)", f"self.n = int({self.condition()})")
+            value = self.pick(f"int({self.condition()})", *self.options_of("choose", "choose((0, 2))"))
+            yield block("def restart(self)", f"self.n = {value}")
 
     def classes(self):
         bodies = {"Node": [], "init": [], "Base": [], "Mixin": []}
@@ -224,7 +257,7 @@ class _Writer:
         calls = [f"{cls}({index == 0 or self.pick(0, 0, 1) == 1})" for index, cls in enumerate(classes)]
         named = [f"{name}={call}" for name, call in zip(self.names, calls, strict=True)]
         group = [f"nodes=[{', '.join(calls)}]"]
-        return (*self.pick(named, named, group), *self.options_of("shared", "memory=Memory()"))
+        return (*(group if self.is_grouped else named), *self.options_of("shared", "memory=Memory()"))
 
     def predicate(self):
         """Return the parameters and the expression of a state predicate."""
@@ -242,9 +275,39 @@ class _Writer:
                 ("node1: Node, node2: Node", f"{of_second} and not ({of_first})"),
                 ("p: Node, node1, most", "p.n + node1.n > most"),
             ),
+            *self.options_of("message properties", *self.message_predicates(of_p, of_first)),
+        )
+
+    def message_predicates(self, of_p, of_first):
+        messages = "messages: list[InFlight]"
+        link = "[m.arguments.get('value') for m in messages if (m.source, m.destination) == (str(p), str(q))]"
+        return [
+            (messages, "len(messages) > 1"),
+            (f"node1, {messages}", f"not messages and ({of_first})"),
+            (f"p: Node, {messages}", f"any(m.destination == str(p) for m in messages) and ({of_p})"),
+            (f"p: Node, {messages}", "p.n + sum(m.source == str(p) for m in messages) > 1"),
+            *[(f"p: Node, q: Node, {messages}", f"{link}[:1] == [2]")] * bool(self.options.get("ordered")),
+        ]
+
+    def system_step(self):
+        """Return the expression of a step property of the whole system. Stuttering satisfies it."""
+        first, last = ("nodes[0]", "nodes[-1]") if self.is_grouped else (self.names[0], self.names[-1])
+        condition = self.condition("{0}")
+        old, new = (condition.replace("{0}", f"{side}.{last}") for side in ("before", "after"))
+        return self.pick(
+            f"({new}) or not ({old}) or before.{first}.n == 1",
+            f"({old}) == ({new}) or before.{first}.n == after.{first}.n",
+            f"after.{first}.n + after.{last}.n - before.{first}.n - before.{last}.n < most",
+            *self.options_of(
+                "messages",
+                f"len(after.in_flight) >= len(before.in_flight) or not ({new})",
+                f"len(after.in_flight) <= len(before.in_flight) or before.{first}.n < 2",
+            ),
         )
 
     def property(self, index):
+        if self.resends:
+            return "@s.eventually\n" + block(f"def claim{index}(node2)", f"return node2.slot == {1 - index}")
         kind = self.pick(
             "always",
             "always",
@@ -254,13 +317,25 @@ class _Writer:
             "after",
             "always_eventually",
             "eventually_always",
+            *self.options_of("system steps", *["system step"] * 6),
         )
         parameters, claim = self.predicate()
         if kind == "always":
             in_flight = ("message: InFlight", "message.method != 'ack' and message.arguments['value'] != 1")
             parameters, claim = self.pick(
-                *[(parameters, f"not ({claim})")] * 3, *self.options_of("messages", in_flight)
+                *[(parameters, f"not ({claim})")] * 3,
+                *self.options_of("messages", in_flight),
+                *self.options_of(
+                    "message properties",
+                    (
+                        "message: InFlight, p: Node",
+                        f"message.source != str(p) or not ({self.condition('p')})",
+                    ),
+                    ("node1, message: InFlight", "message.method != 'ack' or node1.n < 2"),
+                ),
             )
+        elif kind == "system step":
+            kind, parameters, claim = "each_step", "before: System, after: System, most", self.system_step()
         elif kind == "each_step":
             condition = self.condition("{0}")
             if ".memory" in condition:  # a step property sees only its own process
@@ -290,6 +365,8 @@ class _Writer:
         if "messages" in self.features:
             limits["messages"] = self.pick(len(self.names) - 1, 2)
             limits |= self.pick({}, {}, {"copies": 1})
+            if self.options.get("ordered"):
+                limits |= self.pick({}, {"link": 1}, {"messages": 3}, {"messages": 4, "link": 3})
         members, deadlock = self.members(), self.pick(0, 0, 0, 1) == 1
         properties = "\n".join(self.property(index) for index in range(self.pick(1, 1, 2)))
         definitions = "\n".join(

@@ -40,8 +40,15 @@ def compare(strategy, number, random_seed):
 
 
 def test_random_programs():
-    """The verdict, the state count, the shortest length, the violated properties and the witnesses agree."""
+    """The verdict, the counts, the shortest length, the violated properties and the witnesses agree."""
     compare(programs(), 50, 0)
+
+
+def test_random_programs_with_branches_and_queues():
+    """The features that change the shape of the state graph get more programs than chance gives them."""
+    features = ["choose", "initial states", "message properties", "system steps", "shared", "durable"]
+    links = [options for options in ENVIRONMENTS if {"ordered", "fair_loss"} & set(options)]
+    compare(programs(features, [{}] * len(links) + links), 20, 0)
 
 
 @pytest.mark.deep

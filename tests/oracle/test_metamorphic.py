@@ -20,7 +20,8 @@ pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
 DEPTH = 6
 COUNTEREXAMPLES = ["deadlock", "liveness violated", "violated"]
-SYMMETRIC = [name for name in FEATURES if name not in {"ordering", "impurity"}]
+# `initially` methods run in the order of the processes.
+SYMMETRIC = [name for name in FEATURES if name not in {"ordering", "impurity", "initial states"}]
 
 
 @pytest.fixture(scope="module", params=[5, pytest.param(40, marks=pytest.mark.deep)])
@@ -117,6 +118,6 @@ def test_symmetry_reduction_keeps_the_verdict(number):
     for drawn in sample(programs(["aliases", "enums", "sentinels", "messages"], [{}]), number):
         program = replace(drawn, members=("nodes=[Node(True), Node(True)]",), properties=invariant)
         full, reduced = (run_seatrial(program, 4, Engine(symmetric=on)) for on in (False, True))
-        assert replace(full, states=reduced.states) == reduced, program
+        assert replace(full, states=reduced.states, transitions=reduced.transitions) == reduced, program
         saved_states += full.states - reduced.states
     assert saved_states > 0
