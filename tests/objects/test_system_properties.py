@@ -1,0 +1,191 @@
+"""Properties that relate messages to processes, and step properties of the whole system."""
+
+from contextlib import suppress
+
+import pytest
+from outcomes import counts, search, steps, text_of
+
+from seatrial import InFlight, Process, System, WrongUsage, choose, may, require, will
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+
+class Account(Process):
+    peer: "Account"
+    coins = 0
+
+    @will
+    def pay(self):
+        require(self.coins)
+        self.coins -= 1
+        self.peer.receive(1)
+
+    def receive(self, amount):
+        self.coins += amount
+
+
+def bank(**options):
+    return lambda: System(accounts=[Account(coins=2), Account()], **options)
+
+
+def total(accounts, messages):
+    return sum(account.coins for account in accounts) + sum(m.arguments["amount"] for m in messages)
+
+
+def conserved(messages: list[InFlight], accounts):
+    return total(accounts, messages) == 2
+
+
+def conserved_by_steps(before: System, after: System):
+    return total(before.accounts, before.in_flight) == total(after.accounts, after.in_flight)
+
+
+@pytest.mark.parametrize("ordered", [False, True])
+@pytest.mark.parametrize("prop", [{"always": conserved}, {"each_step": conserved_by_steps}], ids=list)
+def test_messages_are_seen_with_their_copies_and_add_no_states(prop, ordered):
+    """Two coins are in four places. A loss changes no field of any process."""
+    report = search(bank(ordered=ordered), **prop)
+    assert ("holds", (10, 16)) == (report.verdict, counts(report))
+    assert "is lost" in steps(search(bank(ordered=ordered, losses=1), **prop))[-1]
+    assert "a duplicate stays" in steps(search(bank(ordered=ordered, duplicates=1), **prop))[-1]
+    assert "violated" == search(bank(ordered=ordered, merge_messages=True), **prop).verdict
+
+
+def test_one_message_is_paired_with_each_process():
+    def sender_has_more(message: InFlight, account: Account):
+        return message.source != account or account.coins > 0
+
+    report = search(bank(), always=sender_has_more)
+    assert ["account1 pays", "account1 pays"] == steps(report)
+    assert "account1.coins is 0, in flight: receive(1) from account1 to account2" in text_of(report)
+
+
+def test_a_message_and_a_process_as_a_witness():
+    def crossing(message: InFlight, account1):
+        return message.destination == account1 and account1.coins == 1
+
+    def impossible(message: InFlight, account1):
+        return message.destination == account1 and account1.coins == 2
+
+    assert ["holds", "vacuous"] == [search(bank(), sometimes=goal).verdict for goal in (crossing, impossible)]
+
+
+def test_a_property_of_each_message_is_vacuous_without_messages():
+    class Silent(Process):
+        n = 0
+
+        @may
+        def toggle(self):
+            self.n = choose([0, 1])
+
+    def alone(message: InFlight):
+        return message.method == "never"
+
+    def with_process(message: InFlight, silent):
+        return message.method == "never" and silent.n == 7
+
+    verdicts = [
+        search(lambda: System(silent=Silent()), always=prop).verdict for prop in (alone, with_process)
+    ]
+    assert ["vacuous", "vacuous"] == verdicts
+
+
+def test_liveness_of_the_messages_in_flight():
+    def is_quiet(messages: list[InFlight]):
+        return not messages
+
+    def is_busy(messages: list[InFlight]):
+        return bool(messages)
+
+    assert "holds" == search(bank(), always_eventually=is_busy).verdict
+    assert "violated" == search(bank(), always_eventually=is_quiet).verdict
+    assert "violated" == search(bank(losses=2), always_eventually=is_busy).verdict
+    for options, verdict in (({}, "holds"), ({"losses": 2}, "violated")):
+        report = search(bank(**options), eventually=lambda account2: account2.coins > 0, after=is_busy)
+        assert verdict == report.verdict
+
+
+def test_a_step_property_relates_different_processes():
+    def pays_only_the_poor(before: System, after: System):
+        return after.accounts[0].coins >= before.accounts[0].coins or before.accounts[1].coins == 0
+
+    report = search(bank(), each_step=pays_only_the_poor)
+    assert ["account1 pays", "account2 gets receive(1) from account1", "account1 pays"] == steps(report)
+    assert "account1.coins was 1 and is 0" in text_of(report)
+
+
+def test_references_stay_on_their_side_of_the_step():
+    def is_consistent(before: System, after: System):
+        return all(side.accounts[0].peer.coins == side.accounts[1].coins for side in (before, after))
+
+    assert "holds" == search(bank(), each_step=is_consistent).verdict
+
+
+@pytest.mark.parametrize(
+    ("fault", "last"), [("crashes", "crashes and restarts"), ("stops", "stops permanently")]
+)
+def test_a_step_property_sees_faults(fault, last):
+    def no_fault(before: System, after: System):
+        pairs = zip(before.accounts, after.accounts, strict=True)
+        return all(abs(old.coins - new.coins) < 2 and not new.is_stopped for old, new in pairs)
+
+    assert steps(search(bank(**{fault: 1}), each_step=no_fault))[-1].endswith(last)
+
+
+def test_a_step_property_sees_messages_through_a_helper():
+    def size(system):
+        return len(system.in_flight)
+
+    def through_helper(before: System, after: System):
+        return size(after) <= size(before)
+
+    assert ["account1 pays"] == steps(search(bank(), each_step=through_helper))
+
+
+def test_a_step_property_sees_messages_by_a_computed_name():
+    """A refusal is sound too."""
+
+    def by_name(before: System, after: System):
+        return len(getattr(after, "in_flight", ())) <= len(getattr(before, "in_flight", ()))
+
+    with suppress(WrongUsage):
+        assert ["account1 pays"] == steps(search(bank(), each_step=by_name))
+
+
+def one_side(before: System):
+    return bool(before)
+
+
+def sides_and_process(before: System, after: System, account1):
+    return bool(before and after and account1)
+
+
+def changes_a_process(before: System, after: System):
+    after.accounts[0].coins = before.accounts[0].coins
+    return True
+
+
+def changes_a_message(messages: list[InFlight], account1):
+    for message in messages:
+        message.arguments["amount"] = account1.coins + 7
+    return True
+
+
+def two_kinds(message: InFlight, messages: list[InFlight]):
+    return message in messages
+
+
+@pytest.mark.parametrize(
+    ("kind", "function", "message"),
+    [
+        ("always", one_side, "only each_step takes a System"),
+        ("each_step", one_side, r"takes \(before: System, after: System\)"),
+        ("each_step", sides_and_process, "read processes from those"),
+        ("each_step", changes_a_process, "it changes account1"),
+        ("always", changes_a_message, "it changes a message"),
+        ("always", two_kinds, "several parameters for messages"),
+    ],
+)
+def test_misuse_is_refused(kind, function, message):
+    with pytest.raises(WrongUsage, match=message):
+        search(bank(), **{kind: function})
