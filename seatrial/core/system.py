@@ -258,7 +258,7 @@ class System:
             if outcome is None:
                 return None
             if type(outcome) is Branching:
-                return outcome, pruned_by(local)
+                return outcome, ()
             # Intern the values, so that most comparisons are by identity.
             local = known.setdefault(outcome.local, outcome.local)
             sends = tuple(known.setdefault(message, message) for message in outcome.sends)
@@ -358,7 +358,7 @@ class System:
             pruned_by += exceeded_bounds
             if type(outcome) is Branching:
                 branching = outcome
-        if branching is not None and not pruned_by:
+        if branching is not None:  # bounds apply to the branches
             return branching
         messages = self.network.after(state.messages, action.message if action.consumes else None, sends)
         state = GlobalState(tuple(after), messages)

@@ -64,8 +64,7 @@ def fairness_of(system: System) -> Fairness:
     if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
     prefix = "messages are not always lost, and " if system.fair_loss else "messages arrive, and "
-    prefix *= _has_messages(system)
-    return Fairness(prefix + description, per_action=True)
+    return Fairness(prefix + description if _has_messages(system) else description, per_action=True)
 
 
 def _has_messages(system: System) -> bool:

@@ -47,7 +47,7 @@ class Group:
 
 
 @frozen(eq=False)
-class Whole:
+class WholeSystem:
     """An argument that is the whole system on one `side` of a step. `groups` are as passed to `System`."""
 
     side: str
@@ -55,7 +55,7 @@ class Whole:
     has_messages: bool
 
 
-Argument = str | Group | Fixed | Whole
+Argument = str | Group | Fixed | WholeSystem
 
 
 @frozen
@@ -84,7 +84,7 @@ class Binding:
                 names += [name for name in value.names if name not in singles]
             elif isinstance(value, str):
                 names.append(value)
-            elif isinstance(value, Whole) and value.has_messages:
+            elif isinstance(value, WholeSystem) and value.has_messages:
                 names.append(MESSAGES)
         return tuple(dict.fromkeys(names))
 
@@ -108,7 +108,7 @@ class _SystemView(SimpleNamespace):
 def _value(argument: Argument, objects: Mapping[Any, Any]) -> Any:
     if isinstance(argument, Group):
         return argument.container([objects[name] for name in argument.names])
-    if isinstance(argument, Whole):
+    if isinstance(argument, WholeSystem):
         side = argument.side
         messages = {IN_FLIGHT: [*objects[side, MESSAGES]]} if argument.has_messages else {}
         groups = {
@@ -164,10 +164,12 @@ class Binder:
         has_messages = IN_FLIGHT in attributes and IN_FLIGHT not in groups
         wholes = dict(zip(sides, (BEFORE, AFTER), strict=False))
         arguments = {
-            name: Whole(wholes[name], groups, has_messages) if name in wholes else self._candidates(name)[0]
+            name: WholeSystem(wholes[name], groups, has_messages)
+            if name in wholes
+            else self._candidates(name)[0]
             for name in self._parameters
         }
-        if len(sides) != 2 or not all(isinstance(value, Whole | Fixed) for value in arguments.values()):
+        if len(sides) != 2 or not all(isinstance(value, WholeSystem | Fixed) for value in arguments.values()):
             raise ModelError(
                 "a step property of the whole system takes (before: System, after: System) and scenario "
                 "parameters; read processes from those, as in before.lock"

@@ -20,7 +20,7 @@ MAX_OUTCOMES = 1_000_000
 
 
 @frozen(cache_hash=True)
-class Twin(Opaque):
+class EqualOption(Opaque):
     """An option that equals `earlier` others, but is a separate mutable object."""
 
     value: Any
@@ -86,6 +86,6 @@ def _snapshots(items: list[Any]) -> list[Any]:
         if freezer.object_ids():
             equal = twins.setdefault(snapshot, {})
             if earlier := equal.setdefault(id(item), len(equal)):
-                snapshot = Twin(snapshot, earlier)
+                snapshot = EqualOption(snapshot, earlier)
         snapshots.append(snapshot)
     return snapshots

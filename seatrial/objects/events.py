@@ -76,8 +76,13 @@ class Become:
     states: tuple[State, ...]
 
 
+def without_choices(event: Event) -> Event:
+    """Return the event inside a `Chosen`, and any other unchanged."""
+    return event.event if type(event) is Chosen else event
+
+
 def call_of(event: Event) -> Call:
     """Return the call that an event stands for."""
-    event = event.event if isinstance(event, Chosen) else event
+    event = without_choices(event)
     payload: Any = event.message.payload if isinstance(event, Receive) else event
     return payload if isinstance(payload, Call) else Call("restart")

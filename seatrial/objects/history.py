@@ -115,6 +115,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
     Args:
         specification: A plain, deterministic class with a method for each operation, or a function that
             returns a new instance. A method that raises an exception or fails a `require` cannot run then.
+            As in any plain class, create lists, sets and dicts in ``__init__``.
 
     Returns:
         A function to pass to `Scenario.always`.

@@ -14,7 +14,7 @@ from seatrial.objects.system import State
 
 
 @frozen(cache_hash=True)
-class Flying:
+class MessageList:
     """Some messages in flight. It has the form of a local state, so that properties are memoized by it."""
 
     names_: ClassVar = ("messages",)
@@ -23,7 +23,7 @@ class Flying:
     messages: tuple[Message, ...]
 
 
-def flying(states: Iterable[State]) -> Flying:
+def messages_of(states: Iterable[State]) -> MessageList:
     """Return the messages that some processes have in flight."""
     messages: list[Message] = []
     for state in states:
@@ -33,7 +33,7 @@ def flying(states: Iterable[State]) -> Flying:
                 "messages and processes; remove the property, or check the model again"
             )
         messages += in_flight(state.place_, state.links_)
-    return Flying(tuple(messages))
+    return MessageList(tuple(messages))
 
 
 def describe_message(message: Message) -> str:

@@ -222,7 +222,8 @@ class Reference:
             raise Unreadable
         if STEP.outbox is None:
             raise ModelError(
-                f"it reads {self._name}.{name}; make {self._name} a parameter (not possible in each_step)"
+                f"it reads {self._name}.{name}; make {self._name} a parameter or, in each_step, take it "
+                "from a System parameter"
             )
         self._refuse_shared()
         remedy = "send the value in a message"

@@ -14,7 +14,7 @@ from seatrial.core.property import PropertyKind, PropertyResult
 from seatrial.objects.binding import AFTER, BEFORE, MESSAGE, MESSAGES, Binding
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
-from seatrial.objects.inflight import Flying, describe_message, flying, view_of
+from seatrial.objects.inflight import MessageList, describe_message, messages_of, view_of
 from seatrial.objects.lazy import NeedsAllFields
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
@@ -59,7 +59,7 @@ class Predicate:
     def state_check(self, binding: Binding) -> Callable[[States], PropertyResult]:
         """Return a memoized check of local states, which are passed by process name.
 
-        A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `Flying`.
+        A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `MessageList`.
         """
         processes = binding.processes
         sides: list[Side] = [{name: name for name in self.preflight.scope(processes)}]
@@ -67,7 +67,7 @@ class Predicate:
         def describe(states: States, result: _Result, reads: Sequence[Read]) -> PropertyResult:
             parts = [*map(describe_message, states[MESSAGE].messages)] if MESSAGE in binding.names else []
             subject = ", ".join([*parts, *processes]) or "the messages in flight"
-            return self._message(result, subject, lambda: _describe_flying(states, binding, reads))
+            return self._message(result, subject, lambda: _describe_with_messages(states, binding, reads))
 
         return self._memoized(binding, sides, describe, linked=True)
 
@@ -106,14 +106,15 @@ class Predicate:
             )
             return self._message(result, "a step", lambda: ", ".join(filter(None, parts)))
 
-        memoized = self._memoized(binding, sides, describe, linked=True)
+        # As in `step_check`, so that a reference is the same process on both sides, whatever its fields are.
+        memoized = self._memoized(binding, sides, describe, linked=False)
 
         def check(before: Sequence[State], after: Sequence[State]) -> PropertyResult:
             if len(before) < len(names):  # a step has failed, which no-failure reports
                 return None
             states: dict[Any, Any] = dict(zip(keys, (*before, *after), strict=True))
             if has_messages:
-                states |= {(BEFORE, MESSAGES): flying(before), (AFTER, MESSAGES): flying(after)}
+                states |= {(BEFORE, MESSAGES): messages_of(before), (AFTER, MESSAGES): messages_of(after)}
             return memoized(states)
 
         return check
@@ -161,7 +162,7 @@ class Predicate:
             if is_lazy and not any([state.has_aliases_ for state in inputs]):  # noqa: C419  # quicker
                 try:
                     result = self._evaluate(
-                        binding, states, lazy_views(system), gap.path * is_path_exact, runs
+                        binding, states, lazy_views(system), gap.path if is_path_exact else (), runs
                     )
                 except NeedsAllFields:
                     is_lazy = False
@@ -185,14 +186,14 @@ class Predicate:
         self, binding: Binding, states: States, views: Views, expected: Sequence[Read], runs: list[list[Read]]
     ) -> _Result:
         """Return the result. `runs` receives what was read under each set order that the monitor tried."""
-        networks = {key: state for key, state in states.items() if type(state) is Flying}
+        networks = {key: state for key, state in states.items() if type(state) is MessageList}
 
         def attempt(call: Callable[..., Any]) -> _Result:
             objects = views.open(states, expected)
             messages = {key: self._views_of(network.messages) for key, network in networks.items()}
             original = messages and _contents(chain(*messages.values()))
             result = self._call(call, binding, {**objects, **messages} if messages else objects)
-            runs.append([*views.close(states), *product(messages, Flying.names_)])
+            runs.append([*views.close(states), *product(messages, MessageList.names_)])
             if messages and _contents(chain(*messages.values())) != original:
                 raise read_only_error("a message")
             return result
@@ -257,7 +258,7 @@ def _contents(messages: Iterable[InFlight]) -> object:
     return Freezer().freeze([message.arguments for message in messages])
 
 
-def _describe_flying(states: States, binding: Binding, reads: Sequence[Read]) -> str:
+def _describe_with_messages(states: States, binding: Binding, reads: Sequence[Read]) -> str:
     """Describe the messages that a property was given, and the fields that it read."""
     parts = [describe_state(states, [read for read in reads if read[0] not in {MESSAGE, MESSAGES}])]
     for key in {MESSAGE, MESSAGES}.intersection(binding.names):

@@ -15,7 +15,7 @@ from seatrial.core.rule import description_of
 from seatrial.objects.actions import fairness_of
 from seatrial.objects.binding import MESSAGE, MESSAGES, Binder, Binding
 from seatrial.objects.bytecode import layers
-from seatrial.objects.inflight import Flying, flying
+from seatrial.objects.inflight import MessageList, messages_of
 from seatrial.objects.message import Call
 from seatrial.objects.predicate import Predicate, States, located, only_links_differ
 from seatrial.objects.system import State, System
@@ -82,7 +82,7 @@ class PropertyDefinition:
             return [self._property(Shape.MESSAGE, Call, predicate.message_check(bindings[0]))]
         if isinstance(self.when, TemporalOperator):
             return self._liveness(system, parameters, predicate, bindings)
-        if _has_messages(bindings):
+        if _takes_messages(bindings):
             system.records_messages = True
             prop = self._property(Shape.ALL, State, _goal(predicate, bindings))
             return [evolve(prop, skips=_has_no_message if MESSAGE in bindings[0].names else None)]
@@ -149,11 +149,11 @@ class PropertyDefinition:
         assert isinstance(self.when, TemporalOperator)
         for binding in bindings:
             trigger = None
-            system.records_messages |= _has_messages([binding])
+            system.records_messages |= _takes_messages([binding])
             if self.after is not None:
                 condition = Predicate(self.name, self.after, PropertyKind.SOMETIMES, system)
                 trigger_bindings = self._bindings(Binder(self.after, system, parameters), condition, binding)
-                system.records_messages |= _has_messages(trigger_bindings)
+                system.records_messages |= _takes_messages(trigger_bindings)
                 subject = ", ".join(binding.processes) or "the messages in flight"
                 trigger = _goal(condition, trigger_bindings, f"{goal.title(subject)} is called for")
             yield LivenessProperty(
@@ -185,10 +185,10 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
             return None  # the system has not started, or a step has failed, which no-failure reports
         variants = [_by_name(local_states)]
         if MESSAGES in names:
-            variants = [{**variants[0], MESSAGES: flying(local_states)}]
+            variants = [{**variants[0], MESSAGES: messages_of(local_states)}]
         elif MESSAGE in names:
-            messages = dict.fromkeys(flying(local_states).messages)
-            variants = [{**variants[0], MESSAGE: Flying((message,))} for message in messages]
+            messages = dict.fromkeys(messages_of(local_states).messages)
+            variants = [{**variants[0], MESSAGE: MessageList((message,))} for message in messages]
         for states in variants:
             if (message := _first_message(checks, states)) is not None:
                 return text or message
@@ -202,7 +202,7 @@ def _after_start(goal: Goal) -> Goal:
     return lambda local_states: goal(local_states) if local_states else "the system has not started"
 
 
-def _has_messages(bindings: Sequence[Binding]) -> bool:
+def _takes_messages(bindings: Sequence[Binding]) -> bool:
     return bindings[0].names != bindings[0].processes
 
 

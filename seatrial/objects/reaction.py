@@ -10,11 +10,22 @@ from seatrial.core.network import order_of
 from seatrial.core.process import Event, Local, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, Branching
 from seatrial.objects.choose import MAX_OUTCOMES
-from seatrial.objects.events import Become, Chosen, Dequeue, Do, Drop, Miss, ReceiveOnce, With, call_of
+from seatrial.objects.events import (
+    Become,
+    Chosen,
+    Dequeue,
+    Do,
+    Drop,
+    Miss,
+    ReceiveOnce,
+    With,
+    call_of,
+    without_choices,
+)
 from seatrial.objects.links import accept, dequeue, drop, enqueue, number_messages
 from seatrial.objects.marks import action_methods
 from seatrial.objects.process import Shared
-from seatrial.objects.step import NOT_PLAIN, Effect, Result, States, Stepper
+from seatrial.objects.step import NOT_PLAIN, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import State, System, with_changes
 from seatrial.objects.usage import location_of
 
@@ -54,7 +65,7 @@ class Reactions:
             return _with_links(local, dequeue(local.links_, event, ordered=system.ordered))
         if kind is Miss:
             return _with_links(local, accept(local.links_, event.message, system.sequence_modulus))
-        if kind is Drop or (kind is Chosen and type(event.event) is Drop):
+        if type(without_choices(event)) is Drop:
             return self._drop(local, event)
         return (
             system.budgets.react(local, event)
@@ -62,14 +73,14 @@ class Reactions:
             else self._step((local,), event)
         )
 
-    def has_no_effect(self, local: State, event: Do, seen: States) -> bool:
+    def has_no_effect(self, local: State, event: Do, seen: StepStates) -> bool:
         """Return whether an action can run to its end, but change and send nothing."""
         states = (local, *seen)
         return _can_run(local, event) and any(_is_idle(result) for _, result in self.results(states, event))
 
     def results(
-        self, states: States, event: Event, *, needs_states: bool = False
-    ) -> Iterator[tuple[Choices, Effect | Failure]]:
+        self, states: StepStates, event: Event, *, needs_states: bool = False
+    ) -> Iterator[tuple[Choices, StepEffect | Failure]]:
         """Yield each sequence of choices with which a step is enabled, and its result; see `Stepper.run`."""
         run, pending, runs = self._steppers[states[0].place_].run, list[Choices]([()]), 0
         while pending:
@@ -90,10 +101,10 @@ class Reactions:
             f"{MAX_OUTCOMES:,} outcomes; bound its loop, or spread the choices over several steps{where}"
         )
 
-    def _step(self, states: States, event: Event) -> Outcome | None:  # noqa: PLR0911
+    def _step(self, states: StepStates, event: Event) -> Outcome | None:  # noqa: PLR0911
         """Run an event for the first of `states`. The others are its shared objects."""
         system, local = self._system, states[0]
-        plain = event.event if type(event) is Chosen else event
+        plain = without_choices(event)
         if not _can_run(local, plain):
             return None
         links, is_message = local.links_, isinstance(plain, Receive)
@@ -105,7 +116,7 @@ class Reactions:
         result: Result = self._steppers[local.place_].run(states, event)
         if result is None:
             return None
-        if type(result) is Effect and not is_message:
+        if type(result) is StepEffect and not is_message:
             return None if result.is_idle and type(plain) is Do else self.outcome(result, links)
         if isinstance(result, frozenset):
             return self._branch(states, event) if event is plain else None
@@ -115,7 +126,7 @@ class Reactions:
             return Outcome(result, (), Become(states[1:]))
         return self.outcome(result, links)
 
-    def _branch(self, states: States, event: Event) -> Outcome | None:
+    def _branch(self, states: StepStates, event: Event) -> Outcome | None:
         """Return the branches of a step that calls `choose`."""
         process = states[0].place_
         try:
@@ -131,7 +142,7 @@ class Reactions:
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
         """Lose a message. If it matters which copy is lost, each position is a branch."""
-        plain = event.event if isinstance(event, Chosen) else event
+        plain = without_choices(event)
         results = drop(local.links_, plain.message, ordered=self._system.ordered)
         if isinstance(event, Chosen):
             return _with_links(local, results.get(event.choices[0]))
@@ -141,7 +152,7 @@ class Reactions:
             )
         return _with_links(local, next(iter(results.values()), None))
 
-    def outcome(self, effect: Effect, links: Any) -> Outcome:
+    def outcome(self, effect: StepEffect, links: Any) -> Outcome:
         """Return the outcome of a step, in which its messages are added to the sender's `links`."""
         system, states, sends = self._system, effect.states, effect.sends
         if sends and system.records_messages:
@@ -152,8 +163,8 @@ class Reactions:
         return Outcome(local, sends, Become(states[1:]) if len(states) > 1 else _DONE)
 
 
-def _is_idle(result: Effect | Failure) -> bool:
-    return isinstance(result, Effect) and result.is_idle
+def _is_idle(result: StepEffect | Failure) -> bool:
+    return isinstance(result, StepEffect) and result.is_idle
 
 
 def _can_run(local: State, event: Event) -> bool:

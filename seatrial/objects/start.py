@@ -15,7 +15,7 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
 from seatrial.core.network import Messages
-from seatrial.core.process import Event, Local, Outcome, ProcessId
+from seatrial.core.process import Event, Local, Outcome, ProcessId, exceeded
 from seatrial.core.system import Action, ActionKind, Branch, Branching
 from seatrial.objects.choices import choices_of
 from seatrial.objects.choose import MAX_OUTCOMES
@@ -73,6 +73,12 @@ def with_initial_states(compiled: core.System, system: System, reactions: Reacti
                 raise WrongUsage(
                     f"the {len(messages)} messages that @initially methods send exceed a limit; raise it"
                 )
+            for sender in dict.fromkeys(message.source for message in messages if system.records_messages):
+                # Each delivery updates the sender, so a bound would prune them all.
+                for name in exceeded(compiled.bounds, only.locals[sender]):
+                    raise WrongUsage(
+                        f"{sender} starts with messages in flight, beyond the limit on {name}; raise it"
+                    )
             return evolve(compiled, initial_locals=tuple(only.locals.values()), initial_messages=messages)
     return evolve(
         compiled,

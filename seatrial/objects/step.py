@@ -19,7 +19,7 @@ from seatrial.core.process import Event, Message, ProcessId, Receive
 from seatrial.objects.attempt import current
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.elements import changed_elements
-from seatrial.objects.events import Chosen, Crash, Do, Stop, call_of
+from seatrial.objects.events import Chosen, Crash, Do, Stop, call_of, without_choices
 from seatrial.objects.fields import class_attribute
 from seatrial.objects.lazy import LazyFields, NeedsAllFields, can_be_lazy
 from seatrial.objects.marks import call_action, parameters_of
@@ -37,7 +37,7 @@ NOT_PLAIN = (
     "async methods and handlers with yield are not supported; use a plain def, or an action with yield"
 )
 
-States = tuple[State, ...]
+StepStates = tuple[State, ...]
 """The state of the acting process, then those of its shared objects."""
 
 Changes = Sequence[tuple[int, Any]]
@@ -45,23 +45,23 @@ Changes = Sequence[tuple[int, Any]]
 
 
 @define(eq=False)
-class Effect:
+class StepEffect:
     """The result of a step that ran to its end. `is_idle` means that it changed and sent nothing."""
 
-    states: States
+    states: StepStates
     sends: tuple[Message, ...]
     is_idle: bool
 
 
 @define(eq=False)
 class _Delta:
-    """An `Effect` on whatever states agree in the fields that the step used, by index of changed state."""
+    """A `StepEffect` on any states that agree in the fields that the step used, by index of changed state."""
 
     changes: Sequence[tuple[int, Changes]]
     sends: tuple[Message, ...]
 
 
-Result = Effect | Failure | frozenset[Any] | None
+Result = StepEffect | Failure | frozenset[Any] | None
 """None if the step is disabled. A frozenset has the options of a choice that the event has not made."""
 
 
@@ -81,7 +81,7 @@ class Stepper:
         """By method, `_fields` without those that it has needed in full."""
         self._memos = defaultdict[Event, Memo](Memo)
 
-    def run(self, states: States, event: Event, *, needs_states: bool = True) -> Result:
+    def run(self, states: StepStates, event: Event, *, needs_states: bool = True) -> Result:
         """Return the result of an event. Without `needs_states`, an effect may have the old states."""
         for state in states:
             if state.has_aliases_ or state.borrowed_:
@@ -92,12 +92,12 @@ class Stepper:
             if not isinstance(known, _Delta):
                 return known
             after = _apply(states, known) if needs_states else states
-            return Effect(after, known.sends, not (known.changes or known.sends))
-        if isinstance(event.event if type(event) is Chosen else event, Crash | Stop):
+            return StepEffect(after, known.sends, not (known.changes or known.sends))
+        if isinstance(without_choices(event), Crash | Stop):
             return self._evaluate(states, event, [None] * len(states), ())
         return self._fill(gap, states, event)
 
-    def _fill(self, gap: Gap, states: States, event: Event) -> Result:
+    def _fill(self, gap: Gap, states: StepStates, event: Event) -> Result:
         """Run a step whose result is not known, and memoize that."""
         lazy = self._lazy[call_of(event).method]
         while True:
@@ -110,7 +110,7 @@ class Stepper:
                     None if is_abandoned or not any(abandoned) else fields
                     for fields, is_abandoned in zip(lazy, abandoned, strict=True)
                 ]
-        if type(result) is Effect:
+        if type(result) is StepEffect:
             if (delta := _delta(states, result, {*self._reads})) is not None:
                 gap.fill(self._reads, delta)
         elif not isinstance(result, Failure):
@@ -118,7 +118,7 @@ class Stepper:
         return result
 
     def _evaluate(
-        self, states: States, event: Event, lazy: Sequence[LazyFields | None], expected: Sequence[Read]
+        self, states: StepStates, event: Event, lazy: Sequence[LazyFields | None], expected: Sequence[Read]
     ) -> Result:
         """Run a step under the determinism guard. Afterwards, `_reads` has the fields that it used."""
         self._reads.clear()
@@ -135,7 +135,7 @@ class Stepper:
 
     def _comparable(self, event: Event, result: Result) -> object:
         """Return what must not depend on the order of a set. It excludes the text of an error."""
-        if not isinstance(result, Effect):
+        if not isinstance(result, StepEffect):
             return Failure if isinstance(result, Failure) else result
         if isinstance(event, Do) and result.is_idle:
             return None  # the same as being disabled
@@ -145,7 +145,7 @@ class Stepper:
 
     def _attempt(  # noqa: C901  # one branch for each way in which a step can end
         self,
-        states: States,
+        states: StepStates,
         event: Event,
         lazy: Sequence[LazyFields | None],
         expected: Sequence[Read],
@@ -188,9 +188,9 @@ class Stepper:
         for pair in changed:
             system.check_private(*pair)
         sends = tuple([Message(self._name, ProcessId(name), payload) for name, payload in outbox])
-        return Effect(after, sends, not (changed or sends))
+        return StepEffect(after, sends, not (changed or sends))
 
-    def _record_reads(self, states: States, lazy: Sequence[LazyFields | None]) -> None:
+    def _record_reads(self, states: StepStates, lazy: Sequence[LazyFields | None]) -> None:
         """Complete `_reads`. Raises NeedsAllFields if the run may have missed a field."""
         assert current.attempt is not None
         for index, fields in enumerate(lazy):
@@ -202,8 +202,8 @@ class Stepper:
                 self._reads += fields.used()
 
     def _freeze(
-        self, processes: Sequence[Participant], states: States, lazy: Sequence[LazyFields | None]
-    ) -> States:
+        self, processes: Sequence[Participant], states: StepStates, lazy: Sequence[LazyFields | None]
+    ) -> StepStates:
         system, freezers, after = self._system, dict[str, Freezer](), []
         for process, state, fields in zip(processes, states, lazy, strict=True):
             if fields is None:
@@ -250,14 +250,14 @@ class Stepper:
             _check_result(result, event)
 
 
-def _apply(states: States, delta: _Delta) -> States:
+def _apply(states: StepStates, delta: _Delta) -> StepStates:
     after = [*states]
     for index, changes in delta.changes:
         after[index] = with_changes(states[index], changes, states[index].links_)
     return tuple(after)
 
 
-def _delta(before: States, effect: Effect, reads: Container[Read]) -> _Delta | None:
+def _delta(before: StepStates, effect: StepEffect, reads: Container[Read]) -> _Delta | None:
     """Return the changes of an effect, or None if they cannot be applied to other states."""
     changed = []
     for key, (old, new) in enumerate(zip(before, effect.states, strict=True)):

@@ -255,3 +255,20 @@ def test_the_order_of_an_unordered_dict_adds_no_states():
         search(
             lambda: System(tally=Tally(UnorderedDict())), always=lambda tally: [*tally.votes] != ["y", "x"]
         )
+
+
+def test_a_choice_can_bring_a_field_within_its_limit():
+    class Settler(Process):
+        n = 5
+
+        @may
+        def settle(self):
+            require(self.n == 5)
+            self.n = choose([0, 1, 3])
+
+    def build():
+        return System(settler=Settler(), limits={"settler.n": 2})
+
+    report = search(build, always=lambda settler: settler.n != 1)
+    assert ["settler settles, choosing 1"] == steps(report)
+    assert (3, 2) == counts(report)

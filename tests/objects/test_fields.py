@@ -163,3 +163,17 @@ def test_reserved_field_names(name: str) -> None:
     cls: Any = type("Custom", (Counter,), {name: 0, "__module__": __name__})
     with pytest.raises(WrongUsage, match=f"Custom.{name} is a reserved name"):
         check(counter_scenario(cls))
+
+
+def test_a_quoted_annotation_prefers_the_models_class_to_an_internal_one() -> None:
+    class Log(seatrial.Shared):
+        pass
+
+    class Coordinator(Process):
+        participants: list["Participant"]
+
+    class Participant(Process):
+        pass
+
+    system = System(coordinator=Coordinator(), participant=Participant(), log=Log())
+    assert ["participant"] == system.wired_peers["coordinator"]["participants"]

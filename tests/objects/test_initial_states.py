@@ -190,3 +190,26 @@ def test_a_thread_cannot_be_initial():
 
     with pytest.raises(WrongUsage, match="remove its yield"):
         initially(begin)
+
+
+@pytest.mark.parametrize("limit", ["link", "sender.n"])
+def test_a_sender_cannot_start_beyond_a_limit(limit):
+    """The limit would prune every delivery of its messages."""
+
+    class Receiver(Process):
+        def put(self):
+            pass
+
+    class Sender(Process):
+        receiver: Receiver
+        n = 2
+
+        @initially
+        def begin(self):
+            self.receiver.put()
+            self.receiver.put()
+
+    with pytest.raises(
+        WrongUsage, match=f"sender starts with messages in flight, beyond the limit on {limit}"
+    ):
+        search(lambda: System(sender=Sender(), receiver=Receiver(), ordered=True, limits={limit: 1}))

@@ -114,11 +114,12 @@ def test_a_step_property_relates_different_processes():
     assert "account1.coins was 1 and is 0" in text_of(report)
 
 
-def test_references_stay_on_their_side_of_the_step():
+def test_a_step_property_cannot_follow_references():
     def is_consistent(before: System, after: System):
         return all(side.accounts[0].peer.coins == side.accounts[1].coins for side in (before, after))
 
-    assert "holds" == search(bank(), each_step=is_consistent).verdict
+    with pytest.raises(WrongUsage, match=r"it reads account2\.coins.*take it from a System parameter"):
+        search(bank(), each_step=is_consistent)
 
 
 @pytest.mark.parametrize(
@@ -189,3 +190,37 @@ def two_kinds(message: InFlight, messages: list[InFlight]):
 def test_misuse_is_refused(kind, function, message):
     with pytest.raises(WrongUsage, match=message):
         search(bank(), **{kind: function})
+
+
+class Voter(Process):
+    peer: "Voter"
+    voted = None
+    age = 0
+
+    @may
+    def vote(self):
+        self.voted = self.peer
+
+    @may
+    def grow(self):
+        self.age = 1
+
+
+def test_references_compare_by_name_and_processes_by_fields():
+    def build():
+        return System(voters=[Voter(), Voter()])
+
+    def vote_is_stable(before: System, after: System):
+        old, new = before.voters[0], after.voters[0]
+        return old.voted is None or old.voted == new.voted == after.voters[1]
+
+    def one_changes(before: System, after: System):
+        return sum(old != new for old, new in zip(before.voters, after.voters, strict=True)) == 1
+
+    def the_chosen_never_ages(before: System, after: System):
+        is_same = before.voters[0].voted is not None and before.voters[0].voted == after.voters[0].voted
+        return not is_same or before.voters[1].age == after.voters[1].age
+
+    assert steps(search(build, each_step=vote_is_stable)) is None
+    assert steps(search(build, each_step=one_changes)) is None
+    assert ["voter1 votes", "voter2 grows"] == steps(search(build, each_step=the_chosen_never_ages))

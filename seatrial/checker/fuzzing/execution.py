@@ -131,16 +131,17 @@ class Execution:
             return None
         return nodes, sends, is_pruned, branches
 
-    def resolve(self, move: Move, random: Callable[[], float] = float) -> tuple[Move, Effect] | None:
+    def resolve(self, move: Move, random: Callable[[], float] = lambda: 0.0) -> tuple[Move, Effect] | None:
         """Return an enabled move with its effect, or else None.
 
         A move with branches is replaced by one of them, within the bounds if possible. `random` selects it;
         by default, it is the first.
         """
         effect = self.effect(move)
-        if effect is None or effect[2] or not effect[3]:
-            return effect and (move, effect)
-        branches, first = effect[3], int(random() * len(effect[3]))
+        if effect is None:
+            return None
+        _, _, _, branches = effect
+        first = int(random() * len(branches)) if branches else 0
         for index in range(first - len(branches), first):
             move = self.table.move_of(branches[index])
             effect = self.effect(move)

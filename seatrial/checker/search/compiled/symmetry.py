@@ -93,6 +93,11 @@ def check_symmetric(
         renamed = ProcessId(renaming.process(process))
         permuted = system.reaction(renamed, renaming.of(local), renaming.of(event))
         if (original and _unordered(original[0], renaming.of)) != (permuted and _unordered(permuted[0])):
+            if renamed == process:
+                raise WrongUsage(
+                    f"invalid --symmetry: {process} distinguishes interchangeable ids at "
+                    f"{type(event).__name__}. Omit --symmetry"
+                )
             raise WrongUsage(
                 f"invalid --symmetry: {process} and {renamed} react to {type(event).__name__} in different "
                 "ways, so they are not interchangeable. Omit --symmetry"

@@ -69,7 +69,7 @@ class Model {
       branches = reaction.branches ?? branches;
       sent.push(...reaction.sent);
     }
-    if (branches && !exceeds) return { branches };
+    if (branches) return { branches };
     const [isBag, capacity, copies] = this.network;
     if (action.consumes) messages.splice(messages.indexOf(action.message), 1);
     sent.forEach((item) => { if (isBag || !messages.includes(item)) messages.push(item); });

@@ -16,7 +16,6 @@ from seatrial.checker.search.compiled.kernels.program import (
     ORDINAL_BITS,
     ORDINAL_MASK,
     PRIORITY,
-    RESULT_BOUNDS,
     RESULT_SIZE,
     URGENT,
     WAITS_FOR_URGENT,
@@ -77,7 +76,6 @@ def branches_of(p, rows, r, action_id, priorities):
         current[j] = rows[r, j]
     if try_action(p, rows, r, action_id, current, sends, used, result) < 0:
         return offset, np.int64(priorities)
-    if not result[RESULT_BOUNDS]:
-        for i in range(action[LAST] - action[FIRST]):
-            offset = max(offset, p.branching[used[i]])
+    for i in range(action[LAST] - action[FIRST]):
+        offset = max(offset, p.branching[used[i]])
     return offset, np.int64(priorities | action[PRIORITY])

@@ -238,7 +238,9 @@ def _take_all(p, source, messages, distinct, found, work, steps, watched):
 @cold_path
 def _take_branches(p, rows, r, in_flight, base, found, flags, work, steps, watched):
     """Continue `_take_all` with the branches of a row's actions."""
-    listed = ORDINAL_MASK + 1 + listed_action(p, rows, r, ORDINAL_MASK + 1) + 1
+    listed = 0
+    while listed_action(p, rows, r, listed) >= 0:
+        listed += 1
     ordinal, priorities = listed, 0
     for index in range(listed):
         offset, priorities = branches_of(p, rows, r, listed_action(p, rows, r, index), priorities)
@@ -332,7 +334,7 @@ def _sum_deltas(p, row, action, bloom):
     )
     outcome = p.dense[row[action[PROCESS]], action[COLUMN]] if action[FORM] <= PLAIN else UNKNOWN
     index = action[FIRST]
-    while outcome >= 0:
+    while outcome >= 0 and not (p.max_branches and p.branching[outcome]):
         deltas = p.deltas[outcome]
         primary += deltas[PRIMARY_CHANGE]
         secondary += deltas[SECONDARY_CHANGE]
@@ -369,7 +371,7 @@ def _take_slow_path(p, rows, r, action_id, in_flight, base, work, watched):
             p.dense[local, p.slots[event]] = REQUESTED
     if count < 0 or watched.sizes[QUEUED] + MAX_PARTS > len(watched.pending):
         return DISABLED if count == DISABLED else RETRY, ZERO, ZERO
-    if p.max_branches and not mask:
+    if p.max_branches:
         for i in range(action[LAST] - action[FIRST]):
             if p.branching[used[i]]:  # never marked as taken, so it always comes here
                 return BRANCHED, ZERO, ZERO

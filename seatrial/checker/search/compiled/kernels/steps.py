@@ -155,7 +155,7 @@ def precompute(p, local_states, events, outcomes, begins, static):
             _compute_deltas(p, local, outcome)
             mask = p.outcomes[outcome, OUTCOME_BOUNDS]
             count = p.outcomes[outcome, LAST_SENT] - p.outcomes[outcome, FIRST_SENT]
-            is_change = count > 0 or p.outcomes[outcome, NEXT_LOCAL] != local or p.branching[outcome] > 0
+            is_change = count > 0 or p.outcomes[outcome, NEXT_LOCAL] != local
         if events[i] + 1 >= begins.shape[0]:
             continue  # only message actions use this event
         for k in range(begins[events[i]], begins[events[i] + 1]):
@@ -166,7 +166,7 @@ def precompute(p, local_states, events, outcomes, begins, static):
             if outcome == DISABLED:
                 action_masks[offset + POSSIBLE] &= ~bit
                 action_masks[offset + EFFECTIVE] &= ~bit
-            elif is_simple and (progress or not count):  # an action in SENDS counts as progress
+            elif is_simple and not p.branching[outcome] and (progress or not count):  # SENDS implies progress
                 if count:
                     action_masks[offset + SENDS] |= bit
                 if mask or not is_change:
