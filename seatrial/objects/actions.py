@@ -63,7 +63,11 @@ def fairness_of(system: System) -> Fairness:
     classes = {type(process) for process in system.participants.values()}
     if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
-    prefix = "messages are not always lost, and " if system.fair_loss else "messages arrive, and "
+    prefix = "messages arrive, and "
+    if system.fair_loss:
+        prefix = (
+            "no link loses every message, and " if system.ordered else "no message is lost every time, and "
+        )
     return Fairness(prefix + description if _has_messages(system) else description, per_action=True)
 
 

@@ -156,7 +156,7 @@ class Binder:
 
         `attributes` are those that its code mentions.
         """
-        sides = [name for name, hint in self._hints.items() if hint is System]
+        sides = _in_time_order([name for name, hint in self._hints.items() if hint is System])
         if not sides:
             return None
         system = self._system
@@ -190,6 +190,7 @@ class Binder:
             for name in names
             if len(names) == 2 or name not in self._values or self._instances(self._hints[name])
         ][:2]
+        sides = _in_time_order(sides)
         usage = (
             "each_step supports one process before and after a step, and scenario parameters; write "
             "(before: Server, after: Server), or (before: System, after: System) to relate several processes"
@@ -340,6 +341,11 @@ class Binder:
                 f"cannot evaluate the annotation of {parameter.name} ({error}); name a process class of the "
                 "System, or remove the annotation"
             ) from None
+
+
+def _in_time_order(sides: list[str]) -> list[str]:
+    """Return the parameters for the sides of a step: by position, unless their names say the opposite."""
+    return sides[::-1] if sides in (["after", "before"], ["new", "old"]) else sides
 
 
 def _matches(process: Participant, cls: type) -> bool:

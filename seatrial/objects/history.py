@@ -1,11 +1,16 @@
 """Record the calls and returns of clients, and check that they are linearizable."""
 
+from collections import deque
 from collections.abc import Callable, Hashable, Iterator
 from copy import deepcopy
+from types import FunctionType
 from typing import Any, NamedTuple
 
+from seatrial.core.annotations import signature
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
+from seatrial.objects.fields import class_attribute, user_bases
 from seatrial.objects.process import Shared, StepDisabled
+from seatrial.objects.scope import per_check
 from seatrial.objects.sets import UnorderedDict, members
 from seatrial.objects.snapshot import Freezer, Thawer
 
@@ -70,7 +75,8 @@ class History(Shared):
         """
         index = len(self.calls.get(client, ())) - 1
         if index < 0 or (client, index) in self.returned_:
-            raise RuntimeError(f"{client} has no operation in progress; ignore a late or duplicate reply")
+            remedy = "pass the client first" if index < 0 else "ignore a late or duplicate reply"
+            raise RuntimeError(f"{client} has no operation in progress; {remedy}")
         [self.results.setdefault(client, {})[index]] = deepcopy([result])
         self.returned_ |= {(client, index)}
 
@@ -115,7 +121,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
     Args:
         specification: A plain, deterministic class with a method for each operation, or a function that
             returns a new instance. A method that raises an exception or fails a `require` cannot run then.
-            As in any plain class, create lists, sets and dicts in ``__init__``.
+            As in a process, a list, set or dict in the class body is copied for the instance.
 
     Returns:
         A function to pass to `Scenario.always`.
@@ -140,7 +146,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
 
     def check(history: History) -> bool | str:
         """Operations appear to take effect one at a time, each between its call and its return."""
-        return _explain(operations_of(history), specification()) or True
+        return _explain(operations_of(history), _with_own_defaults(specification())) or True
 
     def operation_returns(history: History) -> bool:
         """An operation returns."""
@@ -151,15 +157,48 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
     return check
 
 
+def _with_own_defaults(instance: Any) -> Any:
+    """Give an instance its own copies of the containers in the body of its class."""
+    own = getattr(instance, "__dict__", {})
+    for base in user_bases(type(instance)):
+        for name in vars(base).keys() - own.keys():
+            value = class_attribute(type(instance), name)
+            if isinstance(value, list | set | dict | deque) and not name.startswith("__"):
+                own[name] = deepcopy(value)
+    return instance
+
+
+def _check_call(instance: Any, operation: Operation) -> None:
+    """Raise ModelError if a specification has no method that accepts an operation's arguments."""
+    name, client = type(instance).__name__, operation.id[0]
+    method = getattr(instance, operation.method, None)
+    if not callable(method):
+        methods = [member for member in dir(instance) if not member.startswith("_")]
+        raise ModelError(
+            f"{name} has no method {operation.method}, which {client} calls "
+            f"({suggest_name(operation.method, methods)}); add it, or correct the call"
+        )
+    function = class_attribute(type(instance), operation.method)
+    if isinstance(function, FunctionType) and not _accepts(function, len(operation.arguments)):
+        raise ModelError(
+            f"{name}.{operation.method} cannot take the arguments of {operation}, which {client} calls; "
+            "correct one of them"
+        )
+
+
+@per_check
+def _accepts(method: FunctionType, arguments: int) -> bool:
+    try:
+        signature(method, follow_wrapped=False).bind(None, *range(arguments))
+    except TypeError:
+        return False
+    return True
+
+
 def _explain(operations: list[Operation], initial: Any) -> str | None:
     """Search for a linearization, depth first. Return None if there is one, and otherwise the reason."""
     for operation in operations:
-        if not callable(getattr(initial, operation.method, None)):
-            methods = [name for name in dir(initial) if not name.startswith("_")]
-            raise ModelError(
-                f"{type(initial).__name__} has no method {operation.method}, which {operation.id[0]} calls "
-                f"({suggest_name(operation.method, methods)}); add it, or correct the call"
-            )
+        _check_call(initial, operation)
     required = frozenset(operation.id for operation in operations if operation.has_returned)
     processes: dict[str, Any] = {}
     first = frozenset[OperationId](), _freeze(initial, processes)

@@ -10,9 +10,9 @@ from typing import Any
 from seatrial.core.errors import ModelError
 from seatrial.objects.constants import CopiedToken
 from seatrial.objects.layout import layout_of
+from seatrial.objects.origin import is_process
 from seatrial.objects.scope import SCOPE
 from seatrial.objects.snapshot import Freezer
-from seatrial.objects.values import Named
 
 
 def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kind of value
@@ -22,11 +22,11 @@ def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kin
     cls = type(left)
     if cls is CopiedToken or type(right) is CopiedToken:  # its __eq__ refuses an unreliable comparison
         return bool(left == right if cls is CopiedToken else right == left)
+    if is_process(left) and is_process(right):  # a process, a reference, a view and a name in a message
+        return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
     # Different types mean different objects, except that a frozenset may have a stand-in.
     if cls is not type(right) and not (isinstance(left, frozenset) and isinstance(right, frozenset)):
         return False
-    if isinstance(left, Named):  # a process, a reference to it and a view of it are separate objects
-        return bool(getattr(left, "name_", id(left)) == getattr(right, "name_", id(right)))
     constants, external = SCOPE.get().constants, SCOPE.get().external_objects
     # Snapshots preserve the identity of singletons and constants, and a bound method never has a stable one.
     if isinstance(left, bool | Enum | MethodType) or id(left) in constants or id(right) in constants:

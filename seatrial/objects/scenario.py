@@ -27,6 +27,7 @@ from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
 from seatrial.objects.determinism import evaluate
 from seatrial.objects.events import Dequeue, Do, With, call_of
+from seatrial.objects.history import linearizable
 from seatrial.objects.legacy import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.origin import is_generated, is_user_module, user_location
@@ -128,6 +129,8 @@ class Scenario:
     ) -> F:
         if function is _OMITTED:
             return cast("F", partial(self._add, when=when, after=after))
+        if function is linearizable:
+            raise WrongUsage("linearizable needs a specification; write always(linearizable(YourClass))")
         given: list[object] = [function] if after is None else [function, after]
         for value in given:
             if not callable(value):

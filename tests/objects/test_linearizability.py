@@ -10,6 +10,7 @@ import pytest
 from outcomes import counts, search, text_of
 from systems.registers import Register
 
+import seatrial
 from seatrial import History, Process, System, WrongUsage, linearizable, may, require
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
@@ -190,3 +191,38 @@ def test_misuse_is_refused():
         played([("call", "write", 1)])
     with pytest.raises(WrongUsage, match="no process matches the annotation of history"):
         search(lambda: System(idle=Process()), always=linearizable(Register))
+
+
+class Stack:
+    items = []  # noqa: RUF012  # it is copied
+
+    def push(self, item):
+        self.items.append(item)
+        return len(self.items)
+
+
+def pushing(*arguments):
+    class Pusher(seatrial.Process):
+        history: History
+        pushed = 0
+
+        @seatrial.may
+        def push(self):
+            seatrial.require(self.pushed < 2)
+            self.pushed += 1
+            self.history.call(self, "push", *arguments)
+            self.history.returns(self, self.pushed)
+
+    return lambda: seatrial.System(history=History(), pusher=Pusher())
+
+
+def test_a_list_in_the_class_body_is_copied():
+    assert "holds" == search(pushing("a"), always=linearizable(Stack)).verdict
+    assert [] == Stack.items
+
+
+def test_wrong_arguments_are_a_usage_error():
+    with pytest.raises(seatrial.WrongUsage, match=r"Stack\.push cannot take the arguments of push\(\)"):
+        search(pushing(), always=linearizable(Stack))
+    with pytest.raises(seatrial.WrongUsage, match="linearizable needs a specification"):
+        search(pushing("a"), always=linearizable)

@@ -224,3 +224,22 @@ def test_references_compare_by_name_and_processes_by_fields():
     assert steps(search(build, each_step=vote_is_stable)) is None
     assert steps(search(build, each_step=one_changes)) is None
     assert ["voter1 votes", "voter2 grows"] == steps(search(build, each_step=the_chosen_never_ages))
+
+
+def test_a_name_in_a_message_is_its_process():
+    def nothing_for_the_rich(message: InFlight, account: Account):
+        return message.destination is not account
+
+    assert ["account1 pays"] == steps(search(bank(), always=nothing_for_the_rich))
+
+
+def test_the_names_before_and_after_override_their_order():
+    def of_one(after: Voter, before: Voter):
+        return after.age <= before.age
+
+    def of_all(after: System, before: System):
+        return after.voters[0].age <= before.voters[0].age
+
+    for never_grows in (of_one, of_all):
+        report = search(lambda: System(voters=[Voter(), Voter()]), each_step=never_grows)
+        assert ["voter1 grows"] == steps(report)

@@ -49,10 +49,12 @@ class _Command(click.Command):
 @click.command(cls=_Command)
 @click.argument("name")
 @click.option(
-    "--like", default="lease-lock", metavar="EXAMPLE", help="The example to copy. [default: lease-lock]"
+    "--like", metavar="EXAMPLE", help="The example to copy. [default: NAME if that is one, else lease-lock]"
 )
-def new(name: str, like: str) -> int:
+def new(name: str, like: str | None) -> int:
     """Create a model in NAME.py and its tests in test_NAME.py, in the current directory."""
+    if like is None:
+        like = name.replace("_", "-") if name.replace("_", "-") in examples() else "lease-lock"
     if like not in examples():
         raise unknown_name("example", like, examples(), "seatrial new --help")
     name, example_name = name.replace("-", "_"), like.replace("-", "_")

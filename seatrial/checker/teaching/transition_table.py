@@ -70,6 +70,9 @@ class TransitionTable:
 MAX_REACTIONS, MAX_COMBINATIONS = 50_000, 200_000
 """Up to this many reactions and property arguments, a table is built without a search."""
 
+MAX_ROUNDS = 100
+"""The same for the rounds of `_closure`. An unreachable event may make a counter grow by one in each."""
+
 
 def transition_table(
     system: System,
@@ -129,7 +132,7 @@ def _closure(tables: Tables) -> list[list[int]] | None:
     events: list[list[int]] = [[] for _ in initial]
     evaluated: set[tuple[int, int]] = set()
     event_count = 0
-    while True:
+    for _ in range(MAX_ROUNDS):
         for number, (process, event) in enumerate(tables.events[event_count:], event_count):
             if event is not None:  # None is the placeholder for a passed event
                 events[tables.system.processes.index(process)].append(number)
@@ -147,6 +150,7 @@ def _closure(tables: Tables) -> list[list[int]] | None:
             after, exceeds, *_ = tables.program.outcomes[outcome].tolist()
             if not exceeds:
                 bounded_locals[processes[after]].add(after)
+    return None
 
 
 def _export(tables: Tables, bounded_locals: list[Array], rows: Array | None) -> TransitionTable:
