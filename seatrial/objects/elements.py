@@ -1,10 +1,12 @@
 """Load single elements of a list or dict in a field, so that a step depends only on those.
 
 Where `seatrial.objects.operands` shows that nothing else can see the container, the model gets a stand-in.
-A *part* is the shape of the container, or one of its elements.
+A *part* is the shape of the container or one of its elements, or else a number or string compared with a
+constant.
 """
 
 from collections.abc import Callable, Iterable
+from operator import eq, ge, gt, le, lt, ne
 from typing import Any
 
 from seatrial.objects.snapshot import PLAIN, Freezer
@@ -16,12 +18,20 @@ SHAPE = -1
 CONTAINERS = frozenset({tuple, Dict, Unordered})
 """The snapshots of lists and dicts."""
 
-Part = tuple[str, int]
-"""A field, and a position in it."""
+COMPARISONS = {"<": lt, "<=": le, "==": eq, "!=": ne, ">": gt, ">=": ge}
+
+Comparison = tuple[Callable[[Any, Any], bool], int | str]
+"""An operator and its right operand."""
+
+Part = tuple[str, int | Comparison]
+"""A field, and a position in it or a comparison of it."""
 
 
-def part_of(snapshot: Any, position: int) -> Any:
-    """Return the shape of any snapshot, or an element of one whose shape is known."""
+def part_of(snapshot: Any, position: int | Comparison) -> Any:
+    """Return the shape of any snapshot, an element of one whose shape is known, or a comparison's result."""
+    if isinstance(position, tuple):
+        compare, literal = position
+        return compare(snapshot, literal) if type(snapshot) is type(literal) else None
     if type(snapshot) is tuple:
         return len(snapshot) if position == SHAPE else snapshot[position]
     if type(snapshot) not in CONTAINERS:

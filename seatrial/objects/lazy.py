@@ -12,7 +12,7 @@ from typing import Any
 from seatrial.objects.attempt import current
 from seatrial.objects.elements import CONTAINERS, SHAPE, Elements, Part
 from seatrial.objects.fields import class_attribute, user_bases
-from seatrial.objects.operands import is_only_inspected
+from seatrial.objects.operands import INSPECTED, Use, use_of
 from seatrial.objects.process import Participant
 from seatrial.objects.read_cache import WHOLE_OBJECT, Read
 from seatrial.objects.snapshot import PLAIN, Freezer, Thawer
@@ -78,10 +78,7 @@ class LazyFields(dict[str, Any]):
 
     def __missing__(self, name: str) -> Any:
         if name in self._indexes:
-            snapshot = getattr(self.state, name)
-            if type(snapshot) in CONTAINERS and is_only_inspected(sys._getframe(1), name):  # noqa: SLF001  # documented
-                return self._parts[name] if name in self._parts else self._stand_in(name, snapshot)
-            return self._load(name, snapshot)
+            return self._read(name, use_of(sys._getframe(1), name))  # noqa: SLF001  # a documented API
         if name in self._wired:
             value = self[name] = self._thaw(self._wired[name])
             return value
@@ -89,6 +86,16 @@ class LazyFields(dict[str, Any]):
             self.is_abandoned = True
             raise NeedsAllFields
         return self.read_other(name)
+
+    def _read(self, name: str, use: Use) -> Any:
+        """Read a field that is not loaded, and record as little of it as its use allows."""
+        snapshot = getattr(self.state, name)
+        if isinstance(use, tuple) and type(snapshot) is type(use[1]):
+            self._reads.append((self._key, (name, use)))
+            return snapshot
+        if use is INSPECTED and type(snapshot) in CONTAINERS:
+            return self._parts[name] if name in self._parts else self._stand_in(name, snapshot)
+        return self._load(name, snapshot)
 
     def _load(self, name: str, snapshot: Any) -> Any:
         self._reads.append((self._key, name))
@@ -157,17 +164,15 @@ class LazyFields(dict[str, Any]):
 
 
 class LazyViewFields(LazyFields):
-    """The fields of a process as a property sees it. They are loaded whole, because messages show them."""
+    """The fields of a process as a property sees it. Lists and dicts are loaded whole, which is quicker."""
 
     __slots__ = ()
 
-    def __missing__(self, name: str) -> Any:
-        if name not in self._indexes:
-            return super().__missing__(name)
+    def _read(self, name: str, use: Use) -> Any:
         if name == "at" and thread_labels(type(self.process)):
             self._reads.append((self._key, name))
             return as_position(type(self.process), getattr(self.state, name))
-        return self._load(name, getattr(self.state, name))
+        return super()._read(name, None if use is INSPECTED else use)
 
     def read_other(self, name: str) -> Any:
         descriptor = class_attribute(type(self.process), name)

@@ -1,16 +1,18 @@
-"""Find the attribute loads whose value is only indexed, measured or searched, and so cannot be kept.
+"""Find the attribute loads whose value is only indexed, measured, searched or compared with a constant.
 
 In ``self.table[key]`` or ``len(self.table)``, nothing but that one operation sees the container. The same
-goes for ``table = self.table``, if the function uses that variable only in those ways.
+goes for ``table = self.table``, if the function uses that variable only in those ways. In
+``self.term > 0``, only the result of the comparison matters.
 """
 
 import builtins
 import dis
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from types import CodeType, FrameType
-from typing import Any
+from typing import Any, NamedTuple
 
 from seatrial.core.cleanup import on_finish
+from seatrial.objects.elements import COMPARISONS, Comparison
 from seatrial.objects.origin import ORIGINALS, instructions_of
 
 _PUSHES = ("LOAD_FAST", "LOAD_CONST", "LOAD_SMALL_INT", "LOAD_DEREF", "LOAD_GLOBAL", "PUSH_NULL")
@@ -20,6 +22,7 @@ _COMPUTATIONS = {
 }
 """With `_PUSHES`, the instructions that may compute a subscript. Each replaces its operands by a result."""
 
+_LITERALS = {"LOAD_CONST", "LOAD_SMALL_INT"}
 _TESTS = ("CONTAINS_OP", "UNARY_NOT", "TO_BOOL", "POP_JUMP_")
 _INTROSPECTION = {"locals", "vars", "eval", "exec", "f_locals"}
 _VARIABLES = {"LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF"}
@@ -31,36 +34,66 @@ _INSPECTORS = {
 }
 """The functions that accept a stand-in, by module and name."""
 
-_found: dict[int, tuple[Mapping[str, Any], dict[int, str]]] = {}
+INSPECTED = "inspected"
+
+Use = Comparison | str | None
+"""What code does with a value: a comparison, `INSPECTED` if a container's stand-in will do, or anything."""
+
+
+class _GlobalComparison(NamedTuple):
+    """A comparison with a global, whose value may differ between checks."""
+
+    compare: Callable[[Any, Any], bool]
+    name: str
+
+
+_found: dict[int, tuple[Mapping[str, Any], dict[tuple[int, str], Use]]] = {}
 """The globals and the result of `_find`, by the id of the code. `ORIGINALS` keeps that code alive."""
 on_finish(_found.clear)
 
 
-def is_only_inspected(frame: FrameType, name: str) -> bool:
-    """Return whether a frame is at such a load of an attribute."""
+def use_of(frame: FrameType, name: str) -> Use:
+    """Return what a frame does with the attribute that it is loading."""
     key = id(frame.f_code)
     if key not in _found:
         if key not in ORIGINALS:
-            return False
+            return None
         _found[key] = frame.f_globals, _find(frame.f_code, frame.f_globals)
-    namespace, names = _found[key]
-    return names.get(frame.f_lasti) == name and namespace is frame.f_globals
+    namespace, uses = _found[key]
+    use = uses.get((frame.f_lasti, name)) if namespace is frame.f_globals else None
+    if isinstance(use, _GlobalComparison):
+        value = namespace.get(use.name)
+        return (use.compare, value) if type(value) is int or type(value) is str else None
+    return use
 
 
-def _find(code: CodeType, namespace: Mapping[str, Any]) -> dict[int, str]:
-    """Return the names of such attributes by offset in instrumented code, which keeps source positions."""
-    original, verdicts = instructions_of(code), dict[Any, bool]()
+def _find(code: CodeType, namespace: Mapping[str, Any]) -> dict[tuple[int, str], Use]:
+    """Return the uses by offset and attribute in instrumented code, which keeps source positions."""
+    original, uses = instructions_of(code), dict[Any, Use]()
     for index, op in enumerate(original):
         if op.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
-            key = op.positions, op.argval
-            verdicts[key] = verdicts.get(key, True) and (
-                _is_inspected(original, index, namespace) or _is_stored_to_inspect(original, index, namespace)
-            )
+            key, use = (op.positions, op.argval), _use(original, index, namespace)
+            uses[key] = use if uses.get(key, use) == use else None
     return {
-        op.offset: op.argval
+        (op.offset, op.argval): uses.get((op.positions, op.argval))
         for op in dis.get_instructions(code)
-        if op.opname == "LOAD_ATTR" and verdicts.get((op.positions, op.argval))
+        if op.opname == "LOAD_ATTR"
     }
+
+
+def _use(ops: Sequence[dis.Instruction], index: int, namespace: Mapping[str, Any]) -> Use:
+    match ops[index + 1 : index + 3]:
+        case [literal, test] if literal.opname in _LITERALS and test.opname == "COMPARE_OP":
+            is_plain = type(literal.argval) in {int, str} and test.argval in COMPARISONS
+            return (COMPARISONS[test.argval], literal.argval) if is_plain else None
+        case [other, test] if other.opname == "LOAD_GLOBAL" and test.opname == "COMPARE_OP":
+            return (
+                _GlobalComparison(COMPARISONS[test.argval], other.argval)
+                if test.argval in COMPARISONS
+                else None
+            )
+    is_inspected = _is_inspected(ops, index, namespace) or _is_stored_to_inspect(ops, index, namespace)
+    return INSPECTED if is_inspected else None
 
 
 def _is_inspected(ops: Sequence[dis.Instruction], index: int, namespace: Mapping[str, Any]) -> bool:

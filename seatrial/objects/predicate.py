@@ -19,7 +19,16 @@ from seatrial.objects.lazy import NeedsAllFields
 from seatrial.objects.message import InFlight
 from seatrial.objects.preflight import Preflight
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
-from seatrial.objects.read_cache import UNSEEN, FieldFootprint, Gap, Memo, Read, describe_state, describe_step
+from seatrial.objects.read_cache import (
+    UNSEEN,
+    FieldFootprint,
+    Gap,
+    Memo,
+    Read,
+    describe_state,
+    describe_step,
+    whole_fields,
+)
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
@@ -171,12 +180,10 @@ class Predicate:
                 result = self._evaluate(binding, states, Views(system, sides, linked=linked), (), runs)
             is_path_exact &= len(runs) == 1
             reads = [*chain(*runs)]
-            is_reported = result[0] == (self._when is PropertyKind.SOMETIMES)
-            text = (
-                describe(states, result, [read for read in reads if read[1] != UNSEEN])
-                if is_reported
-                else None
-            )
+            text = None
+            if result[0] == (self._when is PropertyKind.SOMETIMES):  # violated, or reached
+                reads = whole_fields(reads)  # the text shows their values
+                text = describe(states, result, [read for read in reads if read[1] != UNSEEN])
             self.footprint.add(gap.fill([*reads, *assigned], text))
             return text
 

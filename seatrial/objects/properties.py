@@ -18,7 +18,7 @@ from seatrial.objects.bytecode import layers
 from seatrial.objects.inflight import MessageList, messages_of
 from seatrial.objects.message import Call
 from seatrial.objects.predicate import Predicate, States, located, only_links_differ
-from seatrial.objects.system import State, System
+from seatrial.objects.system import State, System, with_changes
 
 PropertyFunction = Callable[..., Any]
 
@@ -138,8 +138,10 @@ class PropertyDefinition:
             return _first_message(chain(*complete), states)  # no-failure reports the other processes
 
         size = len(bindings[0].singles)
-        if size <= 2 and all(len(scope) == size for scope in checks):
-            return self._property(Shape.PAIR if size == 2 else Shape.ONE, State, check_some)
+        if size == 2 and all(len(scope) == size for scope in checks):
+            return self._property(Shape.PAIR, State, check_some, _without_links)
+        if size < 2 and all(len(scope) == size for scope in checks):
+            return self._property(Shape.ONE, State, check_some)
         prop = self._property(Shape.ALL, State, check_all, _only(frozenset(used)))
         return evolve(prop, footprint=predicate.footprint)
 
@@ -169,10 +171,15 @@ class PropertyDefinition:
             )
 
 
+def _without_links(state: State) -> State:
+    """Project away the messages that a process has in flight, which would multiply a property's arguments."""
+    return with_changes(state, (), ()) if state.links_ else state
+
+
 @cache
 def _only(processes: frozenset[str]) -> Projection:
     """Return the projection on some processes. Properties with the same one are checked together."""
-    return lambda state: state if state.place_ in processes else None
+    return lambda state: _without_links(state) if state.place_ in processes else None
 
 
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:

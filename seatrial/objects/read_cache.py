@@ -112,7 +112,7 @@ class FieldFootprint:
 
     def add(self, reads: Sequence[Read]) -> None:
         """Add the reads that `Gap.fill` returns."""
-        for read in reads:
+        for read in whole_fields(reads):
             if read not in self._reads:
                 self._reads.add(read)
                 self._fields[read[0]].append(read[1])
@@ -122,6 +122,11 @@ class FieldFootprint:
         if getattr(local, "has_aliases_", True):  # or it is not the state of a process
             return (local,)
         return tuple([getattr(local, field) for field in self._fields[local.place_]]), None
+
+
+def whole_fields(reads: Sequence[Read]) -> list[Read]:
+    """Return reads with each part replaced by its field."""
+    return [(key, name[0] if type(name) is tuple else name) for key, name in reads]
 
 
 def _fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:

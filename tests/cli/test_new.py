@@ -88,3 +88,12 @@ def test_examples_appear_in_help_and_list(capsys: Capsys) -> None:
     for name in examples():
         assert f"\n  {name} " in help_text
         assert name in listing
+
+
+def test_the_name_selects_the_example(capsys: Capsys) -> None:
+    assert 0 == run_in_process(capsys, "new", "primary-backup").code
+    copied, original = (
+        find_scenario("primary_backup:primary_backup"),
+        find_scenario("seatrial.examples.primary_backup:primary_backup"),
+    )
+    assert [prop.name for prop in original.properties] == [prop.name for prop in copied.properties]

@@ -289,3 +289,34 @@ def test_a_step_reaches_a_shared_object_through_a_field_that_changes():
 
     # No target yet; or two targets, with any cells marked.
     assert 1 + 2 * 4 == search(lambda: System(pointer=Pointer(), cells=[Cell(), Cell()])).result.states
+
+
+class Dial(Process):
+    value = 0
+
+    @may
+    def turn(self):
+        require(self.value != "off")
+        self.value = {0: 1, 1: 2, 2: 3, 3: 2.5, 2.5: "off"}[self.value]
+
+
+LIMIT = 9
+
+
+def test_a_comparison_with_a_global_uses_its_current_value(monkeypatch):
+    def is_low(dial):
+        return dial.value < LIMIT
+
+    for limit in (3, 1, 2):
+        monkeypatch.setitem(globals(), "LIMIT", limit)
+        report = search(lambda: System(dial=Dial()), always=is_low)
+        assert f"dial.value is {limit}" == report.result.violation.message
+
+
+def test_a_comparison_is_memoized_by_its_result_and_the_type():
+    """The values 0, 1 and 2 share a result, and the message still has the actual value."""
+    report = search(lambda: System(dial=Dial()), always=lambda dial: dial.value < 3)
+    assert "dial.value is 3" == report.result.violation.message
+    report = search(lambda: System(dial=Dial()), always=lambda dial: dial.value < 9)
+    assert 5 == len(report.result.violation.actions)
+    assert "TypeError" in report.result.violation.message
