@@ -7,6 +7,7 @@ goes for ``table = self.table``, if the function uses that variable only in thos
 
 import builtins
 import dis
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from types import CodeType, FrameType
 from typing import Any, NamedTuple
@@ -58,7 +59,12 @@ def use_of(frame: FrameType, name: str) -> Use:
     if key not in _found:
         if key not in ORIGINALS:
             return None
-        _found[key] = frame.f_globals, _find(frame.f_code, frame.f_globals)
+        hook = sys.getprofile()
+        try:
+            sys.setprofile(None)  # the monitor would slow this down several times
+            _found[key] = frame.f_globals, _find(frame.f_code, frame.f_globals)
+        finally:
+            sys.setprofile(hook)
     namespace, uses = _found[key]
     use = uses.get((frame.f_lasti, name)) if namespace is frame.f_globals else None
     if isinstance(use, _GlobalComparison):
