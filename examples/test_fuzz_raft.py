@@ -7,5 +7,5 @@ from seatrial import Fuzz
 
 class TestFiveServers(Fuzz):
     scenario = "raft"
-    parameters = {"servers": 5, "terms": 4, "crashes": 2, "cuts": 2, "in-flight": None}  # noqa: RUF012
+    parameters = {"servers": 5, "terms": 4, "crashes": 2, "cuts": 2, "in-flight": None}
     settings = settings(max_examples=10, derandomize=True)
