@@ -14,7 +14,9 @@ from seatrial.objects import field_types
 
 GROUPS = {
     "Models": ("Process", "Shared", "Durable", "may", "will", "timeout", "require", "remote", "System"),
+    "Choices and unordered values": ("choose", "initially", "UnorderedDict"),
     "Scenarios and properties": ("scenario", "Scenario", "InFlight"),
+    "Linearizability": ("History", "linearizable"),
     "Checking and fuzzing": ("check", "Report", "replay", "Fuzz"),
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
@@ -22,6 +24,7 @@ GROUPS = {
 
 METHODS = {
     "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
+    "History": ("call", "returns"),
     "Report": ("verdict", "exit_code", "property_statuses", "as_json"),
 }
 """The documented methods and properties of classes in `seatrial`."""

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from inspect import isfunction, unwrap
+from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
@@ -407,7 +408,11 @@ class ObjectDescription(Description):
         if isinstance(value, State):
             fields = {name: thaw(getattr(value, name)) for name in value.names_}
             stopped = {"is_stopped": value.is_stopped_} if value.system_.faults["stops"] else {}
-            return SimpleNamespace(**{name: fields[name] for name, _ in value.shown_()}, **stopped)
+            shown = {name: fields[name] for name, _ in value.shown_()}
+            if value.system_.ordered and value.system_.records_messages:
+                links = sorted(value.links_, key=itemgetter(0))
+                shown["queues_"] = {str(to): [*map(self.export, queue)] for to, queue in links}
+            return SimpleNamespace(**shown, **stopped)
         return str(value) if isinstance(value, Unstarted) else value
 
     def timeline(self, run: Sequence[tuple[Any, ...]]) -> Sequence[str]:

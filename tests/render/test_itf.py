@@ -158,7 +158,9 @@ def test_stops_and_ordered_links():
         .values
     )
     assert state["holder"].is_stopped is False
-    assert [0] == [message.payload.number for message in state["messages"]]
+    [message] = state["messages"]
+    [(destination, [payload])] = state[message.source].queues_.items()
+    assert (message.destination, message.payload.method) == (destination, payload.method)
 
 
 def test_dataclasses_in_a_core_model():

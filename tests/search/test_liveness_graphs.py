@@ -35,6 +35,7 @@ class FakeAction:
     kind: str
     message: FakeMessage | None
     parts: tuple[tuple[str, str], ...] = ()
+    starts: bool = False
 
     def __str__(self) -> str:
         return self.kind
