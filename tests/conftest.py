@@ -1,4 +1,4 @@
-"""Hypothesis profiles, pytest-xdist scheduling and shared fixtures.
+"""Test tiers, Hypothesis profiles, pytest-xdist scheduling and shared fixtures.
 
 Select a profile with ``--hypothesis-profile`` or ``HYPOTHESIS_PROFILE``. The default is `ci` in CI, and `dev`
 elsewhere.
@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+import tiers
 from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
@@ -37,6 +38,20 @@ settings.register_profile(
 settings.register_profile("deep", max_examples=1000, stateful_step_count=100, derandomize=False, **COMMON)
 
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect the slow and deep tests that the command line does not ask for."""
+    deselected = {item for item in items if not tiers.is_selected(item, config)}
+    config.hook.pytest_deselected(items=[item for item in items if item in deselected])
+    items[:] = [item for item in items if item not in deselected]
+
+
+def pytest_report_header(config: pytest.Config) -> list[str]:
+    """Say how to run the other tiers."""
+    if config.getoption("markexpr"):
+        return []
+    return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]
 
 
 SPLIT_FILES = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")
