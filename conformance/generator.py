@@ -215,7 +215,7 @@ def _size_workers(draft: Draft) -> None:
 
 
 def _add_budgets(draft: Draft, probability: float) -> None:
-    """Give workloads budgets of their own, or share one; seldom both, since that always blocks a drain."""
+    """Add per-workload or shared budgets. Overlaps are kept rare, because they always block a drain."""
     random = draft.random
     sharing = random.choice(draft.workloads) if random.random() < 0.7 * probability else None
     if sharing:

@@ -15,7 +15,7 @@ from attrs import frozen
 from seatrial.checker.trace.step import changes
 from seatrial.core.encoding import Json, format_value
 from seatrial.core.renamed import renamed
-from seatrial.core.text import joined, say
+from seatrial.core.text import Identifier, joined, say
 
 MAX_LENGTH = 90
 """The maximum number of characters shown for an argument, a result or a state."""
@@ -37,7 +37,8 @@ class Deviation:
     @property
     def call(self) -> str:
         """The rule with its arguments, such as ``is_full (size 1)``."""
-        return f"{self.rule} ({format_fields(self.arguments)})" if self.arguments else self.rule
+        rule = Identifier(self.rule)
+        return say("{} ({})", rule, format_fields(self.arguments)) if self.arguments else rule
 
 
 @renamed(asked="calls", otherwise="deviations")

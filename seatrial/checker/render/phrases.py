@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterable, Iterator
 
-from seatrial.checker.mutation.deviation import Deviation, format_fields
+from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.text.lines import HAN
 from seatrial.checker.search.verdict import DEADLOCK
-from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, PropertyStatus
+from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, ProcessView, PropertyStatus
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.core.text import Identifier, Text, joined, say
@@ -15,14 +15,15 @@ from seatrial.core.text import Identifier, Text, joined, say
 
 def initial_partitions(narrative: Narrative) -> Iterator[Text]:
     """Describe each link that is partitioned in the initial state."""
-    return partitions(narrative, narrative.moments[0].cuts)
+    return partitions(narrative.processes, narrative.moments[0].cuts)
 
 
-def partitions(narrative: Narrative, cuts: Iterable[tuple[str, ...]]) -> Iterator[Text]:
+def partitions(processes: Iterable[ProcessView], cuts: Iterable[tuple[str, ...]]) -> Iterator[Text]:
     """Describe partitioned links and isolated processes."""
+    names = {process.id: process.name for process in processes}
     for ends in cuts:
         template = "{} and {} cannot reach each other" if len(ends) > 1 else "{} cannot reach anybody"
-        yield say(template, *map(narrative.name, ends))
+        yield say(template, *(names.get(end, end) for end in ends))
 
 
 def new_violations(moment: Moment) -> Iterator[PropertyStatus]:
@@ -39,11 +40,9 @@ def violated_here(status: PropertyStatus) -> str:
 
 def describe_deviation(deviation: Deviation) -> str:
     """Compare the results of the mutated and the correct rule."""
-    rule = Identifier(deviation.rule)
-    call = say("{} ({})", rule, format_fields(deviation.arguments)) if deviation.arguments else rule
     return say(
         "the mutated rule {} returned {}; the correct rule returns {}",
-        call,
+        deviation.call,
         deviation.mutated,
         deviation.correct,
     )

@@ -1,10 +1,11 @@
 """Render the summary of a trace as text or Markdown, in any supported language."""
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from itertools import groupby
 
 from seatrial.checker.render import phrases
-from seatrial.checker.render.language import ENGLISH, localize
+from seatrial.checker.render.language import ENGLISH
 from seatrial.checker.render.markdown import escaped
 from seatrial.checker.render.text.lines import paragraph
 from seatrial.checker.trace.summary import KeptStep, Phase, Summary
@@ -14,10 +15,7 @@ from seatrial.core.text import Identifier, Text, joined, say
 
 def summary_text(summary: Summary, language: str = ENGLISH) -> str:
     """Return a summary as text: the outcome, each phase with its steps and states, and what was omitted."""
-
-    def wrapped(text: str, first: str, rest: str | None = None) -> list[str]:
-        return paragraph(localize(text, language), first, rest)
-
+    wrapped = partial(paragraph, language=language)
     lines = [*wrapped(outcome(summary), ""), *wrapped(caption(summary), "")]
     width = len(str(summary.length))
     for phase in summary.phases:
@@ -36,10 +34,7 @@ def summary_text(summary: Summary, language: str = ENGLISH) -> str:
 
 def summary_markdown(summary: Summary, language: str = ENGLISH) -> str:
     """Return a summary as CommonMark, with a section for each phase."""
-
-    def inline(text: str) -> str:
-        return escaped(localize(text, language))
-
+    inline = partial(escaped, language=language)
     lines = [f"# {inline(caption(summary))}", "", inline(outcome(summary))]
     for phase in summary.phases:
         lines += ["", f"## {inline(heading(phase))}", ""]
@@ -129,10 +124,7 @@ def _states(summary: Summary, phase: Phase) -> Iterator[Text]:
     """Describe each process at the end of a phase; a background process only if it acts or is alone."""
     actors = {actor for step in phase.steps for actor in step.actors}
     has_foreground = not all(process.background for process in summary.processes)
-    names = {process.id: process.name for process in summary.processes}
     for process, state in zip(summary.processes, phase.states, strict=True):
         if not (process.background and has_foreground) or process.id in actors:
             yield say("{}: {}", process.name, state.summary)
-    for ends in phase.cuts:
-        template = "{} and {} cannot reach each other" if len(ends) > 1 else "{} cannot reach anybody"
-        yield say(template, *(names.get(end, end) for end in ends))
+    yield from phrases.partitions(summary.processes, phase.cuts)

@@ -39,17 +39,14 @@ def on_send_heartbeat(rules: Raft, server: Server, event: SendHeartbeat) -> Outc
 
 
 def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: AppendEntries) -> Outcome:
+    if not rules.accepts_leader(append.term, server.durable.current_term):
+        return respond(server, leader, success=not rules.refuses_old_leader())
+    server = follow_leader(rules, server, leader)
     durable, volatile = server.durable, server.running()
-    if not rules.accepts_leader(append.term, durable.current_term):
-        return _respond(server, leader, success=not rules.refuses_old_leader())
-    role = rules.role_under_leader(volatile.role)
-    volatile = replace(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
-    durable = replace(durable, voted_for=rules.vote_under_leader(durable.voted_for))
-    server = replace(server, durable=durable, volatile=volatile)
     if rules.is_settled(append.prev_log_index, volatile.commit_index):
-        return _respond(server, leader, success=True, match_index=volatile.commit_index)
+        return respond(server, leader, success=True, match_index=volatile.commit_index)
     if not rules.log_has(durable.log, append.prev_log_index, append.prev_log_term):
-        return _respond(server, leader, success=False)
+        return respond(server, leader, success=False)
     log = rules.log_after_append(durable.log, append.prev_log_index, append.entries)
     commit_index = rules.follower_commit_index(
         volatile.commit_index, append.leader_commit, append.prev_log_index + len(append.entries)
@@ -58,7 +55,16 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
         server, durable=replace(durable, log=log), volatile=replace(volatile, commit_index=commit_index)
     )
     match_index = rules.index_to_acknowledge(append.prev_log_index, append.entries, log)
-    return _respond(record_committed(server), leader, success=True, match_index=match_index)
+    return respond(record_committed(server), leader, success=True, match_index=match_index)
+
+
+def follow_leader(rules: Raft, server: Server, leader: ServerId) -> Server:
+    """Recognize the sender of entries or of a snapshot as the leader of the current term."""
+    durable, volatile = server.durable, server.running()
+    role = rules.role_under_leader(volatile.role)
+    volatile = replace(volatile.as_role(role), leader=rules.leader_remembered(leader), silent_leader_=None)
+    durable = replace(durable, voted_for=rules.vote_under_leader(durable.voted_for))
+    return replace(server, durable=durable, volatile=volatile)
 
 
 def on_append_entries_response(
@@ -128,7 +134,8 @@ def _entries_up_to(log: Log, index: int) -> list[tuple[int, Entry]]:
     return list(enumerate(log[:index], start=1))
 
 
-def _respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
+def respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
+    """Send the leader an AppendEntries response."""
     response = AppendEntriesResponse(server.durable.current_term, success, match_index)
     return Outcome(server, (Message(server.id, leader, response),))
 

@@ -101,7 +101,7 @@ def _remarks(phase: Phase, narrative: Narrative, violation: str | None, width: f
             yield note(
                 say("step {}" if len(phase.steps) == 1 else "steps {}", number_ranges(phase.numbers)), "quiet"
             )
-        yield from (note(cut, "") for cut in phrases.partitions(narrative, phase.cuts))
+        yield from (note(cut, "") for cut in phrases.partitions(narrative.processes, phase.cuts))
         for step in phase.steps:
             if step.is_faulty:
                 mark = symbol("wrong").at(0, 3)

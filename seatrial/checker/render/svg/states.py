@@ -44,13 +44,13 @@ def draw_note(figure: Figure, width: float, language: str) -> Block:
     return text(localize(figure.note, language), width, SMALL, "quiet") if figure.note else Block()
 
 
-def draw_role(state: StateView, width: float, language: str, size: float = NORMAL) -> Block:
+def draw_role(state: StateView, width: float, language: str) -> Block:
     """Write the role and era of a process, or its summary if it has no figure."""
     figure = state.figure
     if figure is None:
         return text(localize(state.summary, language), width, SMALL)
     kind = "bold" if figure.stands_out else "quiet" if state.down else ""
-    return text(localize(clauses(figure.role, figure.era), language), width, size, kind)
+    return text(localize(clauses(figure.role, figure.era), language), width, NORMAL, kind)
 
 
 def draw_state(state: StateView, width: float, language: str, role_width: float = 0) -> Block:

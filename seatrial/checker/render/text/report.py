@@ -320,13 +320,13 @@ def suggest_bounds(report: Report) -> str:
         for parameter in parameters
         if parameter.name not in bounds | reached and parameter.can_grow(values[parameter.name], values)
     ]
-    groups = {
-        say("reached: {}", _names([*_options(at_limit), *sorted(without_option)])): at_limit
-        or without_option,
-        say("at 0: {}", _names(_options(at_zero))): at_zero,
-        say("larger sizes: {}", _names(_options(sizes))): sizes,
-    }
-    advice = joined("; ", (text for text, members in groups.items() if members))
+    reached_options = [*_options(at_limit), *sorted(without_option)]
+    hints = (
+        say("reached: {}", _names(reached_options)) if reached_options else None,
+        say("at 0: {}", _names(_options(at_zero))) if at_zero else None,
+        say("larger sizes: {}", _names(_options(sizes))) if sizes else None,
+    )
+    advice = joined("; ", filter(None, hints))
     if at_limit or at_zero or without_option:
         return say("larger bounds may reach it ({})", advice)
     unbounded = say("no bound was reached, and none is 0")

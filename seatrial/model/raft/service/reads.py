@@ -1,5 +1,7 @@
 """Event handlers for ReadIndex (dissertation §6.4)."""
 
+from typing import cast
+
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.replication import record_committed
 from seatrial.model.raft.service.events import Return
@@ -68,9 +70,7 @@ def follow(rules: ReadIndex, server: Replica, leader: ServerId, leader_commit: i
             volatile.commit_index, leader_commit, len(server.durable.log)
         ),
     )
-    return replace(
-        server, volatile=volatile, history=record_committed(replace(server, volatile=volatile)).history
-    )
+    return cast("Replica", record_committed(replace(server, volatile=volatile)))
 
 
 def on_heartbeat(rules: ReadIndex, server: Replica, leader: ServerId, heartbeat: Heartbeat) -> Outcome:

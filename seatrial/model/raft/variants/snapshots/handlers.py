@@ -6,8 +6,9 @@ from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import Restart, SendAppendEntries, SendHeartbeat
-from seatrial.model.raft.messages import AppendEntriesResponse, Payload
-from seatrial.model.raft.state import Server, ServerId
+from seatrial.model.raft.messages import Payload
+from seatrial.model.raft.replication import follow_leader, respond
+from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.variants.snapshots.rules import Snapshots
 from seatrial.model.raft.variants.snapshots.state import (
     Compact,
@@ -84,8 +85,8 @@ def on_install_snapshot(
         return Outcome(server)
     server = cast("SnapshotServer", adopt_newer_term(rules, server, request.term))
     if not rules.accepts_leader(request.term, server.durable.current_term):
-        return _respond(server, leader, success=False)
-    server, snapshot = _follow(rules, server, leader), request.snapshot
+        return respond(server, leader, success=False)
+    server, snapshot = cast("SnapshotServer", follow_leader(rules, server, leader)), request.snapshot
     if not rules.is_stale_snapshot(snapshot, volatile.commit_index):
         log = server.durable.log
         if rules.saves_snapshot(snapshot, log):
@@ -94,7 +95,7 @@ def on_install_snapshot(
         # The state machine is reset to the snapshot, whatever it had applied.
         server = replace(server, volatile=replace(server.running(), commit_index=0))
         server = _commit_snapshot(rules, server, snapshot)
-    return _respond(server, leader, success=True, match_index=server.running().commit_index)
+    return respond(server, leader, success=True, match_index=server.running().commit_index)
 
 
 def _needs_snapshot(rules: Snapshots, server: SnapshotServer, peer: ServerId) -> bool:
@@ -102,23 +103,7 @@ def _needs_snapshot(rules: Snapshots, server: SnapshotServer, peer: ServerId) ->
     return progress is not None and rules.needs_snapshot(progress.next_index, server.snapshot)
 
 
-def _follow(rules: Snapshots, server: SnapshotServer, leader: ServerId) -> SnapshotServer:
-    """Recognise the leader of the current term, as on AppendEntries."""
-    durable, volatile = server.durable, server.running()
-    volatile = volatile.as_role(rules.role_under_leader(volatile.role))
-    return replace(
-        server,
-        durable=replace(durable, voted_for=rules.vote_under_leader(durable.voted_for)),
-        volatile=replace(volatile, leader=rules.leader_remembered(leader), silent_leader_=None),
-    )
-
-
 def _commit_snapshot(rules: Snapshots, server: SnapshotServer, snapshot: Snapshot) -> SnapshotServer:
     volatile = server.running()
     commit_index = rules.commit_index_with(snapshot, volatile.commit_index)
     return replace(server, volatile=replace(volatile, commit_index=commit_index))
-
-
-def _respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
-    response = AppendEntriesResponse(server.durable.current_term, success, match_index)
-    return Outcome(server, (Message(server.id, leader, response),))
