@@ -1,9 +1,10 @@
-"""Test tiers, Hypothesis profiles, pytest-xdist scheduling and shared fixtures.
+"""Hypothesis profiles, pytest-xdist scheduling and shared fixtures.
 
 Select a profile with ``--hypothesis-profile`` or ``HYPOTHESIS_PROFILE``. The default is `ci` in CI, and `dev`
 elsewhere.
 """
 
+import gc
 import os
 import signal
 import time
@@ -11,7 +12,6 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
-import tiers
 from hypothesis import HealthCheck, settings
 from xdist.scheduler import LoadGroupScheduling
 
@@ -20,8 +20,13 @@ from seatrial.checker import clock
 from seatrial.checker.search import budget
 from seatrial.core import platform
 
+pytest_plugins = ["tiers"]
+
 # Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
+
+# As in the `seatrial` command: imports and collected tests are many long-lived objects and little garbage.
+gc.set_threshold(100_000)
 
 COMMON = {
     # No test may depend on the machine's load.
@@ -38,20 +43,6 @@ settings.register_profile(
 settings.register_profile("deep", max_examples=1000, stateful_step_count=100, derandomize=False, **COMMON)
 
 settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE") or ("ci" if os.environ.get("CI") else "dev"))
-
-
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Deselect the slow and deep tests that the command line does not ask for."""
-    deselected = {item for item in items if not tiers.is_selected(item, config)}
-    config.hook.pytest_deselected(items=[item for item in items if item in deselected])
-    items[:] = [item for item in items if item not in deselected]
-
-
-def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Say how to run the other tiers."""
-    if config.getoption("markexpr"):
-        return []
-    return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]
 
 
 SPLIT_FILES = ("test_manifest.py", "test_fuzz.py", "test_docs.py", "test_versions.py", "test_differential.py")

@@ -12,7 +12,7 @@ from zipfile import ZipFile
 
 import pytest
 
-pytestmark = pytest.mark.xdist_group("package")  # the wheel is built once
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("package")]  # the wheel is built once
 
 ROOT = Path(__file__).parents[1]
 

@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from tiers import slow
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other platforms are simulated on Linux")
 
@@ -15,7 +16,7 @@ ROOT = Path(__file__).parents[1]
 DRIVER = shlex.join([sys.executable, str(ROOT / "examples" / "python" / "toy_raft.py")])
 NEVER = "--never leader-replaced --never entry-overwritten"
 
-QUICK = {
+SOME = {
     "list": (0, "vote-twice"),
     "check raft --symmetry --workers 2 --max-memory 4096 --time-limit 3600": (0, "HOLDS"),
     "check raft --mutant quorum-half -o trace.json": (12, "VIOLATED"),
@@ -33,7 +34,7 @@ QUICK = {
 }
 """The exit code of each command, and a part of its output."""
 
-ALL = QUICK | {
+ALL = SOME | {
     "check raft-partial": (13, "a-leader-stays"),
     "play raft --servers 2 -o play.html": (0, ""),
     "zoo vote-twice": (0, "election-safety"),
@@ -48,7 +49,7 @@ ALL = QUICK | {
 @pytest.mark.parametrize(
     ("mode", "commands"),
     [
-        *(pytest.param(mode, QUICK, id=mode) for mode in ("win", "win2", "mac")),
+        *(slow(mode, SOME, id=mode) for mode in ("win", "win2", "mac")),
         *(
             pytest.param(mode, ALL, id=f"{mode}-all", marks=pytest.mark.deep)
             for mode in ("win", "win2", "win3", "mac")

@@ -70,7 +70,16 @@ def test_versions(versions, resolution, tmp_path):
         name: value for name, value in os.environ.items() if not name.startswith(("PYTEST", "PYTHON"))
     }
     tested = run(
-        *(find_python(uv, [venv]), "-m", "pytest", "-q", "--tb=short", f"--basetemp={tmp_path / 'tests'}"),
+        *(
+            find_python(uv, [venv]),
+            "-m",
+            "pytest",
+            "-q",
+            "--tb=short",
+            "-m",
+            "not deep",
+            f"--basetemp={tmp_path / 'tests'}",
+        ),
         *(f"tests/{name}" for name in TESTS),
         cwd=project,
         env=inherited | {"SEATRIAL_CACHE_DIR": str(tmp_path / "cache"), "HYPOTHESIS_PROFILE": "ci"},

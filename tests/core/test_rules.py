@@ -29,9 +29,6 @@ RULES = [
 ]
 
 each_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
-each_rule = pytest.mark.parametrize(
-    "spec", [spec for _, spec in RULES], ids=[f"{protocol.__name__}-{spec.name}" for protocol, spec in RULES]
-)
 each_mutant = pytest.mark.parametrize("protocol", MUTANTS, ids=lambda protocol: protocol.__mutant__.name)
 
 
@@ -92,15 +89,13 @@ def test_every_public_method_is_a_rule(protocol: type[Raft]) -> None:
     assert [member for member in defined_here if not hasattr(member, "__rule__")] == []
 
 
-@each_rule
-def test_rule_has_a_description(spec: Rule) -> None:
-    assert re.fullmatch(r"[A-Z].{10,200}\.", spec.description)
+def test_every_rule_has_a_description() -> None:
+    assert [] == [spec.name for _, spec in RULES if not re.fullmatch(r"[A-Z].{10,200}\.", spec.description)]
 
 
-@each_rule
-def test_rule_has_a_citation(spec: Rule) -> None:
+def test_every_rule_has_a_citation() -> None:
     """A rule cites a section, a figure or etcd's implementation."""
-    assert re.search(r"§\d|Figure \d|etcd", spec.cites)
+    assert [] == [spec.name for _, spec in RULES if not re.search(r"§\d|Figure \d|etcd", spec.cites)]
 
 
 def test_rule_descriptions_are_unique() -> None:

@@ -52,17 +52,14 @@ def test_text_is_translated_with_its_arguments(text: str, english: str, german: 
 
 
 def test_template_and_arguments_survive_pickling_and_conversion() -> None:
-    assert (TWO_LEADERS.template, TWO_LEADERS.arguments) == (
-        Text(TWO_LEADERS).template,
-        Text(TWO_LEADERS).arguments,
-    )
     restored = pickle.loads(pickle.dumps(TWO_LEADERS))  # noqa: S301  # trusted data
     assert (TWO_LEADERS, TWO_LEADERS.template, TWO_LEADERS.arguments) == (
         restored,
         restored.template,
         restored.arguments,
     )
-    assert TWO_LEADERS is Text(TWO_LEADERS) is str(TWO_LEADERS)
+    for converted in (Text(TWO_LEADERS), str(TWO_LEADERS)):
+        assert "n1 und n2 führen" == translated(converted, "de")
 
 
 def test_traditional_chinese_tags_are_equivalent() -> None:

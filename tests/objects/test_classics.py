@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from console import run_in_process
 from hypothesis import settings
+from tiers import marks_for
 
 from seatrial import CheckFailed, Fuzz, check, replay
 
@@ -44,7 +45,7 @@ SCALED_DOWN = {
     "token_ring.py --nodes 4 --values 4": "holds, 256 states",
     "token_ring.py --nodes 4 --values 2": "violated in 9 steps",
 }
-"""The large models at sizes for ``make test``. These results are not published."""
+"""The large models at sizes that CI can search. These results are not published."""
 
 
 @pytest.fixture(autouse=True)
@@ -67,8 +68,15 @@ def run(capsys: Capsys, command: str, arguments: str, *more: Any) -> Any:
     return run_in_process(capsys, command, CLASSICS / model, *options, *more)
 
 
+def marks_of(result: str) -> list[pytest.MarkDecorator]:
+    """Return the tier of a search with this result. Python models are slower than built-in ones."""
+    states = re.search(r"([\d,]+) states", result)
+    return marks_for(int(states[1].replace(",", "")), quick=400, slow=20_000) if states else []
+
+
 @pytest.mark.parametrize(
-    "arguments", [*SMALL, *SCALED_DOWN, *(pytest.param(name, marks=pytest.mark.deep) for name in LARGE)]
+    "arguments",
+    [pytest.param(name, marks=marks_of(result)) for name, result in (SMALL | SCALED_DOWN | LARGE).items()],
 )
 def test_verdict_and_count(capsys: Capsys, arguments: str) -> None:
     """A search gives the expected number of states, or a counterexample of the expected length."""

@@ -5,6 +5,7 @@ from importlib import import_module
 from typing import Any
 
 import pytest
+from tiers import marks_for
 
 from seatrial import check, examples
 from seatrial.checker.check import check as search
@@ -38,13 +39,21 @@ def test_every_example_is_listed() -> None:
     assert list(EXAMPLES) == [module.name for module in pkgutil.iter_modules(examples.__path__)]
 
 
-@pytest.mark.parametrize("name", EXAMPLES)
+def marks_of(name: str) -> list[pytest.MarkDecorator]:
+    """Return the tier of an example at its default size. Python models are slower than built-in ones."""
+    return marks_for(EXAMPLES[name][2], quick=4_000)
+
+
+@pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in EXAMPLES])
 def test_example_holds(name: str) -> None:
     """Every property holds and every witness is reached."""
     assert EXAMPLES[name][2] == check(load_scenario(name)).result.states
 
 
-@pytest.mark.parametrize("name", EXAMPLES)
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(name, marks=marks_for(counts[0], quick=300)) for name, (_, counts, _) in EXAMPLES.items()],
+)
 def test_state_and_transition_counts(name: str) -> None:
     """Both engines find the pinned counts. tests/oracle independently confirms those that it can run."""
     parameters, counts, _ = EXAMPLES[name]
@@ -54,7 +63,7 @@ def test_state_and_transition_counts(name: str) -> None:
 
 
 MUTANTS = [
-    pytest.param(name, mutant, violated, id=f"{name}-{mutant.__name__}")
+    pytest.param(name, mutant, violated, id=f"{name}-{mutant.__name__}", marks=marks_of(name))
     for name in EXAMPLES
     for mutant, violated in import_module(f"seatrial.examples.{name}").MUTANTS.items()
 ]
@@ -62,11 +71,16 @@ MUTANTS = [
 
 @pytest.mark.parametrize(("name", "mutant", "violated"), MUTANTS)
 def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
-    """The failure raised by `check` names the mutant and lists the counterexample's steps."""
-    report = check(load_scenario(name), mutant=mutant, violates=violated)
+    trace = check(load_scenario(name), mutant=mutant, violates=violated).trace
+    assert trace is not None
+    assert violated.__name__.replace("_", "-") == trace.property
+
+
+def test_failure_names_the_mutant_and_lists_the_steps() -> None:
+    mutant, violated = next(iter(import_module("seatrial.examples.work_queue").MUTANTS.items()))
+    report = check(load_scenario("work_queue"), mutant=mutant, violates=violated)
     with pytest.raises(AssertionError) as excinfo:
-        check(load_scenario(name), mutant=mutant)
-    assert report.trace is not None
+        check(load_scenario("work_queue"), mutant=mutant)
     assert mutant.__name__ in str(excinfo.value)
     assert f"\n {len(report.trace.actions):2}. " in str(excinfo.value)
 

@@ -1,45 +1,25 @@
 """Search every scenario and mutant, and compare the results with tests/support/manifest.json.
 
 The manifest records each search's verdict, counts, depth, violated properties, reached bounds and witnesses,
-and trace id. Only a change to a model may change it. Searches that take over three CPU seconds run in
-`make deep`, as do most controls (the correct protocol checked with a mutation test's parameters).
+and trace id. Only a change to a model may change it.
+The recorded state count of a search decides its tier.
 """
 
+import math
 from pathlib import Path
 
 import manifest
 import pytest
+from tiers import marks_for
 
 from seatrial.checker.mutation.zoo import Controls, ZooEntry, zoo_entries
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.file import load
 from seatrial.core.catalogue import scenarios
-from seatrial.core.scenario import Scenario
 
 ROOT = Path(__file__).parents[2]
 OUTCOMES = manifest.read()
-
-SECONDS = {
-    "kubernetes-stateful-set": 12,
-    "kubernetes-writes": 10,
-    "ongaro": 4,
-    "raft commit-old-term-by-count": 5,
-    "raft stale-term-append-accepted": 4,
-    "raft-joint": 4,
-    "raft-joint-to-one conf-change-at-apply-lag": 5,
-    "raft-prevote": 4,
-    "raft-reads-lease": 4,
-    "raft-single-change": 4,
-    "raft-single-change-of-four": 8,
-}
-"""The searches left to `make deep`, with their durations."""
-
-QUICK_CONTROLS = {
-    *("first-endpoint-only", "keep-what-is-marked", "leader-grants-prevote", "no-admission"),
-    *("no-log-check-in-vote", "no-stepdown-on-higher-term", "quorum-half", "stale-term-vote-counted"),
-    *("untaint-at-first-sight", "vote-not-persisted"),
-}
-"""The mutants whose controls take less than a third of a second; `make deep` runs the others."""
+CONTROL_STATES = manifest.read_controls()
 
 NOT_REACHED = {
     "kubernetes-no-control-plane": {"pod-bound", "pod-replaced"},
@@ -58,23 +38,23 @@ VIOLATED_ELSEWHERE = {
 """Properties that no search in the manifest violates. Other tests have a mutant for each."""
 
 SEARCHES = [
-    pytest.param(*key, id=name, marks=[pytest.mark.deep] * (name in SECONDS))
+    pytest.param(*key, id=name, marks=marks_for(OUTCOMES[name]["states"]))
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
+    if name in OUTCOMES  # otherwise test_manifest_lists_exactly_the_known_searches fails
 ]
 EXHAUSTED = [entry for entry in zoo_entries() if entry.is_exhaustible]
 """The mutants killed by exhaustive search; tests/cli/test_zoo.py covers the others."""
 
-CUSTOM_PARAMETERS = [entry for entry in EXHAUSTED if entry.parameters != entry.scenario.complete({})]
+CUSTOM_PARAMETERS = manifest.entries_with_controls()
 CONTROLS = [
-    pytest.param(entry, id=entry.name, marks=[pytest.mark.deep] * (entry.name not in QUICK_CONTROLS))
+    pytest.param(entry, id=entry.name, marks=marks_for(CONTROL_STATES.get(entry.name) or math.inf))
     for entry in CUSTOM_PARAMETERS
 ]
 FUZZED_ONLY = {"kubernetes-stacked", "kubernetes-external"}
 """The scenarios that are too large to exhaust. tests/search/test_fuzz.py reaches their witnesses."""
 
 SEARCHED = [scenario for scenario in scenarios() if scenario.name not in FUZZED_ONLY]
-each_scenario = pytest.mark.parametrize("scenario", SEARCHED, ids=lambda scenario: scenario.name)
 
 
 @pytest.fixture(scope="module")
@@ -105,6 +85,9 @@ def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
     """
     control = controls.result_for(entry)
     assert control.verdict is Verdict.HOLDS
+    assert CONTROL_STATES[entry.name] == (
+        control.states if control.states < manifest.MAX_CONTROL_STATES else None
+    )
     if "changes" in entry.parameters:
         assert "configuration-changed" in control.witnesses
 
@@ -114,24 +97,24 @@ def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
 
 def test_manifest_lists_exactly_the_known_searches() -> None:
     assert [manifest.key_of(*key[:2]) for key in manifest.searches()] == list(OUTCOMES)
-    assert set(SECONDS) < set(OUTCOMES)
+    assert [entry.name for entry in CUSTOM_PARAMETERS] == list(CONTROL_STATES)
 
 
 def test_only_the_whole_clusters_are_left_out() -> None:
     assert FUZZED_ONLY == {scenario.name for scenario in scenarios()} - OUTCOMES.keys()
 
 
-@each_scenario
-def test_expected_verdict(scenario: Scenario) -> None:
-    assert scenario.expected == OUTCOMES[scenario.name]["verdict"]
+def test_verdicts_are_as_declared() -> None:
+    declared = {scenario.name: scenario.expected for scenario in SEARCHED}
+    assert declared == {name: OUTCOMES[name]["verdict"] for name in declared}
 
 
-@pytest.mark.parametrize("entry", EXHAUSTED, ids=lambda entry: entry.name)
-def test_mutant_is_killed_by_its_declared_property(entry: ZooEntry) -> None:
-    outcome = OUTCOMES[manifest.key_of(entry.found_as, entry.name)]
-    assert (outcome["verdict"], outcome["violated"]) == ("violated", [entry.test.killed_by])
-    if entry not in CUSTOM_PARAMETERS:
-        assert OUTCOMES[entry.found_as]["verdict"] == "holds"
+def test_mutants_are_killed_by_their_declared_properties() -> None:
+    for entry in EXHAUSTED:
+        outcome = OUTCOMES[manifest.key_of(entry.found_as, entry.name)]
+        assert ("violated", [entry.test.killed_by]) == (outcome["verdict"], outcome["violated"]), entry.name
+        if entry.name not in CONTROL_STATES:
+            assert OUTCOMES[entry.found_as]["verdict"] == "holds", entry.name
 
 
 def test_every_property_can_be_violated() -> None:

@@ -13,6 +13,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.real.conformance import check_conformance, resend, shuffled_requests
 from seatrial.real.driver import DriverClient
 
+pytestmark = pytest.mark.slow
+
 JsonObject = dict[str, Any]
 
 PREVOTE = {"preVote": True, "checkQuorum": True}

@@ -68,6 +68,7 @@ VOTES_TWICE = [
         ),
     ],
 )
+@pytest.mark.slow
 def test_model_trace_replayed_on_real_code(
     version: str, code: int, message: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -94,6 +95,7 @@ ONE_TERM = ("leader-replaced", *ONE_VALUE)
 """Witnesses that are unreachable within small bounds."""
 
 
+@pytest.mark.slow
 def test_etcd_is_safe_and_conforms() -> None:
     """In every reachable state, all properties hold and every transition matches the model."""
     report = check_real("raft@etcd", never=ONE_VALUE, requests=0)
@@ -105,6 +107,7 @@ def test_etcd_is_safe_and_conforms() -> None:
     assert remark.startswith("real code: go.etcd.io/raft/v3 v3.7.0; 300 node states, ")
 
 
+@pytest.mark.slow
 def test_vacuous_search_is_not_reported_as_safe() -> None:
     """With one term no leader is replaced, so even an exhaustive search decides neither question."""
     report = check_real("raft@etcd", servers=2, terms=1)
@@ -145,6 +148,7 @@ class ComparesAgain(Etcd):
         (ComparesAgain, {"in-flight": 4}, 10),
     ],
 )
+@pytest.mark.slow
 def test_known_differences_from_the_paper_are_detected(
     paper_variant: type, parameters: dict[str, int], steps: int
 ) -> None:
@@ -153,6 +157,7 @@ def test_known_differences_from_the_paper_are_detected(
     assert ("as-the-model", steps) == (trace.property, len(trace.actions))
 
 
+@pytest.mark.slow
 def test_nonconforming_code_can_be_safe() -> None:
     """A difference from the model is reported, but the search continues to check the other properties."""
     report = check_real("raft@etcd", AnswersOldTerms, never=ONE_VALUE, servers=2)
@@ -168,6 +173,7 @@ def test_nonconforming_code_can_be_safe() -> None:
 ALONE = {"servers": 1, "crashes": 1, "torn": 1}
 
 
+@pytest.mark.slow
 def test_v3_5_0_single_member_loses_committed_entry() -> None:
     """etcd#14370: an entry is applied before it is on disk, so a crash can replace it."""
     report = check_real("raft@etcd-v3.5.0", **ALONE)
@@ -182,6 +188,7 @@ def test_v3_5_0_single_member_loses_committed_entry() -> None:
 
 
 @pytest.mark.parametrize("version", ["v3.6.0", "v3.7.0"])
+@pytest.mark.slow
 def test_later_versions_keep_committed_entry(version: str) -> None:
     report = check_real(f"raft@etcd-{version}", **ALONE)
     assert "vacuous" == report.verdict, "a single member receives no messages"
@@ -189,6 +196,7 @@ def test_later_versions_keep_committed_entry(version: str) -> None:
     assert "entry-committed" in report.result.witnesses
 
 
+@pytest.mark.slow
 def test_servers_of_january_2015_forget_their_vote() -> None:
     """etcd#2461: a server votes again after a crash, which elects two leaders in one term."""
     parameters = {"crashes": 1, "requests": 0, "in-flight": 6}
@@ -201,6 +209,7 @@ def test_servers_of_january_2015_forget_their_vote() -> None:
 
 
 @pytest.mark.parametrize("trace", EXAMPLES, ids=lambda path: path.stem)
+@pytest.mark.slow
 def test_committed_traces_replay(trace: Path) -> None:
     """The traces in examples/etcd reproduce their violations at the same step."""
     saved = load(trace)
@@ -209,12 +218,14 @@ def test_committed_traces_replay(trace: Path) -> None:
     assert (saved.finding, len(saved.actions)) == (replay_result.finding, replay_result.seen_after)
 
 
+@pytest.mark.slow
 def test_leadership_transfer() -> None:
     """With PreVote and CheckQuorum, a server campaigns at its leader's request despite leases."""
     report = check_real("raft-prevote@etcd", servers=2, terms=2, transfers=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
 
 
+@pytest.mark.slow
 def test_a_server_still_knows_its_leader_after_the_lease() -> None:
     """Like the model, it refuses a delayed vote request even though it has not voted in this term."""
     etcd_driver_command()
@@ -238,12 +249,14 @@ def test_a_server_still_knows_its_leader_after_the_lease() -> None:
     assert not nodes[ServerId("n3")].differs_
 
 
+@pytest.mark.slow
 def test_reads_are_linearizable() -> None:
     report = check_real("raft@etcd", never=ONE_TERM, servers=2, terms=1, reads=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
     assert "read-answered" in report.result.witnesses
 
 
+@pytest.mark.slow
 def test_snapshots_are_safe_and_conform() -> None:
     report = check_real("raft@etcd", never=ONE_TERM, terms=1, entries=1, requests=0, compactions=1)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
@@ -251,6 +264,7 @@ def test_snapshots_are_safe_and_conform() -> None:
 
 
 @pytest.mark.parametrize("scenario", ["raft-single-change", "raft-joint"])
+@pytest.mark.slow
 def test_membership_changes_on_commit(scenario: str) -> None:
     """The scenario never removes the last voter, which would make the library panic."""
     report = check_real(f"{scenario}@etcd", servers=2, entries=2)
@@ -259,6 +273,7 @@ def test_membership_changes_on_commit(scenario: str) -> None:
 
 
 @pytest.mark.parametrize(("step_down", "violated"), [(0, ("linearizable-reads",)), (1, ())])
+@pytest.mark.slow
 def test_a_removed_leader_answers_reads(step_down: int, violated: tuple[str, ...]) -> None:
     """With one voter left, the leader skips the quorum check. Only StepDownOnRemoval prevents stale reads."""
     parameters = {"servers": 2, "entries": 3, "requests": 0, "reads": 1, "learners": 0, "in-flight": 1}
@@ -266,6 +281,7 @@ def test_a_removed_leader_answers_reads(step_down: int, violated: tuple[str, ...
     assert violated == report.result.violated
 
 
+@pytest.mark.slow
 def test_lease_reads_can_be_stale() -> None:
     """A leader that does not confirm its leadership can serve a stale read."""
     parameters = {"requests": 0, "reads": 1, "lease-reads": 1}
@@ -276,6 +292,7 @@ def test_lease_reads_can_be_stale() -> None:
     assert replay(trace).finding == message
 
 
+@pytest.mark.slow
 def test_fuzzing() -> None:
     """`Fuzz` accepts a scenario that runs a real implementation."""
     etcd_driver_command()
@@ -288,6 +305,7 @@ def test_fuzzing() -> None:
     Test().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 def test_simulation() -> None:
     """If no run is unsafe, a run that differs from the model is shrunk and reported."""
     etcd_driver_command()

@@ -164,6 +164,7 @@ MUTANTS = [
 @pytest.mark.parametrize(
     ("name", "script", "rule", "body", "difference"), MUTANTS, ids=[f"{row[0]} {row[2]}" for row in MUTANTS]
 )
+@pytest.mark.slow
 def test_the_library_matches_each_rule_and_not_its_mutant(
     name: str, script: str, rule: str, body: object, difference: str
 ) -> None:
@@ -188,6 +189,7 @@ def test_a_variant_is_added_to_other_rules() -> None:
     assert Raft.is_settled is combine(NeverSettled, EtcdSnapshots).is_settled
 
 
+@pytest.mark.slow
 def test_an_option_of_plain_raft_is_compared_with_its_variant() -> None:
     class SavesEverySnapshot(Etcd):
         saves_snapshot = Snapshots.saves_snapshot
@@ -205,6 +207,7 @@ def test_an_option_of_plain_raft_is_compared_with_its_variant() -> None:
         (READS, {"terms": 1}, "read-index-returned"),
     ],
 )
+@pytest.mark.slow
 def test_small_clusters_are_safe_and_conform(name: str, parameters: dict[str, int], witness: str) -> None:
     report = check_real(name, parameters, never=("leader-replaced", "entry-overwritten", "time-out"))
     assert BOTH_YES == report.answers()
@@ -218,6 +221,7 @@ def test_default_bounds(name: str, states: int) -> None:
     assert (BOTH_YES, states) == (report.answers(), report.result.states)
 
 
+@pytest.mark.slow
 def test_a_retried_read_releases_a_stale_one() -> None:
     """etcd#20418: a late response to the first attempt confirms the retry, and a newer read with it."""
     trace = check_real(OLD_READS, PAUSED_LEADER).trace
@@ -249,6 +253,7 @@ STALE_READ = f"""
 
 
 @pytest.mark.parametrize(("name", "fresh", "answers"), [(OLD_READS, 0, 1), (OLD_READS, 1, 0), (READS, 0, 0)])
+@pytest.mark.slow
 def test_the_same_steps_with_each_fix(name: str, fresh: int, answers: int) -> None:
     etcd_driver_command(name.partition("@etcd-")[2] or None)
     system = make_case(name, {"reads": 2, "fresh-contexts": fresh}).system
@@ -259,6 +264,7 @@ def test_the_same_steps_with_each_fix(name: str, fresh: int, answers: int) -> No
 
 
 @pytest.mark.parametrize("format_name", ["text", "html", "mermaid"])
+@pytest.mark.slow
 def test_the_stored_trace_is_rendered(format_name: str, capsys: pytest.CaptureFixture[str]) -> None:
     etcd_driver_command("v3.6.0")
     result = run_in_process(capsys, "show", RETRIED_READ, "--format", format_name)

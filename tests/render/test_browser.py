@@ -17,7 +17,7 @@ import pytest
 from narratives import zoo_trace
 from pages import long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
-from prerequisites import missing
+from prerequisites import missing, required_module
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render.html.page import trace_html
@@ -25,17 +25,11 @@ from seatrial.checker.teaching.play import LivePage, encode_run, play_html
 from seatrial.checker.teaching.server import PageServer
 from seatrial.checker.trace.replay import replay
 
-try:
-    from playwright import sync_api as playwright
-except ImportError:
-    missing("Playwright is not installed: make browser")
+pytestmark = pytest.mark.slow
 
 BROWSER = os.environ.get("SEATRIAL_BROWSER") or next(
     filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None
 )
-
-if BROWSER is None:
-    missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
 
 HANG_MILLISECONDS = 600_000
 """Replaces Playwright's timeouts, which a busy machine can exceed."""
@@ -71,6 +65,9 @@ def gallery(directory: Path) -> None:
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Any]:
     """Launch headless Chromium."""
+    playwright = required_module("playwright.sync_api", "make browser")
+    if BROWSER is None:
+        missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
     with playwright.sync_playwright() as driver:
         browser = driver.chromium.launch(executable_path=BROWSER, timeout=HANG_MILLISECONDS)
         yield browser

@@ -9,6 +9,7 @@ from string import Formatter
 
 import pytest
 from babel.messages.catalog import Catalog
+from narratives import STORED, shares_narratives, stored_narrative
 from page_languages import FUNCTION_WORDS
 from pages import TRACES
 
@@ -16,7 +17,6 @@ from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
 from seatrial.checker.proof.mutant import with_nonconformance
 from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.file import load
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import replay
@@ -219,8 +219,10 @@ def page_values(narrative: Narrative) -> Iterator[str]:
             yield from (call.mutated, call.correct, *(value for _, value in call.arguments))
 
 
+@pytest.mark.slow
+@shares_narratives
 def test_bundled_traces_are_translated() -> None:
-    narratives = [narrate(replay(load(path))) for path in sorted(TRACES.glob("*/*.json"))]
+    narratives = [stored_narrative(name) for name in STORED]
     messages = {text for narrative in narratives for text in page_messages(narrative)}
     values = {text for narrative in narratives for text in page_values(narrative)}
     assert len(messages) > 900

@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 from collections.abc import Callable
@@ -23,6 +22,7 @@ from markdown_it import MarkdownIt
 from narratives import (
     TRACES,
     ZOO_MUTANTS,
+    each_trace,
     narrate_trace,
     replay_of_run,
     runs,
@@ -30,7 +30,7 @@ from narratives import (
     zoo_narrative,
     zoo_replay,
 )
-from prerequisites import missing
+from prerequisites import required_program
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render import TRACE_FORMATS, dot, markdown, mermaid, phrases
@@ -133,7 +133,7 @@ def step_numbers(statements: list[tuple[str, dict[str, str | None]]]) -> list[in
     return [int(match[1]) for text in labels if (match := re.match(r"(\d+)\. ", text or ""))]
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_mermaid_for_every_mutant(name: str) -> None:
     """Each step appears once, in order, and each delivered, lost or read message is an arrow."""
     narrative = zoo_narrative(name)
@@ -196,13 +196,19 @@ def test_mermaid_aliases_invalid_participant_names() -> None:
     assert "as end\n" in trace_mermaid(evolve(narrative, processes=tuple(renamed)))
 
 
+@pytest.mark.slow
 def test_mermaid_cli_accepts_output(tmp_path: Path) -> None:
-    tool = shutil.which("mmdc")
-    if tool is None:
-        pytest.skip("mmdc is not installed: npm install -g @mermaid-js/mermaid-cli")
-    source = tmp_path / "trace.mmd"
-    source.write_text(trace_mermaid(zoo_narrative("vote-twice")))
-    subprocess.run([tool, "-i", source, "-o", tmp_path / "trace.svg"], check=True, timeout=120)
+    tool = required_program("mmdc", "npm install -g @mermaid-js/mermaid-cli")
+    chromium = required_program("chromium", "apt-get install chromium")
+    is_root = hasattr(os, "geteuid") and os.geteuid() == 0  # Chromium refuses to sandbox itself as root
+    browser = tmp_path / "browser.json"
+    browser.write_text(
+        json.dumps({"executablePath": chromium, "args": ["--no-sandbox"] * is_root, "timeout": 0})
+    )
+    source, figure = tmp_path / "trace.mmd", tmp_path / "trace.svg"
+    source.write_text(trace_mermaid(zoo_narrative("vote-twice")), encoding="utf-8")
+    subprocess.run([tool, "-p", browser, "-i", source, "-o", figure], check=True)
+    assert "n1 times out" in figure.read_text(encoding="utf-8")
 
 
 # DOT
@@ -231,7 +237,7 @@ def parse_dot(text: str) -> tuple[list[str], list[tuple[str, str]]]:
     return nodes, edges
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_dot_for_every_mutant(name: str) -> None:
     """Nodes are unique, edges join declared nodes, and each step is an edge."""
     narrative = zoo_narrative(name)
@@ -286,10 +292,9 @@ def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
+@pytest.mark.slow
 def test_graphviz_reads_all_nodes_and_edges(name: str) -> None:
-    tool = shutil.which("dot")
-    if tool is None:
-        missing("Graphviz is not installed: apt-get install graphviz")
+    tool = required_program("dot", "apt-get install graphviz")
     source = trace_dot(zoo_narrative(name))
     result = subprocess.run([tool, "-Tplain"], input=source, capture_output=True, text=True, check=True)
     assert result.stderr == ""
@@ -310,7 +315,7 @@ def inline_texts(tokens: list[Any]) -> list[str]:
     ]
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_markdown_for_every_mutant(name: str) -> None:
     """Each step appears once, in order and verbatim, and the diagram is in a fenced block."""
     narrative, replayed = zoo_narrative(name), zoo_replay(name)
@@ -397,7 +402,7 @@ def assert_itf_trace(document: Any) -> None:
         assert 0 <= document["loop"] < len(document["states"])
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_itf_for_every_mutant(name: str) -> None:
     replayed = zoo_replay(name)
     document = json.loads(json.dumps(trace_itf(replayed)))

@@ -14,7 +14,7 @@ import pages
 import pytest
 from attrs import evolve
 from console import CliResult, assert_usage_error, run_in_process
-from narratives import TRACES, zoo_trace
+from narratives import TRACES, stored_replay, zoo_replay, zoo_trace
 from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
@@ -71,7 +71,7 @@ def test_mutant_trace_matches_manifest_and_replays(name: str) -> None:
     assert (exhibit.found_as, name, exhibit.test.killed_by) == (trace.scenario, trace.mutant, trace.property)
     if exhibit.is_exhaustible:
         assert manifest.read()[manifest.key_of(exhibit.found_as, name)]["trace"] == trace.id
-    replayed = replay(trace)
+    replayed = zoo_replay(name)
     assert replayed.finding is not None
     assert len(replayed.run) == replayed.seen_after
     assert replayed.trace == trace
@@ -80,7 +80,7 @@ def test_mutant_trace_matches_manifest_and_replays(name: str) -> None:
 @pytest.mark.parametrize("name", CLAIM_TRACES)
 def test_claim_trace_replays(name: str) -> None:
     trace = load(TRACES / "claims" / f"{name}.json")
-    assert replay(trace).finding == trace.finding
+    assert stored_replay(f"claims/{name}").finding == trace.finding
 
 
 # The site

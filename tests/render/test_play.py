@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -16,6 +15,7 @@ from urllib.request import urlopen
 
 import pytest
 from console import ROOT
+from prerequisites import required_program
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.cli.main import main
@@ -75,22 +75,17 @@ const walk = async (model) => {
 
 STEPS, DEPTH = 700, 40
 
-needs_node = pytest.mark.skipif(
-    shutil.which("node") is None, reason="Node.js is not installed: apt-get install nodejs"
-)
-
 
 def random_walks(page: Any, address: str = "", steps: int = STEPS) -> Any:
     """Run the page's engine in Node.js. Return one random walk per model, the actions and the texts."""
-    node = shutil.which("node")
-    assert node is not None
+    node = required_program("node", "apt-get install nodejs")
     program = [node, "-e", read("engine.js") + WALK, address, str(steps), str(DEPTH)]
     return json.loads(
         subprocess.run(program, input=json.dumps(page), capture_output=True, text=True, check=True).stdout
     )
 
 
-@needs_node
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "mutant", "parameters"),
     [
@@ -122,7 +117,7 @@ def test_javascript_engine_matches_model(
     )
 
 
-@needs_node
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "mutant"),
     [

@@ -3,7 +3,7 @@
 from threading import Thread
 
 import pytest
-from test_play import assert_walk_matches_model, needs_node, random_walks
+from test_play import assert_walk_matches_model, random_walks
 
 from seatrial import check
 from seatrial.checker.case import make_case
@@ -17,7 +17,7 @@ REGISTER = "systems.registers:register"
 MUTANTS = ["systems.registers:Stale", "systems.registers:Eager", "systems.registers:Forgetful"]
 
 
-@needs_node
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mutant", [MUTANTS[0], *(pytest.param(name, marks=pytest.mark.deep) for name in MUTANTS[1:])]
 )
@@ -35,7 +35,7 @@ def test_static_page(mutant):
     assert [True, False] == violations
 
 
-@needs_node
+@pytest.mark.slow
 def test_served_page():
     case = make_case(REGISTER, {}, MUTANTS[2])
     page = LivePage(case)

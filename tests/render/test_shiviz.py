@@ -9,7 +9,7 @@ import pytest
 from attrs import evolve, frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from narratives import ZOO_MUTANTS, replay_of_run, runs, zoo_narrative
+from narratives import ZOO_MUTANTS, each_trace, replay_of_run, runs, zoo_narrative
 
 from seatrial.checker.case import make_case
 from seatrial.checker.render import shiviz
@@ -120,7 +120,7 @@ def assert_clocks_match_causality(narrative: Narrative, events: list[Event]) -> 
     assert expected_clocks(narrative) == [(event.host, event.clock) for event in events]
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_clocks_for_every_mutant(name: str) -> None:
     """Checks both the mutant's trace and the correct run that is logged with it."""
     narrative = zoo_narrative(name)

@@ -1,7 +1,6 @@
 """SVG figures, read back with an XML parser, and measured in Chromium."""
 
 import re
-import shutil
 import subprocess
 import sys
 from collections.abc import Callable
@@ -16,7 +15,7 @@ from console import CliResult, assert_usage_error, run_in_process
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from narratives import TRACES, narrate_trace, trace_of, zoo_narrative, zoo_replay
-from prerequisites import missing
+from prerequisites import required_module, required_program
 
 from seatrial import check
 from seatrial.checker.render.svg.measure import printable, text_width, wrap
@@ -214,12 +213,11 @@ COLLISIONS = """() => {
 }"""
 
 
+@pytest.mark.slow
 def test_text_neither_overlaps_nor_is_clipped() -> None:
     """Measure the text in the preferred font, and in the widest fallback."""
-    playwright = pytest.importorskip("playwright.sync_api")
-    browser_path = shutil.which("chromium")
-    if browser_path is None:
-        missing("Chromium is not installed")
+    playwright = required_module("playwright.sync_api", "make browser")
+    browser_path = required_program("chromium", "apt-get install chromium")
     figures = [trace_svg(awkward_narrative())]
     for name, language in ((FIGURE_8, "zh-TW"), (KUBERNETES, "en")):
         figures += [trace_svg(zoo_narrative(name), language=language), panels_of(name, language)]
@@ -231,10 +229,9 @@ def test_text_neither_overlaps_nor_is_clipped() -> None:
                 assert [] == page.evaluate(COLLISIONS)
 
 
+@pytest.mark.slow
 def test_figure_converts_to_pdf() -> None:
-    converter = shutil.which("rsvg-convert")
-    if converter is None:
-        missing("rsvg-convert is not installed")
+    converter = required_program("rsvg-convert", "apt-get install librsvg2-bin")
     svg = trace_svg(awkward_narrative()).encode()
     result = subprocess.run([converter, "--format", "pdf"], input=svg, capture_output=True, check=True)
     assert (b"%PDF", b"") == (result.stdout[:4], result.stderr)

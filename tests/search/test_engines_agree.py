@@ -3,6 +3,7 @@
 import manifest
 import pytest
 from engine_oracles import build_from_catalogue, comparable
+from tiers import marks_for
 from toys import ANNA, BERT, PEOPLE, Count, Tick, below, one_inside, ticket_lock
 
 from seatrial.checker.fuzzing.plan import Plan, Strategy
@@ -16,8 +17,8 @@ from seatrial.core.process import Event, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 
 OUTCOMES = manifest.read()
-MAX_STATES, MAX_STATES_DEEP = 3_000, 200_000
-"""The largest state spaces that the reference engine searches by default, and in `make deep`."""
+QUICK_STATES, SLOW_STATES, DEEP_STATES = 300, 3_000, 200_000
+"""The largest state space that the reference engine searches in each tier."""
 
 SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
     ("raft", None, {"requests": 0}),
@@ -95,10 +96,12 @@ def has_no_quotient(name: str) -> bool:
 
 
 SEARCHES = [
-    pytest.param(*key, id=name, marks=[pytest.mark.deep] * (OUTCOMES[name]["states"] > MAX_STATES))
+    pytest.param(
+        *key, id=name, marks=marks_for(OUTCOMES[name]["states"], quick=QUICK_STATES, slow=SLOW_STATES)
+    )
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
-    if OUTCOMES[name]["states"] <= MAX_STATES_DEEP and has_no_quotient(key[0])
+    if OUTCOMES[name]["states"] <= DEEP_STATES and has_no_quotient(key[0])
 ]
 
 

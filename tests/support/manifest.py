@@ -1,7 +1,9 @@
 """The expected search result of every scenario and mutation test, stored in `manifest.json`.
 
-``python tests/support/manifest.py`` regenerates the file in two or three minutes. Only a change to a model
-may alter it, and the commit must explain why.
+`controls.json` has the state counts of the controls: the correct protocol with a mutation test's parameters.
+
+``python tests/support/manifest.py`` regenerates both files in two or three minutes. Only a change to a model
+may alter them, and the commit must explain why.
 """
 
 import json
@@ -11,14 +13,18 @@ from time import process_time
 from typing import Any
 
 from seatrial.checker.check import check
-from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.mutation.zoo import Controls, ZooEntry, zoo_entries
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.verdict import Limits
+from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.catalogue import scenarios
 
 FILE = Path(__file__).with_name("manifest.json")
+CONTROLS_FILE = Path(__file__).with_name("controls.json")
+
+MAX_CONTROL_STATES = 50_000
+"""Larger controls are recorded as null: some have many millions of states."""
 
 
 def outcome_of(report: Report) -> dict[str, Any]:
@@ -75,6 +81,31 @@ def read() -> dict[str, dict[str, Any]]:
     return outcomes
 
 
+def entries_with_controls() -> list[ZooEntry]:
+    """Return the mutation tests that need a control. The others use their scenario's own search."""
+    return [
+        entry
+        for entry in zoo_entries()
+        if entry.is_exhaustible and entry.parameters != entry.scenario.complete({})
+    ]
+
+
+def read_controls() -> dict[str, int | None]:
+    """Return the stored state count of each mutant's control."""
+    return json.loads(CONTROLS_FILE.read_text(encoding="utf-8"))
+
+
+def record_controls() -> None:
+    """Count the states of each control, and store them."""
+    controls = Controls(Limits(states=MAX_CONTROL_STATES))
+    results = {entry.name: controls.result_for(entry) for entry in entries_with_controls()}
+    counts = {
+        name: None if result.verdict is Verdict.INCOMPLETE else result.states
+        for name, result in results.items()
+    }
+    CONTROLS_FILE.write_text(json.dumps(counts, indent=0) + "\n", encoding="utf-8")
+
+
 if __name__ == "__main__":
     outcomes = {}
     for scenario, mutant, killed_by in searches():
@@ -83,3 +114,4 @@ if __name__ == "__main__":
         print(f"{process_time() - start:6.1f} s  {key_of(scenario, mutant)}", flush=True)  # noqa: T201
     lines = [f"{json.dumps(key)}: {json.dumps(outcome)}" for key, outcome in outcomes.items()]
     FILE.write_text("{\n" + ",\n".join(lines) + "\n}\n", encoding="utf-8")
+    record_controls()

@@ -1,10 +1,11 @@
 """Cached traces, replays and narratives for tests, and a strategy for random runs."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+import pytest
 from hypothesis import strategies as st
 
 from seatrial.checker.case import make_case
@@ -21,6 +22,31 @@ TRACES = Path(__file__).parents[2] / "traces"
 
 ZOO_MUTANTS = tuple(path.stem for path in sorted(TRACES.glob("zoo/*.json")))
 """The mutants that have a committed trace."""
+
+STORED = tuple(f"{path.parent.name}/{path.stem}" for path in sorted(TRACES.glob("*/*.json")))
+"""Every committed trace, such as ``zoo/vote-twice``."""
+
+REPRESENTATIVE = {
+    *("vote-twice", "ack-before-fsync", "commit-old-term-by-count", "direct-config-switch", "local-read"),
+    *("stale-snapshot-installed", "learner-refuses-vote", "candidate-ignores-same-term-append"),
+    *("write-on-one-disk", "trust-cache-after-restart", "first-endpoint-only", "must-be-odd"),
+}
+"""The traces that quick tests render: safety violations, lassos, a stall and a witness, from both models."""
+
+shares_narratives = pytest.mark.xdist_group("narratives")
+"""Sends the slow sweeps to one worker, which then replays and narrates each trace only once."""
+
+
+def each_trace(names: Iterable[str]) -> pytest.MarkDecorator:
+    """Run a test for each of these committed traces. Only the representative ones are in the quick tier."""
+    marks = [pytest.mark.slow, shares_narratives]
+    return pytest.mark.parametrize(
+        "name",
+        [
+            pytest.param(name, marks=[] if name.rpartition("/")[2] in REPRESENTATIVE else marks)
+            for name in names
+        ],
+    )
 
 
 @cache
@@ -46,15 +72,25 @@ def zoo_trace(name: str) -> Trace:
 
 
 @cache
-def zoo_replay(name: str) -> Replay:
-    """Replay the committed trace of a mutant."""
-    return replay(zoo_trace(name))
+def stored_replay(name: str) -> Replay:
+    """Replay one of `STORED`."""
+    return replay(load(TRACES / f"{name}.json"))
 
 
 @cache
+def stored_narrative(name: str) -> Narrative:
+    """Return the narrative of one of `STORED`."""
+    return narrate(stored_replay(name))
+
+
+def zoo_replay(name: str) -> Replay:
+    """Replay the committed trace of a mutant."""
+    return stored_replay(f"zoo/{name}")
+
+
 def zoo_narrative(name: str) -> Narrative:
     """Return the narrative of a mutant's committed trace."""
-    return narrate(zoo_replay(name))
+    return stored_narrative(f"zoo/{name}")
 
 
 def narrate_trace(trace: Trace) -> Narrative:

@@ -1,6 +1,6 @@
-"""The test tiers: quick (unmarked), `slow` and `deep`. ``tests/README.md`` says what belongs in each."""
+"""A pytest plugin for the test tiers: quick (unmarked), `slow` and `deep`. See ``tests/README.md``."""
 
-from collections.abc import Container, Iterable
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +14,7 @@ SLOW_STATES = 5_000_000
 
 
 def marks_for(
-    states: int, *, quick: int = QUICK_STATES, slow: int = SLOW_STATES
+    states: float, *, quick: int = QUICK_STATES, slow: int = SLOW_STATES
 ) -> list[pytest.MarkDecorator]:
     """Return the marks of a search with this recorded state count."""
     return [] if states <= quick else [pytest.mark.slow if states <= slow else pytest.mark.deep]
@@ -25,9 +25,23 @@ def slow(*values: Any, **options: Any) -> Any:
     return pytest.param(*values, marks=pytest.mark.slow, **options)
 
 
-def slow_except(quick: Container[Any], values: Iterable[Any]) -> list[Any]:
-    """Return the cases of a sweep over one parameter. Those that are not in `quick` are marked `slow`."""
-    return [value if value in quick else slow(value) for value in values]
+def mark_sweeps(items: Sequence[pytest.Item]) -> None:
+    """Apply ``@pytest.mark.slow_except(*ids)``: the cases of the test with other ids are `slow`."""
+    for item in items:
+        marker = item.get_closest_marker("slow_except")
+        if marker is not None and item.callspec.id not in marker.args:
+            item.add_marker(pytest.mark.slow)
+
+
+def stale_ids(items: Sequence[pytest.Item]) -> list[str]:
+    """Return the ids in `slow_except` markers that match no case. Such a sweep may have no quick case."""
+    listed, collected = set(), set()
+    for item in items:
+        if marker := item.get_closest_marker("slow_except"):
+            test = f"{item.parent.nodeid}::{item.originalname}"
+            listed.update(f"{test}[{case}]" for case in marker.args)
+            collected.add(f"{test}[{item.callspec.id}]")
+    return sorted(listed - collected)
 
 
 def is_selected(item: pytest.Item, config: pytest.Config) -> bool:
@@ -48,3 +62,24 @@ def is_selected(item: pytest.Item, config: pytest.Config) -> bool:
         for path, _, name in (argument.partition("::") for argument in config.args)
         if not is_deep or name == own_name
     )
+
+
+@pytest.hookimpl(tryfirst=True)  # before pytest applies -m
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect the slow and deep tests that the command line does not ask for."""
+    is_complete = not config.getoption("lf", default=False) and not any(
+        "[" in argument for argument in config.args
+    )
+    if is_complete and (stale := stale_ids(items)):
+        raise pytest.UsageError(f"slow_except names cases that do not exist: {', '.join(stale)}")
+    mark_sweeps(items)
+    deselected = {item for item in items if not is_selected(item, config)}
+    config.hook.pytest_deselected(items=[item for item in items if item in deselected])
+    items[:] = [item for item in items if item not in deselected]
+
+
+def pytest_report_header(config: pytest.Config) -> list[str]:
+    """Say how to run the other"""
+    if config.getoption("markexpr"):
+        return []
+    return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from console import ROOT, CliResult, assert_usage_error, run_in_process
-from narratives import TRACES, trace_of
+from narratives import STORED, TRACES, each_trace, trace_of
 
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.trace.citation import AUTHOR, YEAR, command_of, make_citation
@@ -240,9 +240,10 @@ def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_
     assert_usage_error(run("cite", file), "cannot be cited: with the current model, it is not fair")
 
 
-@pytest.mark.parametrize("path", sorted(TRACES.glob("*/*.json")), ids=lambda path: path.stem)
-def test_every_committed_trace_can_be_cited(path: Path) -> None:
+@each_trace(STORED)
+def test_every_committed_trace_can_be_cited(name: str) -> None:
     """Committed traces match their replays, and zoo traces are cited without explicit parameters."""
+    path = TRACES / f"{name}.json"
     citation = make_citation(load(path), path)
     if path.parent.name == "zoo":
         exhibit = next(entry for entry in zoo_entries() if entry.name == path.stem)

@@ -7,7 +7,16 @@ import pytest
 from attrs import evolve, frozen
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from narratives import TRACES, ZOO_MUTANTS, narrate_trace, replay_of_run, runs, trace_of, zoo_narrative
+from narratives import (
+    TRACES,
+    ZOO_MUTANTS,
+    each_trace,
+    narrate_trace,
+    replay_of_run,
+    runs,
+    trace_of,
+    zoo_narrative,
+)
 from postmen import letters_narrative
 from toys import Count, count, counters
 
@@ -140,7 +149,7 @@ def test_default_description_lists_fields() -> None:
     assert dining.scenario.summary == narrative.scenario_summary
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_message_lifetimes_are_consistent(name: str) -> None:
     """Every message is sent once and ends at most once, and only its destination receives it."""
     narrative = zoo_narrative(name)
@@ -162,7 +171,7 @@ def test_message_lifetimes_are_consistent(name: str) -> None:
 STALLED = {"leave-what-failed", "first-endpoint-only"}
 
 
-@pytest.mark.parametrize("name", ZOO_MUTANTS)
+@each_trace(ZOO_MUTANTS)
 def test_every_zoo_trace_shows_a_deviation(name: str) -> None:
     """The mutated rule is called and returns a different result from the correct rule.
 

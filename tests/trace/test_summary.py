@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 from markdown_it import MarkdownIt
-from narratives import trace_of
+from narratives import STORED, each_trace, stored_replay, trace_of
 
 from seatrial import Process, System, choose, initially, may, require, scenario
 from seatrial.checker.case import make_case
@@ -19,7 +19,6 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import make_trace
-from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.slicing import slice_of
 from seatrial.checker.trace.summary import MAX_PHASES, Summary, summarize
@@ -27,13 +26,12 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import GlobalState
 from seatrial.examples import gossip, primary_backup, two_phase_commit
 
-STORED = [f"{path.parent.name}/{path.stem}" for path in sorted(SHIPPED.glob("*/*.json"))]
 FIGURE_8 = "zoo/commit-old-term-by-count"
 
 
 @cache
 def stored(name: str) -> tuple[Replay, Summary]:
-    replayed = replay(SHIPPED / f"{name}.json")
+    replayed = stored_replay(name)
     return replayed, summarize(replayed)
 
 
@@ -80,7 +78,7 @@ def assert_is_true_summary(replayed: Replay, summary: Summary) -> None:
         assert replayed.finding in [observation.message for observation in found]
 
 
-@pytest.mark.parametrize("name", STORED)
+@each_trace(STORED)
 def test_stored_trace(name: str) -> None:
     """Every stored trace has a verified summary, which renders in both formats."""
     replayed, summary = stored(name)

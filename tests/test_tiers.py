@@ -1,0 +1,72 @@
+"""Each test is in one tier, and the command line selects the tiers that a developer expects."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from tiers import QUICK_STATES, SLOW_STATES, marks_for
+
+ROOT = Path(__file__).parents[1]
+
+SUITE = """
+import pytest
+
+def test_quick(): pass
+
+@pytest.mark.slow
+def test_slow(): pass
+
+@pytest.mark.slow_except("1")
+@pytest.mark.parametrize("n", [1, 2, pytest.param(3, marks=pytest.mark.deep)])
+def test_sweep(n): pass
+"""
+
+QUICK, SLOW, DEEP = {"quick", "sweep[1]"}, {"slow", "sweep[2]"}, {"sweep[3]"}
+
+
+def collect(directory, suite, *arguments):
+    """Collect a suite with this project's configuration."""
+    (directory / "tests").mkdir()
+    (directory / "tests" / "test_it.py").write_text(suite, encoding="utf-8")
+    (directory / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
+    options = ["-o", f"pythonpath={(ROOT / 'tests' / 'support').as_posix()}", "--disable-plugin-autoload"]
+    return subprocess.run(
+        [sys.executable, "-m", "pytest", *options, "-p", "tiers", "--collect-only", "-q", *arguments],
+        cwd=directory,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+
+@pytest.mark.slow_except("no arguments", "file")
+@pytest.mark.parametrize(
+    ("arguments", "expected"),
+    [
+        pytest.param([], QUICK, id="no arguments"),
+        (["tests"], QUICK),
+        (["-m", "slow"], SLOW),
+        (["-m", "deep"], DEEP),
+        (["-m", "not deep"], QUICK | SLOW),
+        pytest.param(["tests/test_it.py"], QUICK | SLOW, id="file"),
+        (["tests/test_it.py", "-m", "not slow"], QUICK),
+        (["tests/test_it.py::test_sweep"], {"sweep[1]", "sweep[2]"}),
+        (["tests/test_it.py::test_sweep[3]"], DEEP),
+    ],
+)
+def test_selection(arguments, expected, tmp_path):
+    lines = collect(tmp_path, SUITE, *arguments).stdout.splitlines()
+    assert expected == {line.partition("::test_")[2] for line in lines if "::" in line}
+
+
+@pytest.mark.slow
+def test_an_id_that_matches_no_case_is_an_error(tmp_path):
+    result = collect(tmp_path, SUITE.replace('"1"', '"one"'))
+    assert pytest.ExitCode.USAGE_ERROR == result.returncode
+    assert "tests/test_it.py::test_sweep[one]" in result.stderr
+
+
+def test_the_state_count_decides_the_tier():
+    counts = (QUICK_STATES, QUICK_STATES + 1, SLOW_STATES, SLOW_STATES + 1)
+    assert [[], ["slow"], ["slow"], ["deep"]] == [[mark.name for mark in marks_for(n)] for n in counts]
