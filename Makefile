@@ -1,8 +1,9 @@
 # make trial         run a short tour of fuzzing, model checking, traces and proofs
-# make test          run the tests; creates .venv if necessary
-# make browser       install Playwright, so that make test includes the browser tests
+# make test          run the quick tests, which need only Python; pytest options go in ARGS
+# make test-slow     run the slow tests, some of which need Go, Chromium, Node.js or Graphviz
+# make test-all      run the quick and the slow tests, as CI does
 # make lint          run ruff and mypy
-# make deep          run the slow tests: long fuzzing, all mutation tests, oldest and newest dependencies
+# make deep          run the deep tests: long fuzzing, all mutation tests, oldest and newest dependencies
 # make conformance   compare the Kubernetes predictions with a real control plane; options go in ARGS
 # make bench         compare seatrial with other installed model checkers (about 50 minutes)
 # make gallery       build the trace gallery in build/gallery
@@ -11,29 +12,45 @@
 # make translations  extract translatable messages and merge them into seatrial/locale/zh_TW.po
 # make hints         regenerate the proof hints after changing a Raft proof
 # make traces        regenerate seatrial/traces/ from the mutants and claims, then build the gallery
+#
+# Each target creates .venv and installs what it needs.
 
 PYTHON ?= python3
 BIN := .venv/bin
-READY := .venv/ready
-INSTALL := PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check --editable
+PYTEST := $(BIN)/python -m pytest -n 2 --dist loadgroup
 
-# The tests start many subprocesses, which are slow without cached bytecode.
+# These files record what is installed: pip and setuptools, then seatrial and pytest, then the test extra too.
+CREATED := .venv/created
+MINIMAL := .venv/minimal
+READY := .venv/ready
+
+# Compiling every module of SciPy, Numba and the rest takes longer than installing them, and few are imported.
+# Python compiles and caches those on first use instead.
+PIP_INSTALL := install --quiet --disable-pip-version-check --no-compile --constraint constraints.txt
+INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
+
+# The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test drivers browser lint deep conformance bench docs translations site gallery hints traces clean
+.PHONY: trial test test-slow test-all drivers browser lint deep conformance bench docs translations site gallery hints traces clean
 
-trial: $(READY)
+trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
 
-# Without Go or a network, the tests of real implementations are skipped.
+test: $(READY)
+	$(PYTEST) $(ARGS)
+
+test-slow: browser drivers
+	$(PYTEST) -m slow $(ARGS)
+
+test-all: browser drivers
+	$(PYTEST) -m "not deep" $(ARGS)
+
+# Without Go or a network, the tests of real implementations are skipped, unless SEATRIAL_REQUIRE_TOOLS is set.
 drivers: $(READY)
-	@$(BIN)/seatrial driver build v3.7.0 v3.6.0 v3.5.0 v0.5.0-alpha.5 >/dev/null || true
+	@$(BIN)/seatrial driver build v3.7.0 v3.6.0 v3.5.0 v0.5.0-alpha.5 >/dev/null || test -z "$$SEATRIAL_REQUIRE_TOOLS"
 
-test: drivers
-	$(BIN)/python -m pytest -n 2
-
-browser: $(READY)
-	$(INSTALL) '.[browser]'
+browser: .venv/extra-browser
 
 lint: $(READY)
 	$(BIN)/ruff format --check .
@@ -41,11 +58,10 @@ lint: $(READY)
 	$(BIN)/mypy
 	$(BIN)/mypy conformance
 
-deep: drivers
-	$(INSTALL) '.[cluster,deep]'
-	$(BIN)/python -m pytest -n 2 --fuzz-time 10m tests/search/test_fuzz.py
-	$(BIN)/python -m pytest -n 2 --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force"
-	$(BIN)/python -m pytest -n 2 -m deep --durations=20
+deep: drivers .venv/extra-cluster .venv/extra-deep
+	$(PYTEST) --fuzz-time 10m tests/search/test_fuzz.py
+	$(PYTEST) -m "not deep" --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force"
+	$(PYTEST) -m deep --durations=20
 
 conformance: $(READY)
 	$(BIN)/python -m conformance $(ARGS)
@@ -60,8 +76,7 @@ translations: $(READY)
 	$(BIN)/python tools/translations.py
 
 # Set SOURCES=https://… to the base URL for links to the source code.
-site: $(READY)
-	$(INSTALL) '.[site]'
+site: .venv/extra-site
 	$(BIN)/python docs/generator/site.py $(SOURCES)
 	$(BIN)/seatrial play raft --mutant vote-twice -o build/pages/vote-twice.html
 	$(BIN)/seatrial gallery build/pages/gallery
@@ -82,10 +97,24 @@ traces: $(READY)
 clean:
 	rm -rf .venv build *.egg-info .hypothesis .mypy_cache .pytest_cache .ruff_cache seatrial-traces
 
-# Rebuild the virtual environment when the dependencies change.
-$(READY): pyproject.toml constraints.txt
+# Rebuild the virtual environment when the dependencies change. The system's pip fills it faster than ensurepip,
+# but it may be missing or too old.
+$(CREATED): pyproject.toml constraints.txt
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
 		{ echo "seatrial needs Python 3.11 or newer; name one with: make PYTHON=python3.12 $(MAKECMDGOALS)" >&2; exit 2; }
-	$(PYTHON) -m venv --clear .venv
+	$(PYTHON) -m venv --clear --without-pip .venv
+	@$(PYTHON) -m pip --python .venv $(PIP_INSTALL) pip setuptools 2>/dev/null || \
+		{ $(BIN)/python -m ensurepip >/dev/null && $(BIN)/python -m pip $(PIP_INSTALL) pip setuptools; }
+	@touch $@
+
+$(MINIMAL): $(CREATED)
+	$(INSTALL) . pytest
+	@touch $@
+
+$(READY): $(CREATED)
 	$(INSTALL) '.[test]'
+	@touch $(MINIMAL) $@
+
+.venv/extra-%: $(READY)
+	$(INSTALL) '.[$*]'
 	@touch $@

@@ -3,15 +3,17 @@
 import re
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from seatrial.checker.cli.streams import configure_streams
 
+VERDICT = r"\S+: HOLDS|(?P<part>.* distinct states, .* depth \d+)"
 
-def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> None:
-    """Run a command and print the lines that match `keep`. Exit with its full output if it fails."""
-    print(f"\n$ {command}", flush=True)
+
+def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> str:
+    """Return a command and the lines of its output that match `keep`. Exit with all of them if it fails."""
     result = subprocess.run(  # noqa: S603  # the commands below
         [sys.executable, "-X", "utf8", "-m", *command.split()],
         cwd=directory,
@@ -21,31 +23,44 @@ def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int 
         check=False,
     )
     if result.returncode != exit_code:
-        sys.exit(f"{result.stdout}{result.stderr}exit code {result.returncode}, expected {exit_code}")
-    for line in result.stdout.splitlines():
-        if match := re.match(keep, line):
-            print(match.groupdict().get("part") or line)
+        output = result.stdout + result.stderr
+        sys.exit(f"\n$ {command}\n{output}exit code {result.returncode}, expected {exit_code}")
+    matches = filter(None, (re.match(keep, line) for line in result.stdout.splitlines()))
+    return "\n".join(
+        [f"\n$ {command}", *(match.groupdict().get("part") or match.string for match in matches)]
+    )
+
+
+def cite_counterexample(directory: str) -> str:
+    """Find the counterexample of a mutant, and cite its trace."""
+    check = "seatrial check raft --mutant vote-twice --property election-safety -o trace.json"
+    found = run(check, directory, keep=r".*VIOLATED|Counterexample| +\d+\. ", exit_code=12)
+    return f"{found}\n{run('seatrial cite trace.json', directory, keep='The seatrial authors')}"
 
 
 def main() -> None:
-    """Run the tour."""
+    """Run the tour two commands at a time, since the first search must compile the engine's kernels."""
     configure_streams()
-    verdict = r"\S+: HOLDS|(?P<part>.* distinct states, .* depth \d+)"
-    with TemporaryDirectory() as scratch:
-        print("\n1. Fuzz crashes and partitions with pytest and Hypothesis")
-        run("pytest -q examples/test_fuzz_raft.py", Path(__file__).parents[1], keep=r"raft:|\d+ passed")
-
-        print("\n2. Check every state of a small Raft cluster and of an HA Kubernetes control plane")
-        run("seatrial check raft", scratch, keep=verdict)
-        run("seatrial check kubernetes-writes", scratch, keep=verdict)
-
-        print("\n3. Let a server vote twice, get the shortest counterexample, and cite it")
-        check = "seatrial check raft --mutant vote-twice --property election-safety -o trace.json"
-        run(check, scratch, keep=r".*VIOLATED|Counterexample| +\d+\. ", exit_code=12)
-        run("seatrial cite trace.json", scratch, keep="The seatrial authors")
-
-        print("\n4. Prove with Z3 that an even number of etcd members adds no fault tolerance")
-        run("seatrial prove even-member-adds-nothing", scratch)
+    root = Path(__file__).parents[1]
+    with TemporaryDirectory() as scratch, ThreadPoolExecutor(2) as pool:
+        fuzz = pool.submit(run, "pytest -q examples/test_fuzz_raft.py", root, keep=r"raft:|\d+ passed")
+        raft = pool.submit(run, "seatrial check raft", scratch, keep=VERDICT)
+        proof = pool.submit(run, "seatrial prove even-member-adds-nothing", scratch)
+        kubernetes = pool.submit(run, "seatrial check kubernetes-writes", scratch, keep=VERDICT)
+        citation = pool.submit(cite_counterexample, scratch)
+        sections = {
+            "Fuzz crashes and partitions with pytest and Hypothesis": [fuzz],
+            "Check every state of a small Raft cluster and of an HA Kubernetes control plane": [
+                raft,
+                kubernetes,
+            ],
+            "Let a server vote twice, get the shortest counterexample, and cite it": [citation],
+            "Prove with Z3 that an even number of etcd members adds no fault tolerance": [proof],
+        }
+        for number, (title, commands) in enumerate(sections.items(), 1):
+            print(f"\n{number}. {title}", flush=True)
+            for command in commands:
+                print(command.result(), flush=True)
     print("\nThese are excerpts. For the full output, run a command after: source .venv/bin/activate")
 
 
