@@ -18,6 +18,7 @@ from seatrial.audit.findings import Findings, severity
 from seatrial.audit.text import render_text
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.core.printable import printable
 
 if TYPE_CHECKING:
     from seatrial.checker.trace.file import Trace
@@ -73,7 +74,7 @@ class AuditReport:
         return self.verdict == "holds"
 
     def __repr__(self) -> str:
-        return render_text(self.findings)
+        return printable(render_text(self.findings))
 
 
 def audit_cluster(

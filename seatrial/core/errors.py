@@ -4,6 +4,8 @@ from collections.abc import Iterable
 from difflib import get_close_matches
 from typing import Any
 
+from seatrial.core.printable import printable
+
 
 class SeatrialError(Exception):
     """Base class of `WrongUsage`, `NotPossible` and `CheckFailed`.
@@ -12,6 +14,9 @@ class SeatrialError(Exception):
         >>> issubclass(WrongUsage, SeatrialError)
         True
     """
+
+    def __str__(self) -> str:
+        return printable(super().__str__())
 
 
 class WrongUsage(SeatrialError):  # noqa: N818  # a released name
@@ -52,6 +57,9 @@ class ModelWarning(UserWarning):
         >>> import warnings
         >>> warnings.simplefilter("error", ModelWarning)
     """
+
+    def __str__(self) -> str:
+        return printable(super().__str__())
 
 
 class ModelError(BaseException):

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 import click
 
+from seatrial.core.printable import printable
 from seatrial.real.build import NEWEST, etcd
 from seatrial.real.conformance import ConformanceError, check_conformance
 from seatrial.real.driver import join_command, split_command
@@ -30,9 +31,9 @@ def check(command: str) -> int:
     """
     try:
         for line in check_conformance(split_command(command)):
-            click.echo(line)
+            click.echo(printable(line))
     except ConformanceError as error:
-        click.echo(str(error))
+        click.echo(printable(str(error)))
         return VIOLATED
     return 0
 

@@ -1,6 +1,5 @@
 """Print a report in the requested format, and save it to a file."""
 
-import json
 import os
 from collections.abc import Callable
 from pathlib import Path
@@ -17,6 +16,7 @@ from seatrial.checker.trace.file import Trace
 from seatrial.core.atomic import write_atomically
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.printable import printable, printable_json
 
 if TYPE_CHECKING:
     from seatrial.checker.render.html.bilingual import Caption
@@ -56,7 +56,7 @@ def publish(
 
     def render(form: str, *, is_file: bool) -> str | None:
         if form == "json":
-            return json.dumps(report, indent=2, ensure_ascii=False) if is_file else dump(report)
+            return printable_json(report, indent=2) if is_file else dump(report)
         if form not in TRACE_FORMATS:
             return text(None if trace is None else _narrative(trace))
         if trace is None or document is not None:
@@ -126,10 +126,14 @@ def save(path: Path, text: str) -> bool:
 
 
 def write_text(path: Path, text: str) -> None:
-    """Write a file, atomically where possible. Raises WrongUsage on failure."""
+    """Write a file, atomically where possible, with control characters escaped.
+
+    Raises WrongUsage on failure.
+    """
+    text = printable(text)
     # Renaming over a device, pipe or symlink (such as /dev/stdout) would replace it.
-    in_place = path.is_symlink() or (path.exists() and not path.is_file())
     try:
+        in_place = path.is_symlink() or (path.exists() and not path.is_file())
         if in_place or not os.access(path.parent, os.W_OK):
             path.write_text(text, encoding="utf-8")
         else:

@@ -9,10 +9,11 @@ from contextlib import contextmanager
 from io import TextIOWrapper
 from time import monotonic
 
-from seatrial.checker.cli.streams import print_error, printable
+from seatrial.checker.cli.streams import print_error
 from seatrial.checker.search.verdict import Progress
 from seatrial.core.encoding import Json
 from seatrial.core.platform import resident_bytes
+from seatrial.core.printable import printable
 
 PLAIN_UPDATE_INTERVAL = 10.0
 """Seconds between progress lines when standard error is not a terminal."""
@@ -23,12 +24,10 @@ def print_result(text: str, *, is_document: bool = False) -> bool:
 
     A redirected document (HTML, Markdown, Python source) is UTF-8 in every locale.
     """
-    if not is_document or sys.stdout.isatty():
-        text = printable(text)
-    elif isinstance(sys.stdout, TextIOWrapper):
+    if is_document and not sys.stdout.isatty() and isinstance(sys.stdout, TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace")
     try:
-        sys.stdout.write(f"{text}\n")
+        sys.stdout.write(f"{printable(text)}\n")
         sys.stdout.flush()
     except OSError as error:
         # Python flushes again at exit. A second failure would print an error and change the exit code.
@@ -83,7 +82,7 @@ def progress_line(
         from rich.console import Console  # noqa: PLC0415  # slow to import
 
         with Console(stderr=True).status("starting") as status:
-            yield lambda progress: status.update(formatter(progress))
+            yield lambda progress: status.update(printable(formatter(progress)))
         return
     last = monotonic()
 
@@ -91,7 +90,7 @@ def progress_line(
         nonlocal last
         if monotonic() - last >= PLAIN_UPDATE_INTERVAL:
             last = monotonic()
-            sys.stderr.write(f"{formatter(progress)}\n")
+            sys.stderr.write(f"{printable(formatter(progress))}\n")
 
     yield on_progress
 

@@ -1,7 +1,6 @@
 """Write any text to standard output and standard error, whatever their encoding."""
 
 import codecs
-import re
 import sys
 import warnings
 from collections.abc import Iterator
@@ -10,14 +9,13 @@ from io import TextIOWrapper
 from typing import Any
 
 from seatrial.core.errors import ModelWarning
+from seatrial.core.printable import printable
 
 _ASCII = {
     "→": "->", "←": "<-", "≥": ">=", "≤": "<=", "≠": "!=", "…": "...", "“": '"', "”": '"', "·": "*",
     "↻": "@", "─": "-", "—": "-", "⌊": "floor(", "⌋": ")", "\N{MINUS SIGN}": "-",
     "\N{EN DASH}": "-", "\N{MULTIPLICATION SIGN}": "x",
 }  # fmt: skip
-
-_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 
 
 def _transliterate(error: UnicodeError) -> tuple[str, int]:
@@ -31,11 +29,6 @@ def configure_streams() -> None:
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="seatrial")
-
-
-def printable(text: str) -> str:
-    """Escape control characters, so that text from a file cannot send commands to a terminal."""
-    return _CONTROL.sub(lambda match: repr(match[0])[1:-1], text)
 
 
 @contextmanager

@@ -7,6 +7,7 @@ from typing import NamedTuple, Optional
 from seatrial.checker.fuzzing.table import PASSED, VIOLATION, Move, Node, Packet, Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
+from seatrial.core.printable import printable
 from seatrial.core.system import Action, GlobalState
 
 History = Optional[tuple[Move, "History"]]  # noqa: UP045  # `|` cannot follow a forward reference
@@ -24,7 +25,7 @@ class Violated(CheckFailed):
         self.violation = violation
 
     def __str__(self) -> str:
-        return f"{self.violation.property}: {self.violation.message}"
+        return printable(f"{self.violation.property}: {self.violation.message}")
 
 
 class Snapshot(NamedTuple):

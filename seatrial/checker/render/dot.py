@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from seatrial.checker.render import phrases
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage
+from seatrial.core.printable import printable
 from seatrial.core.property import PropertyKind
 
 MAX_STATES = 300
@@ -110,6 +111,6 @@ def _step_label(moment: Moment) -> str:
 
 def quoted(text: str, end: str = "") -> str:
     """Return a DOT string literal. `end` is the escape that terminates and aligns each line."""
-    lines = [line.replace("\\", "\\\\").replace('"', '\\"') for line in text.split("\n")]
+    lines = [line.replace("\\", "\\\\").replace('"', '\\"') for line in printable(text).split("\n")]
     label = end.join(lines) + end if end else "\\n".join(lines)
     return f'"{label}"'

@@ -12,6 +12,7 @@ from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
+from seatrial.core.printable import printable
 from seatrial.core.text import Identifier, joined, say
 
 
@@ -23,7 +24,7 @@ def trace_markdown(narrative: Narrative, replayed: Replay, language: str = ENGLI
         _steps(narrative, replayed, language),
         _end(narrative, language),
     )
-    return "\n".join(line for section in sections for line in section)
+    return printable("\n".join(line for section in sections for line in section))
 
 
 def _head(narrative: Narrative, language: str) -> Iterator[str]:
@@ -151,7 +152,7 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
 
 def escaped(text: str, language: str = ENGLISH) -> str:
     """Translate text, and escape it so that Markdown displays it literally, on one line."""
-    plain = re.sub(r"([\\`*_\[\]<>#&|~])", r"\\\1", " ".join(localize(text, language).split()))
+    plain = re.sub(r"([\\`*_\[\]<>#&|~])", r"\\\1", printable(" ".join(localize(text, language).split())))
     return re.sub(r"^([-+=]|\d+[.)])", _escape_block_marker, plain)
 
 
@@ -159,14 +160,14 @@ def code(text: str) -> str:
     """Return a code span, delimited by more backticks than the text contains in a row."""
     longest = max(map(len, re.findall(r"`+", text)), default=0)
     fence, padding = "`" * (longest + 1), " " if text[:1] == "`" or text[-1:] == "`" else ""
-    return f"{fence}{padding}{text}{padding}{fence}"
+    return f"{fence}{padding}{printable(text)}{padding}{fence}"
 
 
 def fenced(text: str, language: str) -> Iterator[str]:
     """Yield a block of code."""
     fence = "`" * max(3, 1 + max(map(len, re.findall(r"`+", text)), default=0))
     yield f"{fence}{language}"
-    yield from text.splitlines()
+    yield from printable(text).splitlines()
     yield fence
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from seatrial.checker.render import phrases
 from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.trace.narrative import Flight, Moment, Narrative
+from seatrial.core.printable import printable
 from seatrial.core.text import say
 
 RESERVED_WORDS = {
@@ -22,7 +23,7 @@ RESERVED_WORDS = {
 
 def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
     """Return a narrative as a sequence diagram."""
-    return "\n".join(_lines(narrative, language))
+    return printable("\n".join(_lines(narrative, language)))
 
 
 def _lines(narrative: Narrative, language: str) -> Iterator[str]:

@@ -7,6 +7,7 @@ from seatrial.checker.trace.replay import Replay, describe_outcome
 from seatrial.checker.trace.trust import driver_of, modules_of
 from seatrial.core.modules import as_typed
 from seatrial.core.plural import plural
+from seatrial.core.printable import printable
 
 TEMPLATE = '''"""{title}
 
@@ -79,4 +80,4 @@ def _literal(value: object) -> str:
 
 
 def _escape_docstring(text: str) -> str:
-    return text.replace("\\", "\\\\").replace('"', '\\"')
+    return printable(text).replace("\\", "\\\\").replace('"', '\\"')

@@ -12,6 +12,7 @@ from urllib.parse import quote
 
 from seatrial.checker.render import phrases
 from seatrial.checker.trace.narrative import Flight, Moment, Narrative
+from seatrial.core.printable import UNPRINTABLE, printable
 
 PARSER = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
 """ShiViz's default regular expression for an event."""
@@ -24,8 +25,8 @@ NETWORK = "network"
 If a process has this name, ``network%`` is used, which `host` never returns.
 """
 
-_SPACE = re.compile(r"[\s\ufeff%]")
-"""Whitespace in Python or JavaScript, and the escape character."""
+_SPACE = re.compile(rf"[\s\ufeff%]|{UNPRINTABLE.pattern}")
+"""Whitespace in Python or JavaScript, control characters, and the escape character."""
 
 _NO_PROCESS = ""
 """The clock key for `NETWORK`. No process has an empty name."""
@@ -49,7 +50,7 @@ def trace_shiviz(narrative: Narrative) -> str:
     if divergence is not None and has_two_runs:
         lines.append("=== with the correct rule ===")
         lines += _events((*narrative.moments[: divergence.at], *divergence.moments), divergence.flights)
-    return "\n".join(lines)
+    return printable("\n".join(lines))
 
 
 def _events(moments: Sequence[Moment], flights: Sequence[Flight]) -> Iterator[str]:
@@ -91,5 +92,5 @@ def _text(moment: Moment, process: str) -> str:
 
 
 def host(process: str) -> str:
-    """Percent-encode whitespace and ``%`` in a process name. Distinct names stay distinct."""
-    return _SPACE.sub(lambda match: quote(match[0]), process)
+    """Percent-encode whitespace, controls and ``%`` in a process name. Distinct names stay distinct."""
+    return _SPACE.sub(lambda match: quote(match[0], errors="surrogatepass"), process)

@@ -4,7 +4,6 @@ A static page embeds the bounded model's transition table and needs no server. F
 correct protocol, to show where the two differ. A `LivePage` is unbounded and fetches transitions on demand.
 """
 
-import json
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -26,6 +25,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
+from seatrial.core.printable import display_json
 from seatrial.core.property import Property
 from seatrial.core.text import say
 
@@ -90,7 +90,7 @@ def _page(
         case=case,
         goal=goal,
         live=live,
-        packed=b64encode(compress(json.dumps(data, separators=(",", ":")).encode(), 9)).decode(),
+        packed=b64encode(compress(display_json(data).encode(), 9)).decode(),
     )
 
 

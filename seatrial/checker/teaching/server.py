@@ -10,6 +10,7 @@ from typing import Any
 
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.printable import display_json
 
 MAX_REQUEST_BYTES = 10_000_000
 
@@ -52,7 +53,7 @@ class _Handler(BaseHTTPRequestHandler):
             return
         try:
             with self.server.lock:
-                response = json.dumps(self.server.respond(json.loads(self.rfile.read(int(size)))))
+                response = display_json(self.server.respond(json.loads(self.rfile.read(int(size)))))
         except WrongUsage as error:
             self._send(HTTPStatus.CONFLICT, "text/plain", str(error))
         except (LookupError, TypeError, ValueError):

@@ -26,6 +26,7 @@ from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
 from seatrial.core.modules import typed_reference
 from seatrial.core.plural import plural
+from seatrial.core.printable import printable
 from seatrial.core.scenario import Scenario
 
 AUTHOR = "The seatrial authors"
@@ -63,7 +64,7 @@ def make_citation(trace: Trace, path: Path) -> Citation:
     title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
     command = command_of(trace, replayed.scenario)
     text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
-    return Citation(trace.id, command, text, _bibtex(trace.id, title, command))
+    return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, title, command))
 
 
 def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Sequence[Step]) -> Iterator[str]:
@@ -153,5 +154,5 @@ _TEX_ESCAPES = {
 
 def _tex(text: str) -> str:
     """Escape text for TeX, and keep ``--`` from becoming a dash."""
-    escaped = "".join(_TEX_ESCAPES.get(char, char) for char in text)
+    escaped = "".join(_TEX_ESCAPES.get(char, char) for char in printable(text))
     return re.sub(r"-(?=-)", "-{}", escaped)

@@ -25,6 +25,7 @@ from seatrial.core.catalogue import recorded_scenario
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import WrongUsage
 from seatrial.core.files import read_text
+from seatrial.core.printable import printable_json
 from seatrial.core.system import Action, System
 
 if TYPE_CHECKING:
@@ -128,7 +129,7 @@ def make_trace(
 
 def serialize(trace: Trace) -> str:
     """Return the text of a trace file."""
-    return json.dumps(trace.as_json(), indent=1, ensure_ascii=False) + "\n"
+    return printable_json(trace.as_json(), indent=1) + "\n"
 
 
 def load(path: Path, drivers: Collection[str] = ()) -> Trace:

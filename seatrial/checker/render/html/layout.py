@@ -22,6 +22,7 @@ from seatrial.checker.render.html.diagram import (
     lanes_of,
 )
 from seatrial.checker.trace.narrative import Flight, Moment, StateView
+from seatrial.core.printable import printable
 
 LOST_FRACTION = 0.6
 """Fraction of its path at which a lost message is crossed out."""
@@ -60,7 +61,7 @@ class _Layout:
         self.lane_width: dict[str, float] = {}
         self.width = size.gutter
         for process in self.shown:
-            lane = max(size.lane, max(map(cell_len, _wrap_name(process.name))) * size.letter)
+            lane = max(size.lane, max(map(cell_len, _wrap_name(printable(process.name)))) * size.letter)
             lane = self.lane_width[process.id] = min(lane, size.max_lane)
             self.lane_x[process.id] = round(self.width + lane / 2, 1)
             self.width += lane

@@ -4,7 +4,6 @@ Styles, scripts and data are inlined, and the content security policy forbids ne
 escaped. Without JavaScript the page degrades to a list of steps.
 """
 
-import json
 import re
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
@@ -20,12 +19,12 @@ from seatrial.checker.mutation.source import wrap_signature
 from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.checker.render.html.view import Page, frame_data
 from seatrial.checker.trace.narrative import Narrative
+from seatrial.core.printable import display_json, printable
 
 CODE_WIDTH = 62
 """Maximum line length of a rule's source, so that two fit side by side."""
 
-_FORBIDDEN_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-"""Characters that HTML forbids: control characters and lone surrogates."""
+_SURROGATES = re.compile("[\ud800-\udfff]")
 
 
 def trace_html(
@@ -124,16 +123,16 @@ def environment() -> Environment:
 
 def _json(value: Any) -> Markup:
     """Serialize JSON so that it cannot close its script element or open a comment."""
-    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-    for character in "<>&\u2028\u2029":
+    text = display_json(value)
+    for character in "<>&":
         text = text.replace(character, f"\\u{ord(character):04x}")
-    return Markup(_FORBIDDEN_CHARACTERS.sub("\ufffd", text))  # noqa: S704  # nothing in it can end the script element
+    return Markup(text)  # noqa: S704  # nothing in it can end the script element
 
 
 def _sanitize(value: Any) -> Any:
-    if isinstance(value, str) and not isinstance(value, Markup):
-        return _FORBIDDEN_CHARACTERS.sub("\ufffd", value)
-    return value
+    """Escape the control characters in whatever a template prints."""
+    text = printable(_SURROGATES.sub("\ufffd", str(value)))
+    return Markup(text) if isinstance(value, Markup) else text  # noqa: S704  # it was markup already
 
 
 def _hash(text: str) -> str:

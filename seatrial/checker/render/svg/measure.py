@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Iterator
 
 from seatrial.checker.render.text.lines import UNITS
+from seatrial.core.printable import UNPRINTABLE
 
 BOLD_FACTOR = 1.15
 
@@ -25,13 +26,10 @@ _ASCII_WIDTHS = {
 }
 """Widths in ems. Other ASCII characters have the width of a digit."""
 
-_UNPRINTABLE = re.compile("[\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]")
-"""Characters that XML forbids, other control characters, and overrides of the writing direction."""
-
 
 def printable(text: str) -> str:
     """Put text on one line, and replace the characters that cannot be displayed."""
-    return _UNPRINTABLE.sub("\ufffd", re.sub("[ \t\r\n\u2028\u2029]+", " ", text)).strip()
+    return UNPRINTABLE.sub("\ufffd", re.sub("[ \t\r\n\u2028\u2029]+", " ", text)).strip()
 
 
 def text_width(text: str, size: float, *, is_bold: bool = False) -> float:

@@ -9,6 +9,7 @@ from textwrap import wrap
 from typing import TYPE_CHECKING
 
 from seatrial.checker.render.language import ENGLISH, localize
+from seatrial.core.printable import printable
 from seatrial.core.scenario import Scenario
 
 if TYPE_CHECKING:
@@ -40,7 +41,7 @@ def format_parameters(scenario: Scenario, parameters: Mapping[str, int | None]) 
 
 def paragraph(text: str, first: str, rest: str | None = None, *, language: str = ENGLISH) -> list[str]:
     """Translate and wrap text, indenting the first line with `first` and the others with `rest`."""
-    text = localize(text, language)
+    text = printable(localize(text, language))
     width, rest = min(WIDTH, terminal_width() or WIDTH), f"{first}  " if rest is None else rest
     if re.search(HAN, text):
         return wrap_chinese(text, width, first, rest)
