@@ -13,6 +13,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import load_hints, symbolic_transition
+from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
@@ -67,6 +68,7 @@ class Nonconformance:
 class Conformance:
     """Checks a system's reactions against a proof, allowing about `seconds` per solver query."""
 
+    @interruptible()
     def __init__(self, induction: Induction, system: System, seconds: float = 2.0) -> None:
         assert induction.abstraction is not None, "a refinement check needs an abstraction"
         self._abstraction = induction.abstraction
@@ -88,10 +90,12 @@ class Conformance:
             ),
         )
 
+    @interruptible()
     def check_initial_state(self, local: Local) -> str | None:
         """Return a constraint of `local` that is not proved for the initial abstract state, if any."""
         return self._first_unproved(self._abstraction.constraints(self._state.initial_state(), local))
 
+    @interruptible()
     def find_interference(self, subject: Local | Message, process: ProcessId | None = None) -> str | None:
         """Return a constraint of `subject` that another process's step can invalidate, if any.
 
@@ -114,6 +118,7 @@ class Conformance:
                 return f"{label} ({step.name})"
         return None
 
+    @interruptible()
     def check_reaction(self, reaction: PartResult) -> Nonconformance | None:
         """Return the reaction's first deviation, or None if it refines the abstract steps."""
         if reaction.outcome is None or not self._abstraction.constraints(self._state, reaction.local):
@@ -169,7 +174,7 @@ class Conformance:
         conjunction = z3.And(*formulas)
         self._solver.push()
         self._solver.add(z3.Not(z3.Exists(list(free), conjunction) if free else conjunction))
-        result = self._solver.check()
+        result = solve(self._solver)
         self._solver.pop()
         return bool(result == z3.unsat)
 

@@ -12,6 +12,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.finite_model import TRUE, Atom, FiniteState, FiniteTerm, Proposition
 from seatrial.checker.proof.induction import symbolic_transition
+from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import AbstractStep, Conjunct, Facts, Induction, Transition
 
 
@@ -25,6 +26,7 @@ class InductionCounterexample:
     arguments: Mapping[str, object]
 
 
+@interruptible()
 def counterexample_without(
     induction: Induction, step: AbstractStep, condition: str
 ) -> InductionCounterexample | None:
@@ -68,7 +70,7 @@ class SmallStates:
     def _is_consistent(self, *formulas: Proposition) -> bool:
         self._solver.push()
         self._add(*formulas)
-        result = self._solver.check()
+        result = solve(self._solver)
         self._solver.pop()
         return bool(result == z3.sat)
 
@@ -88,7 +90,7 @@ class SmallStates:
         self._solver.push()
         try:
             self._add(*self.state.unique_values(), *transition.conditions.values(), violated)
-            return self._minimize(step, condition) if self._solver.check() == z3.sat else None
+            return self._minimize(step, condition) if solve(self._solver) == z3.sat else None
         finally:
             self._solver.pop()
 
@@ -139,7 +141,7 @@ class SmallStates:
     def _minimal_atoms(self) -> Iterator[Atom]:
         """Yield a minimal set of true atoms, trying to falsify the last relations first."""
         undecided = list(self.state.atoms())[::-1]
-        self._solver.check()
+        solve(self._solver)
         while undecided:
             model = self._solver.model()
             true = [atom for atom in undecided if self._is_true(model, atom.proposition)]
@@ -148,5 +150,5 @@ class SmallStates:
                 yield true.pop(0)
             if true:
                 self._add(~true.pop(0).proposition)
-            self._solver.check()
+            solve(self._solver)
             undecided = true

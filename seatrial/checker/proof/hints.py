@@ -14,6 +14,7 @@ import z3
 from seatrial.checker.proof.conformance import REFINEMENT_HINT
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import FIRST, Obligation, hints_path, load_hints, proof_obligations
+from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.catalogue import find_induction, inductions
 from seatrial.core.lemma import Formula, Induction
 
@@ -23,6 +24,7 @@ HINTED_SECONDS = 0.3
 """The solver budget for an obligation that assumes only a candidate hint."""
 
 
+@interruptible()
 def compute_hints(induction: Induction) -> dict[str, tuple[str, ...]]:
     """Return, for each goal, the conjuncts that suffice to prove it after every step."""
     state = SymbolicState(induction)
@@ -69,7 +71,7 @@ def _unsat_core(
     solver.add(*obligation.assumptions, z3.Not(obligation.goal))
     for name in names:
         solver.assert_and_track(formulas[name], name)
-    if solver.check() != z3.unsat:
+    if solve(solver) != z3.unsat:
         return None
     used = {str(label) for label in solver.unsat_core()}
     return [name for name in names if name in used]

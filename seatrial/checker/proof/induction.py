@@ -15,6 +15,7 @@ import z3
 from attrs import frozen
 
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
+from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
 from seatrial.core.renamed import renamed
 
@@ -63,6 +64,7 @@ class InductionResult:
         return frozenset(result for _, result in self.unproved)
 
 
+@interruptible()
 def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) -> InductionResult:
     """Check every proof obligation, allowing about `seconds` for each."""
     start, state, count, unproved = monotonic(), SymbolicState(induction), 0, []
@@ -142,7 +144,7 @@ def check_obligation(
         *(formulas[conjunct.name] for conjunct in obligation.conjuncts),
         z3.Not(obligation.goal),
     )
-    return _RESULTS[str(solver.check())]
+    return _RESULTS[str(solve(solver))]
 
 
 _RESULTS = {

@@ -13,6 +13,7 @@ from typing import Any
 import z3
 from attrs import Factory, frozen
 
+from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.core.lemma import Lemma
 from seatrial.core.renamed import renamed
 
@@ -63,6 +64,7 @@ class Proof:
         return f"{self.lemma.name} is {self.outcome.value}" + (f": {detail}" if detail else "")
 
 
+@interruptible()
 def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     """Prove a lemma or find a minimal counterexample, within about `seconds`.
 
@@ -78,16 +80,16 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     def finish(outcome: ProofOutcome, reason: str | None = None, **details: Any) -> Proof:
         return Proof(lemma, outcome, monotonic() - start, reason=reason, **details)
 
-    def solve(solver: Any, formula: Any) -> tuple[Any, Any]:
+    def query(solver: Any, formula: Any) -> tuple[Any, Any]:
         return _solve(solver, formula, seconds - (monotonic() - start))
 
     claim = _formula(lemma)
     negation = z3.Not(claim)
-    result, details = solve(z3.Solver(ctx=claim.ctx), negation)
+    result, details = query(z3.Solver(ctx=claim.ctx), negation)
     if result == z3.unknown:
         return finish(ProofOutcome.UNKNOWN, f"Z3 gave up: {details}")
     if result == z3.sat:
-        minimized, model = solve(_minimizer(negation), negation)
+        minimized, model = query(_minimizer(negation), negation)
         model = model if minimized == z3.sat else details
         counterexample = {str(variable): _value(model, variable) for variable in _variables(claim)}
         return finish(
@@ -96,7 +98,7 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
             explanation=lemma.format_counterexample(counterexample),
         )
     for premise in _premises(claim):
-        satisfiable, detail = solve(z3.Solver(ctx=claim.ctx), premise)
+        satisfiable, detail = query(z3.Solver(ctx=claim.ctx), premise)
         if satisfiable == z3.unsat:
             return finish(
                 ProofOutcome.VACUOUS, f"its premise is unsatisfiable: {' '.join(str(premise).split())}"
@@ -144,13 +146,10 @@ def _solve(solver: Any, formula: Any, seconds: float) -> tuple[Any, Any]:
     solver.set("random_seed", SEED)
     solver.set("timeout", max(1, round(seconds * 1000)))
     solver.add(formula)
-    result = solver.check()
+    result = solve(solver)
     if result == z3.sat:
         return result, solver.model()
-    reason = solver.reason_unknown() if result == z3.unknown else None
-    if reason is not None and "interrupted" in reason:
-        raise KeyboardInterrupt
-    return result, reason
+    return result, solver.reason_unknown() if result == z3.unknown else None
 
 
 def _variables(formula: Any) -> list[Any]:

@@ -23,6 +23,7 @@ from seatrial.checker.proof.conformance import (
     reacts_identically,
 )
 from seatrial.checker.proof.counterexample import InductionCounterexample, counterexample_without
+from seatrial.checker.proof.solver import interruptible
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.verdict import Limits
@@ -156,6 +157,7 @@ def with_nonconformance(narrative: Narrative, replayed: Replay) -> Narrative:
     return evolve(narrative, moments=tuple(moments))
 
 
+@interruptible()
 def _locate_deviation(induction: Induction, run: Replay) -> tuple[int, Nonconformance] | None:
     """Return the number and the deviation of the first step that the proof does not allow."""
     correct: System = build_system(run.scenario, run.scenario.complete(run.trace.parameters), None)[0]
