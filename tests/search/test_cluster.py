@@ -13,6 +13,7 @@ from checkpoint_tools import copy_released_checkpoint, load_tickets
 from engine_oracles import build_from_catalogue, comparable
 from systems.hearsay import hearsay
 from test_engines_agree import SEARCHES, SMALL
+from tiers import slow
 
 from seatrial.checker.case import build_by_name, make_case
 from seatrial.checker.check import check
@@ -20,7 +21,7 @@ from seatrial.checker.search.backend import CompiledBackend
 from seatrial.checker.search.checkpoint import Checkpoint, CheckpointPart
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.store.disk import DiskStore
-from seatrial.checker.search.distributed import coordinator
+from seatrial.checker.search.distributed import coordinator, ray_transport
 from seatrial.checker.search.distributed import node as node_module
 from seatrial.checker.search.distributed.node import Problem, QueryLog, SearchNode
 from seatrial.checker.search.distributed.transport import NodeLostError
@@ -101,7 +102,7 @@ def test_faults_do_not_mask_a_deadlock() -> None:
     assert Engine().search(case.system, case.checked, limits).violation == result.violation
 
 
-@pytest.mark.parametrize("case", SMALL[4:20:4])
+@pytest.mark.parametrize("case", [slow(SMALL[4]), SMALL[8], slow(SMALL[12]), slow(SMALL[16])])
 def test_matches_single_process_after_two_node_failures(
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
@@ -117,6 +118,7 @@ def test_matches_single_process_with_symmetry() -> None:
     assert expected == comparable(distributed_search(Problem(system, properties, symmetric=True)))
 
 
+@pytest.mark.slow
 def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
     """Counts and trace are unchanged after repeated failures of the head and of nodes."""
     system, properties = build_from_catalogue("raft", "vote-twice")
@@ -146,6 +148,7 @@ def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
     assert attempt == 5
 
 
+@pytest.mark.slow
 def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Nodes rebuild a released checkpoint, handle a renamed class, and recheck a changed property."""
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
@@ -182,6 +185,7 @@ def test_node_with_a_different_model_is_rejected() -> None:
         ).run()
 
 
+@pytest.mark.slow
 def test_stops_soon_after_the_state_limit() -> None:
     system, properties = build_from_catalogue("raft")
     result = distributed_search(Problem(system, properties), Limits(states=5_000))
@@ -189,24 +193,24 @@ def test_stops_soon_after_the_state_limit() -> None:
     assert 5_000 <= result.states < 8_000
 
 
+@pytest.mark.deep
 @pytest.mark.skipif(
     find_spec("ray") is None, reason="Ray is not installed: pip install -c constraints.txt -e '.[cluster]'"
 )
 def test_ray_cluster_survives_a_killed_actor() -> None:
-    from seatrial.checker.search.distributed.ray_transport import RayTransport, ray  # noqa: PLC0415  # optional dependency
-
+    """Ray stays on loopback, because it is started as for ``--cluster local:3``."""
     rebuild = partial(build_by_name, "raft", {}, "vote-twice", "election-safety")
     problem = Problem(*rebuild())
     kinds = [(prop.name, prop.kind) for prop in problem.properties]
     machines, killed = (
-        RayTransport("local:3", partial(Problem.rebuild, rebuild, kinds, symmetric=False)),
+        ray_transport.RayTransport("local:3", partial(Problem.rebuild, rebuild, kinds, symmetric=False)),
         list[Any](),
     )
 
     def kill(progress: Progress) -> None:
         if progress.depth == 3 and not killed:
             killed.append(machines._actors[1])
-            ray.kill(killed[0])
+            ray_transport.ray.kill(killed[0])
 
     actual = coordinator.Coordinator(problem, Limits(), kill, machines).run()
     assert killed

@@ -17,7 +17,7 @@ from seatrial.core.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.core.errors import WrongUsage
 
 LIBRARIES = frozenset({"attr", "attrs", "cattr", "cattrs", "click", "hypothesis", "llvmlite", "numba"}) | {
-    *("numpy", "rich", "scipy", "typeguard", "z3"),
+    *("numpy", "ray", "rich", "scipy", "typeguard", "z3"),
     *sys.stdlib_module_names,
 }
 """The checker's dependencies. An exception from a direct call to one of these is a bug in seatrial."""

@@ -27,7 +27,6 @@ from seatrial.checker.search.distributed.node import Problem
 from seatrial.checker.search.distributed.transport import Transport
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
 from seatrial.core.cache import cache
-from seatrial.core.errors import WrongUsage
 from seatrial.core.platform import usable_memory
 from seatrial.core.property import Property
 from seatrial.core.system import System
@@ -90,12 +89,8 @@ class CompiledBackend:
         return explore_graph(system, properties, limits, on_progress, workers=self.workers, store=store)
 
     def _connect(self, address: str, problem: Problem) -> Transport:
-        try:
-            from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # Ray is optional
-        except ModuleNotFoundError as error:
-            raise WrongUsage(
-                f"invalid --cluster: {error.name} is not installed. Run: pip install 'seatrial[cluster]'"
-            ) from error
+        from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # seldom needed
+
         assert self.build_model is not None, "a distributed search needs build_model"
         kinds = tuple((prop.name, prop.kind) for prop in problem.properties)
         return RayTransport(

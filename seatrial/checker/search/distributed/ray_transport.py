@@ -10,22 +10,27 @@ import sys
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
+from shutil import rmtree
 from time import monotonic, sleep
 from typing import Any, cast
 
 from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
+from seatrial.checker.search.distributed.local_ray import (
+    HOME,
+    LOOPBACK,
+    environment,
+    make_home,
+    private_settings,
+)
 from seatrial.checker.search.distributed.node import Problem, QueryLog, SearchNode
 from seatrial.checker.search.distributed.transport import NodeLostError
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.modules import as_typed, load_module
 
-# Keep Ray's worker exit messages out of the report. Ray reads this variable on import.
-os.environ.setdefault("RAY_DEDUP_LOGS_SKIP_REGEX", ".")
-
-import ray
-from ray.exceptions import RayError, RayTaskError
+ray: Any = None
+"""The ``ray`` module, once `_import_ray` has loaded it."""
 
 RESPONSE_SECONDS = 5.0
 """Seconds to wait for a machine to respond, or for killed actors to release their cores."""
@@ -45,6 +50,7 @@ class Actor:
         queries: Any,
         location: tuple[str, Json] | None,
     ) -> None:
+        _import_ray()
         directory = None if location is None else CheckpointPart(Path(location[0]), location[1])
         self._node = SearchNode(
             index, nodes, make(), lambda *new: ray.get(queries.sync_queries.remote(*new)), directory
@@ -72,16 +78,17 @@ class RayTransport:
         self._address, self._make_problem = address, partial(_make_after_loading, files, make)
         self._actors, self._query_log = list[Any](), cast("Any", None)
         self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
+        self._home: Path | None = None
         self.nodes = 0
+        with environment(LOOPBACK if self._is_local else {}):
+            _import_ray()
         if not self._is_local:
             _connect(address)
             self.open(None)
 
     def open(self, nodes: int | None) -> None:
         if self._is_local and not ray.is_initialized():
-            ray.init(
-                "local", num_cpus=int(self._address.removeprefix("local:")), include_dashboard=False, **QUIET
-            )
+            self._start_local()
         free = int(_free_cores())
         if not free:
             ray.shutdown()
@@ -89,6 +96,32 @@ class RayTransport:
                 f"invalid --cluster: {self._address} has no free core. Check its load with ray status"
             )
         self.nodes = nodes or free
+
+    def _start_local(self) -> None:
+        """Start Ray on the loopback interface. Raises WrongUsage if it cannot start."""
+        if ray._private.ray_constants.ENABLE_RAY_CLUSTER:  # noqa: SLF001  # the public way to ask opens a socket
+            raise WrongUsage(
+                f"invalid --cluster: {self._address}: Ray was imported earlier, and would listen on the "
+                "network. Set RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER=0 in the environment"
+            )
+        real_home = {HOME: os.path.expanduser("~")}  # noqa: PTH111  # Path's raises without a home
+        try:
+            home = make_home()
+            with environment(private_settings(home)):
+                ray.init(
+                    "local",
+                    num_cpus=int(self._address.removeprefix("local:")),
+                    resources={"TPU": 0},  # Ray would ask the metadata service about a TPU that it detects
+                    runtime_env={"env_vars": real_home},  # the model and the kernel cache need the real one
+                    include_dashboard=False,
+                    **QUIET,
+                )
+        except Exception as error:  # Ray raises Exception itself
+            raise WrongUsage(
+                f"--cluster {self._address}: Ray could not start: {_reason(error)}. See Ray's logs, "
+                "by default in /tmp/ray/session_latest/logs, or use --workers instead of --cluster"
+            ) from error
+        self._home = home  # a failed start may leave processes that still need it
 
     def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
         self._kill_actors()
@@ -114,9 +147,9 @@ class RayTransport:
     def get(self, futures: list[Any]) -> list[Any]:
         try:
             result: list[Any] = ray.get(futures)
-        except RayError as error:
-            cause = error.cause if isinstance(error, RayTaskError) else error
-            if isinstance(cause, RayError):
+        except ray.exceptions.RayError as error:
+            cause = error.cause if isinstance(error, ray.exceptions.RayTaskError) else error
+            if isinstance(cause, ray.exceptions.RayError):
                 raise NodeLostError(type(cause).__name__) from None
             raise cause from None
         return result
@@ -129,6 +162,27 @@ class RayTransport:
     def close(self) -> None:
         self._kill_actors()
         ray.shutdown()
+        if self._home is not None:
+            rmtree(self._home, ignore_errors=True)
+
+
+def _import_ray() -> None:
+    """Import Ray. This is done late, because Ray reads its settings from the environment on import."""
+    global ray  # noqa: PLW0603
+    os.environ.setdefault("RAY_DEDUP_LOGS_SKIP_REGEX", ".")  # keeps worker exit messages out of the report
+    try:
+        import ray as module  # noqa: PLC0415
+    except ModuleNotFoundError as error:
+        raise WrongUsage(
+            f"invalid --cluster: {error.name} is not installed. Run: pip install 'ray>=2.50'"
+        ) from error
+    ray = module
+
+
+def _reason(error: Exception) -> str:
+    """Return the first sentence of an error's message."""
+    sentence = " ".join(str(error).split()).partition(". ")[0].rstrip(".")
+    return getattr(error, "strerror", None) or sentence or type(error).__name__
 
 
 def _free_cores() -> float:
@@ -147,11 +201,10 @@ def _connect(address: str) -> None:
         if remote:
             _probe(remote[1], int(remote[2]))
         ray.init(address, **QUIET)
-    except (OSError, RuntimeError, ValueError) as error:
-        reason = getattr(error, "strerror", None) or " ".join(str(error).split()).partition(". ")[0]
+    except Exception as error:  # Ray raises Exception itself
         raise WrongUsage(
-            f"invalid --cluster: {address}: {reason}. Start a cluster with ray start --head, using the same "
-            "versions of Ray and Python"
+            f"invalid --cluster: {address}: {_reason(error)}. Start a cluster with ray start --head, "
+            "using the same versions of Ray and Python"
         ) from error
 
 
