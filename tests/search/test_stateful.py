@@ -17,6 +17,7 @@ from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import RuleBasedStateMachine
 from sampling import sample
 from test_fuzz import large_bounds
+from tiers import slow
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
 from seatrial.checker.fuzzing.explorer import FAILURES
@@ -98,7 +99,7 @@ def test_runs_stop_in_a_terminal_state() -> None:
     assert 6 == max(len(run.actions) for run in runs)
 
 
-@pytest.mark.parametrize("servers", [3, 5])
+@pytest.mark.parametrize("servers", [3, slow(5)])
 def test_runs_are_deep(servers: int) -> None:
     runs = sample(group(servers), RAFT.properties, runs=5, steps=30, seed=1)
     assert {"leader-replaced", "entry-committed"} <= set().union(*(run.witnesses for run in runs))
@@ -117,6 +118,7 @@ def statistics(directory: Path, decorator: Any = lambda test: test, **members: A
     return test.fuzzed
 
 
+@pytest.mark.slow
 def test_seed_determines_the_runs(tmp_path: Path) -> None:
     random = settings(QUICK, derandomize=False)
     first, again, other = (statistics(tmp_path, seed(number), settings=random) for number in (1, 1, 2))
@@ -197,6 +199,7 @@ def test_a_name_near_a_newer_setting_only_warns(tmp_path: Path) -> None:
 # Failures
 
 
+@pytest.mark.slow
 def test_finds_a_bug_that_needs_many_steps(tmp_path: Path) -> None:
     scenario = evolve(FINITE, build=lambda *_: counters(1000), properties=(below(300),))
     violated, _ = failure_of(fuzz(tmp_path, scenario=scenario))
@@ -217,7 +220,11 @@ MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync", "no-prev-term-check"
 
 @pytest.mark.parametrize(
     "mutation",
-    [mutation for mutation in RAFT.mutation_tests if mutation.mutant.name in MUTANTS],
+    [
+        mutation if mutation.mutant.name == "vote-twice" else slow(mutation)
+        for mutation in RAFT.mutation_tests
+        if mutation.mutant.name in MUTANTS
+    ],
     ids=lambda mutation: mutation.mutant.name,
 )
 def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
@@ -330,6 +337,7 @@ def test_model_exception_is_a_counterexample(tmp_path: Path) -> None:
 
 MY_SYSTEM = """
 import itertools
+from tiers import slow
 from toys import in_flight, one_token, passing
 from seatrial.core import Scenario
 from seatrial.model.raft.rules import Raft
@@ -361,6 +369,7 @@ class TestTooMany(Fuzz):
 """
 
 
+@pytest.mark.slow
 def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     """A failure shows its trace and a replayable file, and pytest ends with a summary.
 
@@ -421,23 +430,6 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     replayed = run(*command[0].split())
     assert "2 steps: both have the token" in replayed.stdout
     assert 12 == replayed.returncode
-
-
-def test_fuzz_time_is_shared_by_the_tests(tmp_path: Path) -> None:
-    (tmp_path / "test_mine.py").write_text("""
-import seatrial.checker.fuzzing.fuzz as module
-module._fuzz = lambda test, seconds: print(f"{test.__name__} gets {seconds}")
-class TestOne(module.Fuzz): pass
-class TestTwo(module.Fuzz): pass
-def test_other(): pass
-""")
-
-    def run(duration: str) -> subprocess.CompletedProcess[str]:
-        command = [sys.executable, "-m", "pytest", "-s", "--fuzz-time", duration]
-        return subprocess.run(command, cwd=tmp_path, text=True, capture_output=True, check=False)
-
-    assert [("One", "300.0"), ("Two", "300.0")] == re.findall(r"Test(\w+) gets (\S+)", run("10m").stdout)
-    assert "'soon' is not a duration" in run("soon").stderr
 
 
 def test_summary_has_one_line_per_scenario() -> None:

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import get_close_matches
 from math import inf
+from os.path import isfile
 from pathlib import Path
 from typing import ClassVar, TypeVar, cast
 from warnings import warn
@@ -26,18 +27,21 @@ from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights, dis
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.state_machine import NotRecovered, Run, Violated, make_state_machine
 from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
+from seatrial.checker.fuzzing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.checker.render.text.recovery import render_unmet
 from seatrial.checker.render.text.trace import render_trace
-from seatrial.checker.trace.file import make_trace, serialize
+from seatrial.checker.trace.file import Trace, make_trace, serialize
 from seatrial.checker.trace.library import TRACES
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
+from seatrial.core.atomic import write_atomically
 from seatrial.core.catalogue import property_name
 from seatrial.core.cleanup import with_cleanup
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed, ModelError, ModelWarning, WrongUsage, unknown_name
 from seatrial.core.local import LocalName
+from seatrial.core.printable import printable
 from seatrial.core.scenario import Scenario
 from seatrial.core.text import listed
 
@@ -76,7 +80,8 @@ class Fuzz:
     Raises:
         CheckFailed: A run violates a property or does not recover, no run reaches a witness in `reaches`, or
             a required witness, property or action cannot occur.
-        WrongUsage: A setting or the model is invalid.
+        WrongUsage: A setting or the model is invalid, or the class has a property that the scenario lacks,
+            such as a method with Hypothesis's ``@invariant``.
 
     Example:
         >>> class TestLeaseLock(Fuzz):
@@ -96,9 +101,15 @@ class Fuzz:
     settings: ClassVar[Settings | None] = None
     fuzzed: ClassVar[Mapping[str, Json] | None] = None
 
+    def __init_subclass__(cls, **kwargs: object) -> None:
+        __tracebackhide__ = True
+        super().__init_subclass__(**kwargs)
+        refuse_state_machine(cls)
+
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
+        _check_members(self)
         _fuzz(type(self), TIME_BUDGET.get())
 
     # Makes Hypothesis's pytest plugin report statistics for this test.
@@ -110,6 +121,14 @@ SETTINGS = tuple(Fuzz.__annotations__)
 
 NEWER_SETTINGS = ("reaches", "weights", "recovery_steps")
 """Names that resemble these only get a warning, because subclasses written for 0.1 may use them."""
+
+
+@with_cleanup
+def _check_members(test: Fuzz) -> None:
+    __tracebackhide__ = True
+    fuzz = type(test)
+    if (scenario := fuzz.scenario) is not None:
+        refuse_unchecked(test, SETTINGS, lambda: make_case(scenario, fuzz.parameters, fuzz.mutant))
 
 
 @with_cleanup
@@ -192,7 +211,7 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
         for violated in _find_exceptions(Violated, failure):
             _attach_trace(case, violated, Path(fuzz.traces))
         for unrecovered in _find_exceptions(NotRecovered, failure):
-            unrecovered.__notes__ = [render_unmet(unrecovered.unmet)]
+            unrecovered.__notes__ = [printable(render_unmet(unrecovered.unmet))]
         raise failure.with_traceback(None) from None
     finally:
         fuzz.fuzzed = _statistics(case, runs, optional, checks_liveness=fuzz.recovery_steps > 0)
@@ -206,7 +225,7 @@ def _validate(fuzz: type[Fuzz], case: Case) -> None:
     check_weights(case.system, fuzz.weights, case.name)
     if not isinstance(cast("object", fuzz.settings), Settings | None):
         raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
-    if Path(fuzz.traces).is_file():
+    if isfile(fuzz.traces):  # noqa: PTH113  # Path.is_file raises an error in an unreadable directory
         raise WrongUsage(f"traces must be a directory, but {fuzz.traces} is a file; choose another path")
     if isinstance(fuzz.reaches, str):
         raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
@@ -275,24 +294,32 @@ def _attach_trace(case: Case, violated: Violated, directory: Path) -> None:
         prop = next(prop for prop in case.checked if prop.name == violated.violation.property)
         violated.violation = shrink(case.system, prop, violated.violation, case.checked)
     trace = make_trace(case.name, case.parameters, case.mutant, case.system, violated.violation)
-    directory.mkdir(parents=True, exist_ok=True)
-    path = directory / f"{trace.id}.json"
-    path.write_text(serialize(trace), encoding="utf-8")
-    modules = modules_of(case.name, case.mutant)
-    where = f" (where Python can import {' and '.join(modules)})" if modules else ""
+    violated.trace = trace
+    hint = _save(case, trace, directory)
     replayed = Replay(
         trace, case.scenario, case.system, violated.violation.actions, trace.finding, len(trace.actions)
     )
     rendered = render_trace(trace, case.scenario, narrate(replayed))
-    command = f"seatrial replay {path}{trust_options(case.name, case.mutant)}"
-    hint = f"To replay it{where}: {command}"
+    # Replace Hypothesis's notes, which describe the run before shrinking.
+    violated.__notes__ = [printable(f"\n{rendered}\n\n{hint}")]
+
+
+def _save(case: Case, trace: Trace, directory: Path) -> str:
+    """Save a trace. Return a line that says how to replay it, or why it could not be saved."""
+    path = directory / f"{trace.id}.json"
+    try:
+        directory.mkdir(parents=True, exist_ok=True)
+        write_atomically(path, serialize(trace).encode())
+    except OSError as error:
+        remedy = "set traces to a writable directory"
+        return f"The trace could not be saved in {directory}: {error.strerror}; {remedy}."
     if isinstance(case.name, LocalName) or isinstance(case.mutant, LocalName):
-        hint = (
+        return (
             f"The trace is in {path}. For a file that replays, define the model at the top level of a module."
         )
-    violated.trace = trace
-    # Replace Hypothesis's notes, which describe the run before shrinking.
-    violated.__notes__ = [f"\n{rendered}\n\n{hint}"]
+    modules = modules_of(case.name, case.mutant)
+    where = f" (where Python can import {' and '.join(modules)})" if modules else ""
+    return f"To replay it{where}: seatrial replay {path}{trust_options(case.name, case.mutant)}"
 
 
 def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:

@@ -1,38 +1,72 @@
 """The pytest plugin for `seatrial.Fuzz`: the option ``--fuzz-time``, and coverage in the terminal summary.
 
-pytest loads this module wherever seatrial is installed, so it must not import an engine or Hypothesis.
+pytest loads this module wherever seatrial is installed. So it must not import an engine or Hypothesis, must
+work with pytest 7.0 and pluggy 0.12, and must not register an option that another plugin may have.
 Statistics are attached to test reports, so they also arrive from pytest-xdist workers.
 """
 
+from __future__ import annotations
+
 import sys
 from argparse import ArgumentTypeError
-from collections.abc import Generator, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from math import ceil, inf
+from itertools import pairwise
+from math import inf
+from os.path import exists
 from typing import Any
 
 import pytest
 
 from seatrial import aliases
-from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
+from seatrial.checker.fuzzing.time_budget import TIME_BUDGET, share
+from seatrial.core.printable import printable
 
 PROPERTY = "seatrial-fuzzed"
 """The key of the statistics in test reports and JUnit files."""
 
+OPTION, SHORT_OPTION = "--seatrial-fuzz-time", "--fuzz-time"
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_load_initial_conftests() -> None:
-    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
-    aliases.install()
+_STARTED = pytest.StashKey[int]()
+"""The number of `Fuzz` tests that this process has started."""
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
+def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
+    # A conftest file that names this plugin in pytest_plugins loads it too late for `_ShortOption`.
+    is_late = pluginmanager.has_plugin("capturemanager")
     parser.getgroup("seatrial").addoption(
-        "--fuzz-time",
+        OPTION,
+        *([SHORT_OPTION] if is_late else []),
         type=_duration,
         metavar="TIME",
-        help="fuzz for this long in total, such as 90 or 10m, shared equally by the Fuzz tests",
+        help="fuzz for this long in total, such as 90 or 10m, shared by the Fuzz tests; "
+        f"{SHORT_OPTION} is the same, unless another plugin has that option",
     )
+    pluginmanager.register(_ShortOption())
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
+    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
+    aliases.install()
+    # pytest takes the value of an unknown option for a path, and would not load the conftests of testpaths.
+    paths = early_config.known_args_namespace.file_or_dir
+    for option, value in pairwise(args):
+        if option == SHORT_OPTION and value in paths and not exists(value):  # noqa: PTH110  # never raises
+            paths.remove(value)
+
+
+class _ShortOption:
+    """Translates ``--fuzz-time`` in the arguments, unless a plugin or an initial conftest has that option.
+
+    Registering it instead would crash a run that loads a conftest with the same option during collection.
+    """
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_load_initial_conftests(self, parser: pytest.Parser, args: list[str]) -> None:
+        given = [argument for argument in args if argument.partition("=")[0] == SHORT_OPTION]
+        if given and given[0] in parser.parse_known_and_unknown_args(args)[1]:
+            args[:] = [OPTION + arg.removeprefix(SHORT_OPTION) if arg in given else arg for arg in args]
 
 
 def _duration(text: str) -> float:
@@ -50,18 +84,24 @@ def _is_fuzz_test(item: pytest.Item) -> bool:
     return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Generator[None, None, None]:
-    """Give a `Fuzz` test its share of ``--fuzz-time``. Each pytest-xdist worker has the whole time."""
-    seconds = item.config.getoption("fuzz_time")
-    if seconds is None or not _is_fuzz_test(item):
-        return (yield)
-    workers = getattr(item.config, "workerinput", {}).get("workercount", 1)
-    token = TIME_BUDGET.set(seconds / ceil(sum(map(_is_fuzz_test, item.session.items)) / workers))
-    try:
-        return (yield)
-    finally:
-        TIME_BUDGET.reset(token)
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """Give a `Fuzz` test its share of ``--fuzz-time``, and any other test none."""
+    seconds, stash = item.config.getoption(OPTION), item.config.stash
+    if seconds is None:
+        return
+    if not _is_fuzz_test(item):
+        TIME_BUDGET.set(None)
+        return
+    tests, started = sum(map(_is_fuzz_test, item.session.items)), stash.get(_STARTED, 0)
+    TIME_BUDGET.set(share(seconds, tests, started, is_last=nextitem is None))
+    stash[_STARTED] = started + 1
+
+
+def pytest_unconfigure(config: pytest.Config) -> None:
+    """Leave no budget behind for a later call of ``pytest.main``."""
+    if _STARTED in config.stash:
+        TIME_BUDGET.set(None)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -87,7 +127,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     if fuzzed:
         terminalreporter.section("fuzzed by seatrial")
         for line in summary(fuzzed):  # type: ignore[arg-type]  # set by the hook above
-            terminalreporter.write_line(line)
+            terminalreporter.write_line(printable(line))
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:

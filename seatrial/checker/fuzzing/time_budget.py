@@ -4,3 +4,12 @@ from contextvars import ContextVar
 
 TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 """Seconds for the current test, or None to run the number of examples in the Hypothesis settings."""
+
+
+def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:
+    """Return the time for the next of `tests` tests, in a process that has `started` some of them.
+
+    A pytest-xdist worker does not know in advance which tests it will get, and may get all of them. So it
+    gives each an equal share, and what is left to the last test that it runs.
+    """
+    return seconds / tests * (max(1, tests - started) if is_last else 1)

@@ -1,0 +1,122 @@
+"""Refuse members of a `Fuzz` class that look like properties. Only the scenario's properties are checked."""
+
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping
+from inspect import getattr_static, isfunction
+from types import CodeType
+
+from hypothesis.stateful import RuleBasedStateMachine
+
+from seatrial.checker.case import Case
+from seatrial.core.errors import WrongUsage
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.property import Property
+
+_DECORATORS = {
+    "hypothesis_stateful_invariant": "@invariant",
+    "hypothesis_stateful_rule": "@rule",
+    "hypothesis_stateful_initialize_rule": "@initialize",
+    "hypothesis_stateful_preconditions": "@precondition",
+}
+"""Hypothesis's decorators, by the attribute that each sets on a function."""
+
+_PROPERTY_NAME = re.compile(
+    r"propert(y|ies)|props?|invariants?|liveness|safety|witness(es)?|checks|assertions|postconditions?"
+    r"|always|sometimes|each_step|eventually|always_eventually|eventually_always"
+)
+_FUNCTION_NAME = re.compile(
+    r"invarian|^(check|assert|verify)_.*(propert|safety|liveness)|^(prop|inv)_|^propert|_(props?|inv|property)$"
+    r"|^(extra|more|my|own|custom|safety|liveness)_(propert|check)"
+)
+"""Other names that announce a property, if they hold a function."""
+
+_FIXTURE_MARKS = ("_fixture_function_marker", "_pytestfixturefunction")
+
+_REMEDY = (
+    "add properties to the scenario, with @my_scenario.always, and actions to its processes, with @may; "
+    "for a built-in scenario, see “Your own properties” in docs/fuzzing.md"
+)
+
+
+def refuse_state_machine(cls: type) -> None:
+    """Raise WrongUsage for a Hypothesis state machine, which pytest would skip because of its constructor."""
+    if issubclass(cls, RuleBasedStateMachine):
+        raise WrongUsage(
+            f"{cls.__name__} is also a RuleBasedStateMachine, whose rules and invariants Fuzz does not run; "
+            f"remove that base class, and {_REMEDY}"
+        )
+
+
+def refuse_unchecked(test: object, settings: Collection[str], make_case: Callable[[], Case]) -> None:
+    """Raise WrongUsage if a test, or a class that it inherits from, has a property that no run checks."""
+    __tracebackhide__ = True
+    members = {
+        name: list(_contents(getattr_static(test, name)))
+        for name in dir(test)
+        if name not in settings and not name.startswith("__")
+    }
+    functions = (item for items in members.values() for item in items if isfunction(item))
+    used = {name for function in functions for name in _names_in(function.__code__)}
+    unchecked = []
+    for name, items in members.items():
+        marks = [mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)]
+        suspects = [item for item in items if _is_suspect(name, item, is_used=name in used)]
+        is_fixture = any(_has(item, key) for item in items for key in _FIXTURE_MARKS)
+        if marks or (suspects and not is_fixture and not _are_checked(suspects, make_case())):
+            unchecked.append(f"{name} ({marks[0]})" if marks else name)
+    if unchecked:
+        raise WrongUsage(
+            f"Fuzz checks only the scenario's properties, and would ignore {', '.join(unchecked)} in "
+            f"{type(test).__name__}; {_REMEDY}. If it is a helper, rename it or move it out of the class"
+        )
+
+
+def _contents(value: object, depth: int = 4) -> Iterator[object]:
+    """Yield the items of a collection, or else the value and the functions that it wraps."""
+    if isinstance(value, Mapping):
+        inner = [item for item in value.values() if not isinstance(item, str)]
+    elif isinstance(value, list | tuple | set | frozenset):
+        inner = list(value)
+    else:
+        yield value
+        inner = [
+            getattr(value, key) for key in ("__func__", "__wrapped__", "fget", "func") if _has(value, key)
+        ]
+    for item in inner if depth else ():
+        yield from _contents(item, depth - 1)
+
+
+def _has(value: object, attribute: str) -> bool:
+    """Like `hasattr`, but without running a helper object's ``__getattr__``."""
+    return getattr_static(value, attribute, None) is not None
+
+
+def _names_in(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _names_in(constant)
+
+
+def _is_suspect(name: str, item: object, *, is_used: bool) -> bool:
+    """Return whether an item looks like a property. What the class's own methods use is a helper."""
+    name = name.lower().strip("_")
+    is_function = callable(item) and not isinstance(item, type | staticmethod)
+    if _PROPERTY_NAME.fullmatch(name):
+        return is_function or isinstance(item, str | Property | LivenessProperty)
+    if is_used or name.startswith("test"):
+        return False
+    return isinstance(item, Property | LivenessProperty) or (
+        is_function and bool(_FUNCTION_NAME.search(name))
+    )
+
+
+def _are_checked(items: list[object], case: Case) -> bool:
+    """Return whether every item is one of the scenario's own properties, or its name or function."""
+    properties = (*case.checked, *case.liveness)
+    definitions = getattr(getattr(case.scenario, "source", None), "definitions", ())
+    functions = [
+        function for definition in definitions for function in (definition.function, definition.after)
+    ]
+    known = [*properties, *(prop.name for prop in properties), *functions]
+    return all(item in known for item in items)

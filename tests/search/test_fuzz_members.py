@@ -1,0 +1,117 @@
+"""`Fuzz` refuses members that look like properties, and never loses a counterexample."""
+
+from functools import partial
+from unittest.mock import Mock
+
+import pytest
+from attrs import evolve
+from hypothesis import settings
+from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
+from toys import in_flight, never_back, one_token, passing
+
+from seatrial import CheckFailed, Fuzz, WrongUsage
+from seatrial.core import Scenario, Shape, always
+from seatrial.core.catalogue import find_scenario
+from seatrial.examples.lease_lock import lease_lock, no_stale_write
+from seatrial.model.raft.state import Server
+from seatrial.properties.raft.scenarios import RAFT
+
+QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
+TOKEN = Scenario("token", "Two pass a token.", (), lambda *_: passing(), (one_token, in_flight))
+COPIED = evolve(TOKEN, name="copied", build=lambda *_: passing(keeps=True))
+
+
+def false(*_):
+    return False
+
+
+def make_test(*bases, **members):
+    return type("TestMine", (*bases, Fuzz), {"scenario": TOKEN, "settings": QUICK, **members})()
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("never_true", invariant()(false)),
+        ("test_never_true", invariant()(false)),
+        ("_step", rule()(false)),
+        ("begin", initialize()(false)),
+        ("guarded", precondition(false)(false)),
+        ("static", staticmethod(invariant()(false))),
+        ("bound", classmethod(invariant()(false))),
+        ("computed", property(invariant()(false))),
+        ("properties", [lambda server: False]),
+        ("properties", {"mine": false}),
+        ("properties", ["no-such-property"]),
+        ("properties", [one_token, never_back]),
+        ("properties", property(lambda self: [false])),
+        ("INVARIANTS", (partial(false, 1),)),
+        ("invariant", staticmethod(false)),
+        ("always", false),
+        ("check_invariants", false),
+        ("extra_properties", [false]),
+        ("propertys", [false]),
+        ("anything", never_back),
+        ("anything", [("mine", never_back)]),
+        ("anything", find_scenario("raft-progress").liveness),
+    ],
+)
+def test_unchecked_property_is_refused(name, value):
+    """It is found in the class, a mixin, a base class and the instance."""
+    instance = make_test()
+    vars(instance)[name] = value
+    own = make_test(**{name: value})
+    inherited = type("TestMine", (type(own),), {})()
+    for test in (own, inherited, make_test(type("Mixin", (), {name: value})), instance):
+        with pytest.raises(WrongUsage, match=rf"would ignore {name}\b.* in TestMine; add properties to"):
+            test.test_keeps_its_properties()
+
+
+def test_state_machine_as_a_base_is_refused_when_defined():
+    """Pytest would not collect the class, because it has a constructor."""
+    for bases in ((Fuzz, RuleBasedStateMachine), (RuleBasedStateMachine, Fuzz)):
+        with pytest.raises(WrongUsage, match="TestMine is also a RuleBasedStateMachine"):
+            type("TestMine", bases, {})
+
+
+@pytest.mark.parametrize(
+    "members",
+    [
+        {"timeout": 5, "helper": false, "NOTES": ["a"], "client": Mock(), "other": COPIED},
+        {"properties": [], "invariants": None, "props": {"owner": "storage team"}},
+        {"properties": TOKEN.properties, "property": "one-token"},
+        {"test_properties_are_documented": false, "describe_properties": false},
+        {"properties": pytest.fixture(false)},
+        {"check_invariants": false, "test_more": lambda self: self.check_invariants()},
+        {"scenario": lease_lock, "properties": [no_stale_write]},
+    ],
+)
+def test_helpers_and_the_scenarios_own_properties_are_accepted(members):
+    test = make_test(**members)
+    test.test_keeps_its_properties()
+    assert test.fuzzed["runs"]
+
+
+def test_a_built_in_scenario_can_be_given_a_property(tmp_path):
+    """The remedy in docs/fuzzing.md."""
+
+    @always(Shape.ONE, Server, cites="")
+    def first_term(server):
+        """No server passes term 1."""
+        return (
+            f"a server is in term {server.durable.current_term}" if server.durable.current_term > 1 else None
+        )
+
+    scenario = evolve(RAFT, properties=(*RAFT.properties, first_term))
+    with pytest.raises(CheckFailed, match="first-term: a server is in term 2"):
+        make_test(scenario=scenario, traces=tmp_path).test_keeps_its_properties()
+
+
+def test_counterexample_is_shown_if_it_cannot_be_saved(tmp_path):
+    (tmp_path / "taken").touch()
+    with pytest.raises(CheckFailed, match="both have the token") as failed:
+        make_test(scenario=COPIED, traces=tmp_path / "taken" / "traces").test_keeps_its_properties()
+    (note,) = failed.value.__notes__
+    assert "2. Bert receives the token" in note
+    assert "The trace could not be saved in" in note
+    assert 2 == len(failed.value.trace.actions)

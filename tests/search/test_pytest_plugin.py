@@ -1,0 +1,174 @@
+"""The pytest plugin leaves unrelated runs alone, and keeps to ``--fuzz-time``.
+
+Set ``SEATRIAL_PYTEST_PYTHON`` to an interpreter with seatrial and another version of pytest to test that one.
+"""
+
+import ast
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from seatrial.checker.fuzzing import pytest_plugin
+from seatrial.checker.fuzzing.time_budget import share
+
+PYTHON = os.environ.get("SEATRIAL_PYTEST_PYTHON", sys.executable)
+
+OWN_OPTION = """
+def pytest_addoption(parser):
+    parser.addoption("--fuzz-time", type=int, default=1)
+"""
+READS_OPTION = """
+def test_own(request):
+    print("own option", request.config.getoption("--fuzz-time"))
+"""
+RECORDS_BUDGET = """
+import os
+import seatrial.checker.fuzzing.fuzz as module
+
+def record(test, seconds):
+    with open(os.environ.get("PYTEST_XDIST_WORKER", "main") + ".budgets", "a") as file:
+        print(seconds, file=file)
+
+module._fuzz = record
+class TestA(module.Fuzz): pass
+class TestB(module.Fuzz): pass
+class TestC(module.Fuzz): pass
+class TestD(module.Fuzz): pass
+"""
+
+
+def run(directory, files, *arguments, code=0, **environment):
+    for name, text in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text)
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")}
+    result = subprocess.run(
+        [PYTHON, "-m", "pytest", *arguments],
+        cwd=directory,
+        env=inherited | environment,
+        text=True,
+        capture_output=True,
+        check=False,
+    )
+    assert code == result.returncode, result.stdout + result.stderr
+    return result.stdout + result.stderr
+
+
+def budgets(directory):
+    """Return the budgets of the tests that each process ran."""
+    return [path.read_text().split() for path in directory.glob("*.budgets")]
+
+
+def test_uses_only_the_api_of_pytest_7_and_old_pluggy():
+    tree = ast.parse(Path(pytest_plugin.__file__).read_text(encoding="utf-8"))
+    nodes = list(ast.walk(tree))
+    annotations = {id(node.annotation) for node in nodes if isinstance(node, ast.arg)}
+    used = {
+        node.attr
+        for node in nodes
+        if isinstance(node, ast.Attribute) and ast.unparse(node.value) == "pytest"
+        if id(node) not in annotations
+    }
+    assert used <= {"CallInfo", "Function", "Item", "StashKey", "TestReport", "hookimpl"}
+    assert "from __future__ import annotations" in map(ast.unparse, tree.body)
+    assert not {"wrapper", "specname"} & {node.arg for node in nodes if isinstance(node, ast.keyword)}
+
+
+def test_no_assignment_of_tests_to_a_worker_exceeds_the_time():
+    for tests in range(1, 9):
+        for taken in range(1, tests + 1):
+            shares = [share(840, tests, index, is_last=index == taken - 1) for index in range(taken)]
+            assert (840, True) == (sum(shares), min(shares) >= 840 / tests)
+
+
+def test_project_keeps_its_own_option(tmp_path):
+    files = {"conftest.py": OWN_OPTION, "test_own.py": READS_OPTION}
+    assert "own option 7" in run(tmp_path, files, "-s", "--fuzz-time", "7")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("file", "arguments", "environment"),
+    [
+        ("conftest.py", [], {}),
+        ("tests/conftest.py", [], {}),
+        ("other.py", ["-p", "other"], {}),  # loaded before seatrial
+        ("other.py", [], {"PYTEST_PLUGINS": "other"}),  # loaded after it
+    ],
+)
+def test_both_options_can_be_set(file, arguments, environment, tmp_path):
+    files = {file: OWN_OPTION, "tests/test_both.py": READS_OPTION + RECORDS_BUDGET}
+    out = run(tmp_path, files, *arguments, "-s", "--fuzz-time=7", "--seatrial-fuzz-time=8", **environment)
+    assert "own option 7" in out
+    assert [["2.0"] * 4] == budgets(tmp_path)
+
+
+@pytest.mark.slow
+def test_option_of_a_conftest_that_is_loaded_during_collection(tmp_path):
+    files = {"a/b/conftest.py": OWN_OPTION, "a/b/test_own.py": READS_OPTION}
+    assert "own option 1" in run(tmp_path, files, "-s")
+    assert "own option 7" in run(tmp_path, files, "-s", "a/b", "--fuzz-time", "7")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("files", "arguments", "environment"),
+    [
+        ({}, ["--fuzz-time", "8"], {}),
+        ({}, ["--fuzz-time", "8", "test_mine.py", "-p", "no:terminal"], {}),
+        ({}, [], {"PYTEST_ADDOPTS": "--fuzz-time=8"}),
+        ({"pytest.ini": "[pytest]\naddopts = --fuzz-time 8"}, [], {}),
+        (
+            {"conftest.py": f"pytest_plugins = [{pytest_plugin.__name__!r}]"},
+            ["--fuzz-time", "8"],
+            {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        ),
+    ],
+)
+def test_time_is_shared_equally(files, arguments, environment, tmp_path):
+    run(tmp_path, {"test_mine.py": RECORDS_BUDGET, **files}, *arguments, **environment)
+    assert [["2.0"] * 4] == budgets(tmp_path)
+
+
+@pytest.mark.slow
+def test_time_is_not_taken_for_a_path(tmp_path):
+    files = {
+        "pytest.ini": "[pytest]\ntestpaths = src/suite",
+        "src/suite/conftest.py": "def pytest_addoption(parser): parser.addoption('--mine')",
+        "src/suite/test_mine.py": RECORDS_BUDGET,
+    }
+    run(tmp_path, files, "--fuzz-time", "10m", "--mine=1")
+    assert [["150.0"] * 4] == budgets(tmp_path)
+
+
+@pytest.mark.slow
+def test_invalid_time_is_a_usage_error(tmp_path):
+    assert "'soon' is not a duration" in run(tmp_path, {}, "--fuzz-time", "soon", code=4)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mode", ["load", "loadfile", "loadscope", "loadgroup", "worksteal", "each"])
+def test_no_worker_exceeds_the_time(mode, tmp_path):
+    run(tmp_path, {"test_mine.py": RECORDS_BUDGET}, "-n", "2", "--dist", mode, "--fuzz-time", "8")
+    workers = [list(map(float, worker)) for worker in budgets(tmp_path)]
+    assert {8} == {sum(worker) for worker in workers}
+    assert (8 if mode == "each" else 4) == sum(map(len, workers))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("arguments", [["-W", "error"], ["-p", "no:terminal"], ["--import-mode=importlib"]])
+def test_unrelated_project_is_unaffected(arguments, tmp_path):
+    """Its packages have the names that seatrial's had in the first release."""
+    files = {f"{name}/__init__.py": "OWN = True" for name in ("model", "properties", "checker")}
+    files["test_own.py"] = """
+import sys
+import checker, model, properties
+
+def test_own():
+    assert checker.OWN and model.OWN and properties.OWN
+    assert not {"numpy", "z3", "seatrial.checker.fuzzing.fuzz"} & sys.modules.keys()
+"""
+    run(tmp_path, files, *arguments)
