@@ -23,7 +23,7 @@ from seatrial.core.catalogue import scenarios
 FILE = Path(__file__).with_name("manifest.json")
 CONTROLS_FILE = Path(__file__).with_name("controls.json")
 
-MAX_CONTROL_STATES = 50_000
+MAX_CONTROL_STATES = 200_000
 """Larger controls are recorded as null: some have many millions of states."""
 
 
