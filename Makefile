@@ -26,7 +26,7 @@ READY := .venv/ready
 
 # Compiling every module of SciPy, Numba and the rest takes longer than installing them, and few are imported.
 # Python compiles and caches those on first use instead.
-PIP_INSTALL := install --quiet --disable-pip-version-check --no-compile --constraint constraints.txt
+PIP_INSTALL := install -qq --disable-pip-version-check --no-compile --constraint constraints.txt
 INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
