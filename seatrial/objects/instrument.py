@@ -21,6 +21,7 @@ from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.cleanup import on_finish
 from seatrial.core.errors import ModelError
+from seatrial.objects.assembly import assemble
 from seatrial.objects.attempt import running_attempt
 from seatrial.objects.identity import is_same
 from seatrial.objects.origin import ORIGINALS, original_code
@@ -176,7 +177,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
                 if isinstance(new, Instr):
                     new.location = item.location
                 program.append(new)
-        result = program.to_code().replace(co_freevars=code.co_freevars)
+        result = assemble(program).replace(co_freevars=code.co_freevars)
         _rewritten[id(code)], ORIGINALS[id(result)] = result, code
     return _rewritten[id(code)]
 

@@ -1,12 +1,18 @@
 """On random programs, both engines agree with the oracle."""
 
 import ast
+import os
+import re
+import subprocess
 import sys
+import warnings
 from collections import Counter
+from dataclasses import replace
+from itertools import cycle
 from pathlib import Path
 
 import pytest
-from differential import examples, run_engines, run_oracle
+from differential import examples, run_engines, run_oracle, sample
 from hypothesis import assume, given, seed
 from program_features import FEATURES
 from random_programs import ENVIRONMENTS, programs
@@ -39,11 +45,44 @@ def compare(strategy, number, random_seed):
     assert counts["incomplete"] < number * 0.6, counts  # link faults triple the state count
 
 
-def test_random_programs():
+def test_a_few_random_programs():
     """The verdict, the counts, the shortest length, the violated properties and the witnesses agree."""
-    compare(programs(), 50, 0)
+    for program in sample(programs(), 8, 1):
+        assert_agreement(program)
 
 
+def with_long_lines(program):
+    """Pad statements, so that their expressions end in every range of columns that a line table has."""
+    widths = cycle([0, 60, 110, 130, 180, 240, 300])
+
+    def pad(source):
+        return re.sub(
+            r"(?m)^ +(return |assert |if |require\(|[\w.]+ = )", lambda m: m[0] + " " * next(widths), source
+        )
+
+    return replace(program, definitions=pad(program.definitions), properties=pad(program.properties))
+
+
+def compare_with_long_lines():
+    with warnings.catch_warnings(action="ignore"):
+        compare(programs().map(with_long_lines), 50, 0)
+
+
+@pytest.mark.slow
+def test_random_programs():
+    """Python's debug allocator aborts if rewritten code makes the interpreter write beyond a buffer."""
+    result = subprocess.run(
+        [sys.executable, "-c", "import test_differential; test_differential.compare_with_long_lines()"],
+        cwd=Path(__file__).parent,
+        env=os.environ | {"PYTHONMALLOC": "debug"},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert result.returncode == 0, result.stderr
+
+
+@pytest.mark.slow
 def test_random_programs_with_branches_and_queues():
     """The features that change the shape of the state graph get more programs than chance gives them."""
     features = ["choose", "initial states", "message properties", "system steps", "shared", "durable"]
