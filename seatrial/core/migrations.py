@@ -27,6 +27,14 @@ def mentions_instance(text: str) -> bool:
     return re.search(r"\b(_*[A-Z]\w*|object|iter|reversed)\(|the same as object", text) is not None
 
 
+def former_wording(finding: str) -> str:
+    """Return a liveness message as releases before 0.3 had it, which said "for ever" of a single state."""
+    never = r"the goal is never reached; (?:from some time on and|again and again,) for ever, "
+    finding = re.sub(f"^{never}", "from the beginning and for ever, ", finding)
+    finding = re.sub(f"(?<= on ){never}", "and for ever, ", finding)
+    return re.sub(f"(?<=, and ){never}", "from then on and for ever, ", finding)
+
+
 def to_format_v1(value: Json) -> Json:
     """Return an encoded action, or a part of one, as the first trace format had it."""
     match value:

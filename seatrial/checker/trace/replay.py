@@ -24,7 +24,7 @@ from seatrial.core.catalogue import (
 )
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.migrations import to_format_v1
+from seatrial.core.migrations import former_wording, to_format_v1
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
@@ -104,6 +104,7 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
     """
     if not isinstance(trace, Trace):
         drivers = (driver,) if isinstance(driver, str) else driver
+        is_embedded = isinstance(trace, Mapping)
         if isinstance(trace, Mapping):
             stored = read(trace, "the trace", drivers)
             trace = stored.id
@@ -112,6 +113,12 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
         replayed = replay(stored)
         for difference in differences(stored, replayed):
             raise WrongUsage(f"{trace}: {difference}; {MISMATCH_HINT}")
+        if (
+            is_embedded
+            and replayed.finding
+            and former_wording(replayed.finding) == stored.finding != replayed.finding
+        ):
+            return evolve(replayed, finding=stored.finding)  # a generated test compares the two exactly
         return replayed
     try:
         return _replay(trace)

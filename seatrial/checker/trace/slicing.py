@@ -17,7 +17,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import Text
+from seatrial.core.text import Series, Text
 
 MAX_EFFORT = 40_000
 """How many steps slicing may execute. It is not a time limit, so that every machine gets the same slice."""
@@ -213,8 +213,9 @@ def _same_lasso(replayed: Replay, prop: LivenessProperty) -> Oracle:
 
     def reason(message: str | None) -> object:
         """Return a message without its step number, which is lower in a shorter run."""
-        named = message.named if isinstance(message, Text) else {}
-        return {name: value for name, value in named.items() if name != "n"} or message
+        parts = message.arguments if isinstance(message, Series) else (message,)
+        named = (item for part in parts if isinstance(part, Text) for item in part.named.items())
+        return [value for name, value in named if name != "n"] or message
 
     def has_outcome(run: Sequence[Action], states: Sequence[GlobalState]) -> bool:
         loop = len(run) - length

@@ -14,7 +14,7 @@ from seatrial.checker.search.runs import index_of, normalizer, states_of, take
 from seatrial.core.liveness import Fairness, GoalResult, LivenessProperty, TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import listed, say
+from seatrial.core.text import joined, listed, say
 
 GoalArgument = tuple[Any, ...]
 """The local states as a liveness property receives them."""
@@ -163,7 +163,7 @@ def _describe_violation(
 ) -> GoalResult:
     """Return the violation message of a lasso, or None if it satisfies the property.
 
-    Generated regression tests compare these messages exactly, so do not reword them.
+    Generated regression tests compare these messages exactly; see `seatrial.core.migrations.former_wording`.
     """
     reaches_goal = None in unmet[loop:]
     missing = next((message for message in unmet[loop:] if message is not None), None)
@@ -171,19 +171,38 @@ def _describe_violation(
         return None
     match prop.when:
         case TemporalOperator.EVENTUALLY:
-            return None if None in unmet else _describe_since(0, missing)
-        case TemporalOperator.ALWAYS_EVENTUALLY:
-            return say("from some time on and for ever, {what}", what=missing)
-        case TemporalOperator.EVENTUALLY_ALWAYS if reaches_goal:
-            return say("again and again, for ever, {what}", what=missing)
-        case TemporalOperator.EVENTUALLY_ALWAYS:
-            return _describe_since(unmet_since(unmet), missing)
+            return None if None in unmet else _describe_since(0, unmet, loop)
+        case TemporalOperator.ALWAYS_EVENTUALLY if len({*unmet[loop:]}) > 1:
+            since = say("from some time on the goal is never reached")
+            return joined("; ", (since, _describe_loop(unmet[loop:])))
+        case TemporalOperator.EVENTUALLY_ALWAYS if not reaches_goal:
+            return _describe_since(unmet_since(unmet), unmet, loop)
+        case TemporalOperator.ALWAYS_EVENTUALLY | TemporalOperator.EVENTUALLY_ALWAYS:
+            return _describe_loop(unmet[loop:])
     triggered = _find_trigger(prop, projections, unmet)
-    return None if triggered is None else _describe_since(triggered[0], missing, triggered[1])
+    return None if triggered is None else _describe_since(triggered[0], unmet, loop, triggered[1])
 
 
-def _describe_since(number: int, missing: str, trigger: str | None = None) -> str:
+def _describe_loop(unmet: Sequence[GoalResult]) -> str:
+    """Describe the first state of a loop that misses the goal. The other states may differ from it."""
+    missing = next(message for message in unmet if message is not None)
+    if len({*unmet}) == 1:
+        return say("from some time on and for ever, {what}", what=missing)
+    return say("again and again, for ever, {what}", what=missing)
+
+
+def _describe_since(number: int, unmet: Sequence[GoalResult], loop: int, trigger: str | None = None) -> str:
     """Describe a goal that is never met from step `number` on, and its trigger."""
+    missing = unmet[loop]
+    if any(message != missing for message in unmet[number:]):  # it describes only some of those states
+        if trigger in {None, missing}:
+            since = say("from step {n} on the goal is never reached", n=number)
+            since = since if number else say("the goal is never reached")
+        elif number:
+            since = say("after step {n} {what}, and the goal is never reached", n=number, what=trigger)
+        else:
+            since = say("in the beginning {what}, and the goal is never reached", what=trigger)
+        return joined("; ", (since, _describe_loop(unmet[loop:])))
     if trigger in {None, missing}:
         since = (
             "from step {n} on and for ever, {what}" if number else "from the beginning and for ever, {what}"
