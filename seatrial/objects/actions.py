@@ -75,7 +75,7 @@ def _has_messages(system: System) -> bool:
     return any(system.handlers.values())
 
 
-def _kind_names(system: System) -> Mapping[tuple[type, str], str]:
+def kind_names(system: System) -> Mapping[tuple[type, str], str]:
     """Name the kind of each action, by class and method. These names are part of trace ids.
 
     The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
@@ -99,7 +99,7 @@ def _method_kinds(
     system: System, reactions: Reactions, stutters: dict[Hashable, Stutter]
 ) -> Iterator[ActionKind]:
     """Yield the kinds of the methods that are marked as actions, and fill in `stutters` by fairness unit."""
-    names = _kind_names(system)
+    names = kind_names(system)
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
     for process, instance in system.participants.items():

@@ -99,7 +99,10 @@ class _SystemView(SimpleNamespace):
 
     def __getattr__(self, name: str) -> Any:
         if name == IN_FLIGHT:
-            raise ModelError(f"it reads {name} by a computed name; write before.{name} or after.{name}")
+            raise ModelError(
+                f"it reads {name} in code that could not be found before the search, so messages were not "
+                f"recorded; mention before.{name} in the property itself, or pass it to the helper"
+            )
         if name.startswith("__"):
             raise AttributeError(name)
         raise ModelError(f"the System has no {name} ({suggest_name(name, [*vars(self), IN_FLIGHT])})")

@@ -24,6 +24,7 @@ from types import (
     FunctionType,
     GeneratorType,
     MappingProxyType,
+    MethodDescriptorType,
     MethodType,
     MethodWrapperType,
     ModuleType,
@@ -33,6 +34,7 @@ from typing import Any
 
 from seatrial.objects.instrument import instrument, instrument_class
 from seatrial.objects.layout import layout_of
+from seatrial.objects.memo_dicts import are_memo_entries, is_memo_of
 from seatrial.objects.origin import (
     is_internal,
     is_process,
@@ -48,8 +50,17 @@ _MISSING = object()
 _ATOMS = frozenset({int, str, float, bool, bytes, type(None), range, object, CodeType})
 _CACHE: Any = type(cache(len))
 _WRAPPERS = (property, staticmethod, classmethod, cached_property, partialmethod, singledispatchmethod)
+_NATIVE_FUNCTIONS = {WrapperDescriptorType, MethodWrapperType, MethodDescriptorType, BuiltinFunctionType}
 _REFLECTION = frozenset({"globals", "vars", "getattr", "setattr", "__dict__", "eval", "exec"})
-_BYPASSES = frozenset({"__getattribute__", "__dict__", "__getstate__", "getattr_static", "get_referents"})
+_RAW_ACCESS = frozenset({"__getattribute__", "get_referents", "get_referrers", "get_objects", "f_locals"})
+"""Names through which any code may see a field that is not loaded yet, or a stand-in in a variable."""
+
+_BYPASSES = _RAW_ACCESS | {"__dict__", "__getstate__", "__delattr__"}
+"""In the model's code, these count too: it may take them from `object` or from a base class."""
+
+_FRAME_READERS = frozenset({"locals", "vars", "eval", "exec"})
+"""`seatrial.objects.operands` recognizes these built-ins only under their own names."""
+
 _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "inspect", "_abc"}
 
 
@@ -71,6 +82,7 @@ class ExternalState:
         # By the namespace's id and the name: the namespace, the name, its saved value and its label.
         self._bindings: dict[tuple[int, str], tuple[Any, str, Any, str]] = {}
         self._containers: list[tuple[Any, list[Any], str]] = []  # container, saved contents, label
+        self._memos: set[int] = set()  # the ids of dicts that memoize a function
         self._cache_misses: dict[Any, int] = {}
         self._public: list[tuple[Any, set[str], str]] = []  # namespace, initial names, label prefix
         self._owners: dict[int, type] = {}  # the class of an instance, by the id of its __dict__
@@ -110,6 +122,24 @@ class ExternalState:
 
     def undo_changes(self, *, restore: bool = True) -> str | None:
         """Return the name of a changed object, if any. Restore it, so that a second check sees the same."""
+        changed = self._undo_bindings(restore=restore)
+        for container, saved, label in list(self._containers):
+            contents = _contents(container)
+            if len(contents) == len(saved) and all(map(is_, contents, saved)):
+                continue
+            if self._is_harmless(container, saved, contents):
+                saved[:] = contents
+                self.add(tuple(contents), label)
+                continue
+            if not (restore and self._has_memoized(container, saved, contents)):
+                changed.append(label)
+            if restore:
+                _restore(container, saved)
+        changed += [label for probe, saved, label in self._probes if probe() != saved]
+        self.is_unchanged = bool if changed else self._compile_test()
+        return changed[0] if changed else None
+
+    def _undo_bindings(self, *, restore: bool) -> list[str]:
         changed = []
         for owner, names, prefix in self._public:
             for name in sorted(_public_names(owner) - names):
@@ -119,20 +149,7 @@ class ExternalState:
                 changed.append(label)
                 if restore:
                     _rebind(owner, name, saved)
-        for container, saved, label in list(self._containers):
-            contents = _contents(container)
-            if len(contents) == len(saved) and all(map(is_, contents, saved)):
-                continue
-            if self._is_harmless(container, saved, contents):
-                saved[:] = contents
-                self.add(tuple(contents), label)
-                continue
-            changed.append(label)
-            if restore:
-                _restore(container, saved)
-        changed += [label for probe, saved, label in self._probes if probe() != saved]
-        self.is_unchanged = bool if changed else self._compile_test()
-        return changed[0] if changed else None
+        return changed
 
     def has_defaultdict(self, label: str) -> bool:
         """Return whether a watched object contains a defaultdict, which a lookup can change."""
@@ -147,6 +164,21 @@ class ExternalState:
         if owner is None or not added or not all(map(is_, contents, saved)):
             return False
         return all(isinstance(getattr(owner, name, None), cached_property) for name in added)
+
+    def _has_memoized(self, container: Any, saved: list[Any], contents: list[Any]) -> bool:
+        """Return whether a dict has only gained entries that no result can depend on."""
+        is_extended = (
+            type(container) is dict and len(contents) > len(saved) and all(map(is_, contents, saved))
+        )
+        if not (is_extended and are_memo_entries(contents[len(saved) :])):
+            return False
+        if id(container) not in self._memos:
+            functions = (value for value in self.objects.values() if type(value) is FunctionType)
+            owner = next((function for function in functions if is_memo_of(function, container)), None)
+            if owner is None or _may_affect_step(owner):
+                return False
+            self._memos.add(id(container))
+        return True
 
     def _compile_test(self) -> Callable[[], bool]:
         containers = [container for container, _, _ in self._containers]
@@ -195,8 +227,8 @@ class ExternalState:
 
     def _visit(self, value: Any, label: str) -> None:  # noqa: C901  # one branch per type
         kind = type(value)
-        if kind in {WrapperDescriptorType, MethodWrapperType, FunctionType, BuiltinFunctionType}:
-            self.may_bypass_attributes |= value.__name__ in _BYPASSES
+        if kind in _NATIVE_FUNCTIONS or kind is FunctionType:
+            self.may_bypass_attributes |= value.__name__ in _BYPASSES or value.__name__ in _FRAME_READERS
         if kind is FunctionType:
             self._visit_function(value)
         elif issubclass(kind, type):
@@ -258,6 +290,15 @@ class ExternalState:
         for constant in code.co_consts:
             if isinstance(constant, CodeType):
                 self.add_code(constant, namespace)
+
+    def add_library_code(self, code: CodeType, namespace: dict[str, Any]) -> None:
+        """Note that the model has called some code of a library, which may inspect a process directly."""
+        self.codes[id(code)] = code
+        if is_internal(namespace.get("__name__")):
+            return
+        values = (namespace.get(name) for name in code.co_names)
+        aliases = [value.__name__ for value in values if type(value) in _NATIVE_FUNCTIONS]
+        self.may_bypass_attributes |= not _RAW_ACCESS.isdisjoint([*code.co_names, *aliases])
 
     def _visit_cache(self, wrapper: Any) -> None:
         function = wrapper.__wrapped__
@@ -322,7 +363,18 @@ class ExternalState:
         self._follow(
             [kind, getattr(value, "default_factory", None) if isinstance(value, dict) else None], label
         )
+        if is_user_class(kind):
+            self._probe(partial(type, value), label)
         self._watch(value, label)
+
+
+def _may_affect_step(function: FunctionType) -> bool:
+    """Return whether a function may choose or send, which a memoized call would not do again."""
+    reach = ExternalState()
+    reach.add(function, "")
+    functions = (value for value in reach.objects.values() if type(value) is FunctionType)
+    names = {*reach._names, *(value.__name__ for value in functions)}  # noqa: SLF001  # the class above
+    return not names.isdisjoint({"choose", "remote", "import_module", "__import__"})
 
 
 def _cached_values(wrapper: Any) -> list[Any]:

@@ -94,6 +94,15 @@ def operations_of(history: History) -> list[Operation]:
     return operations
 
 
+class _Failure(str):
+    """The reason that a history is not linearizable. It is false, so results combine as booleans do."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> bool:
+        return False
+
+
 def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool | str]:
     """Make the invariant that each `History` is linearizable.
 
@@ -107,7 +116,8 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
             As in a process, a list, set or dict in the class body is copied for the instance.
 
     Returns:
-        A function to pass to `Scenario.always`.
+        A function to pass to `Scenario.always`, or to call on a history in another property. It returns True,
+        or the reason as a string that is false in ``all()``, ``and`` and ``assert``.
 
     Raises:
         WrongUsage: If the specification is not callable.
@@ -129,7 +139,8 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
 
     def check(history: History) -> bool | str:
         """Operations appear to take effect one at a time, each between its call and its return."""
-        return _explain(operations_of(history), _with_own_defaults(specification())) or True
+        reason = _explain(operations_of(history), _with_own_defaults(specification()))
+        return True if reason is None else _Failure(reason)
 
     def operation_returns(history: History) -> bool:
         """An operation returns."""

@@ -174,7 +174,7 @@ class Monitor:
                 external.codes[id(code)] = code
                 external.caches[id(code)] = None  # makes `_on_result` watch the module once it is imported
         elif not is_user_code(code, frame.f_globals) or (self._attempt.is_setup and is_generated(code)):
-            external.codes[id(code)] = code
+            external.add_library_code(code, frame.f_globals)
         elif id(code) in REBUILT:
             external.add_code(code, frame.f_globals)
             external.add(None, "")  # visits what `add_code` queued

@@ -13,8 +13,10 @@ from types import CodeType, FrameType
 from typing import Any, NamedTuple
 
 from seatrial.core.cleanup import on_finish
+from seatrial.objects.choose import choose
 from seatrial.objects.elements import COMPARISONS, Comparison
 from seatrial.objects.origin import ORIGINALS, instructions_of
+from seatrial.objects.process import require
 
 _PUSHES = ("LOAD_FAST", "LOAD_CONST", "LOAD_SMALL_INT", "LOAD_DEREF", "LOAD_GLOBAL", "PUSH_NULL")
 _COMPUTATIONS = {
@@ -28,12 +30,8 @@ _TESTS = ("CONTAINS_OP", "UNARY_NOT", "TO_BOOL", "POP_JUMP_")
 _INTROSPECTION = {"locals", "vars", "eval", "exec", "f_locals"}
 _VARIABLES = {"LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF"}
 
-_INSPECTORS = {
-    ("builtins", "len"),
-    ("seatrial.objects.choose", "choose"),
-    ("seatrial.objects.process", "require"),
-}
-"""The functions that accept a stand-in, by module and name."""
+_INSPECTORS = (len, choose, require)
+"""The functions that accept a stand-in. Compare by identity: a wrapper may have the same name."""
 
 INSPECTED = "inspected"
 
@@ -183,4 +181,4 @@ def _is_inspector_argument(
     ):
         return False
     function = namespace.get(callee.argval, getattr(builtins, callee.argval, None))
-    return (getattr(function, "__module__", None), getattr(function, "__name__", None)) in _INSPECTORS
+    return any(function is inspector for inspector in _INSPECTORS)

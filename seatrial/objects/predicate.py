@@ -1,6 +1,6 @@
 """Evaluate a property function on frozen states, under the determinism guard."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, partial
 from itertools import chain, product
 from operator import itemgetter
@@ -57,6 +57,8 @@ class Predicate:
         self, name: str, function: Callable[..., Any], when: PropertyKind | TemporalOperator, system: System
     ) -> None:
         self._name, self._function, self._when, self._system = name, function, when, system
+        # The guard keeps its records by function, and an instance of a dataclass cannot be a key.
+        self._callable = function if isinstance(function, Hashable) else partial(function)
         self.preflight = Preflight(function, system)
         self.footprint = FieldFootprint()
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=when is PropertyKind.SOMETIMES)
@@ -219,7 +221,7 @@ class Predicate:
     def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> _Result:
         args, kwargs = binding.fill(objects)
         try:
-            result = call(self._function, *args, **kwargs)
+            result = call(self._callable, *args, **kwargs)
             return self._interpreter.is_satisfied(result), str(result) if isinstance(result, str) else ""
         except AssertionError as error:
             message = str(error).partition("\n")[0]

@@ -1,17 +1,25 @@
 """Inspect a property's code before the search: reject what cannot work, and find the processes it reads."""
 
 import ast
+import gc
 import inspect
 import sys
 from collections.abc import Callable, Collection, Iterator, Sequence
+from functools import partial
+from operator import attrgetter
 from textwrap import dedent
+from types import MethodType, ModuleType, SimpleNamespace
 from typing import Any
+
+from attrs import evolve
 
 from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
-from seatrial.objects.origin import is_user_class
+from seatrial.objects.origin import is_process, is_user_class
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
+
+_HOLDERS = (dict, list, tuple, set, frozenset, partial, attrgetter, MethodType, SimpleNamespace)
 
 
 class Preflight:
@@ -20,11 +28,11 @@ class Preflight:
     def __init__(self, function: Callable[..., Any], system: System) -> None:
         self._system = system
         self.bodies = Body.of(function, _model_classes(system))
-        self._reachable = list(reachable(self.bodies))
+        self._reachable, strings = _code_and_strings(function, self.bodies)
         self._attributes = {pair for body in self._reachable for pair in _attribute_reads(body)}
         ops = [op for body in self._reachable for op in body.instructions]
-        self.attributes = {op.argval for op in ops if isinstance(op.argval, str)}
-        """The names and strings in the code, among them the attributes that it reads."""
+        self.attributes = {op.argval for op in ops if isinstance(op.argval, str)} | strings
+        """The names and strings in the code and its data, among them the attributes that it reads."""
         self.assigned = [op.argval for op in ops if op.opname == "STORE_ATTR"]
         """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
         if {"setattr", "__setattr__", "__getattribute__"}.intersection(map(loaded_name, ops)):
@@ -70,6 +78,40 @@ class Preflight:
                     )
             found.extend([other for other in system.participants if other in reached and other not in found])
         return tuple(found)
+
+
+def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Body], set[str]]:
+    """Return the code that a function may run, also through objects that it holds, and their strings."""
+    found, strings, classes = list(reachable(bodies)), set[str](), bodies[0].classes if bodies else ()
+    pending, seen, scanned = [function], dict[int, object](), 0
+    while pending or scanned < len(found):
+        pending += [value for body in found[scanned:] for value in body.variables.values()]
+        scanned, functions = len(found), []
+        for value in _held_by(pending, seen):
+            if type(value) is str:
+                strings.add(value)
+            elif is_user_class(type(value)) and not isinstance(value, type):
+                classes += tuple(filter(is_user_class, type(value).__mro__))
+            functions += [value] if callable(value) else []
+        classes = tuple(dict.fromkeys(classes))
+        held = [body for value in functions for body in Body.of(value, classes) if body.is_user_code]
+        # Code that was already found may call methods of the classes that are new.
+        for body in reachable([*(evolve(body, classes=classes) for body in found), *held]):
+            if body not in found:
+                found.append(body)
+    return found, strings
+
+
+def _held_by(pending: list[Any], seen: dict[int, object]) -> Iterator[object]:
+    """Empty a work list, yielding its values and those in their containers, arguments and attributes."""
+    while pending:
+        value = pending.pop()
+        if id(value) in seen or isinstance(value, type | ModuleType) or is_process(value):
+            continue
+        seen[id(value)] = value
+        yield value
+        if is_user_class(type(value)) or isinstance(value, _HOLDERS):
+            pending += gc.get_referents(value)
 
 
 def _model_classes(system: System) -> tuple[type, ...]:

@@ -164,6 +164,19 @@ class Participant(Named):
         else:
             constructor_of(type(self))(self, *args, **kwargs)
 
+    def _set_class(self, cls: type) -> None:
+        if role_of(self) is not NEW:
+            raise ModelError(
+                f"it assigns the __class__ of {name_of(self)}, which is not part of the state; keep the role "
+                "in a field, as a value or as an object whose methods do the work"
+            )
+        _prepare(cls)
+        vars(object)["__class__"].__set__(self, cls)
+
+    if not TYPE_CHECKING:
+        __class__ = property(type, _set_class)
+    del _set_class
+
     def __delattr__(self, name: str) -> None:
         if self.role_ is REFERENCE:
             setattr(self, name, None)  # refused

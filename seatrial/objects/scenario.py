@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import partial
+from functools import cache, partial
 from inspect import isfunction, unwrap
 from operator import itemgetter
 from types import SimpleNamespace
@@ -23,6 +23,7 @@ from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
+from seatrial.core.text import Identifier, say
 from seatrial.objects.actions import compile_system
 from seatrial.objects.budgets import Surroundings
 from seatrial.objects.bytecode import defined_at
@@ -40,6 +41,7 @@ from seatrial.objects.start import Unstarted
 from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
 from seatrial.objects.timeline import timelines
+from seatrial.objects.vacuity import expects_messages, kinds_without_arguments
 
 F = TypeVar("F", bound=PropertyFunction)
 
@@ -83,7 +85,7 @@ class Scenario:
             raise WrongUsage("@scenario takes no arguments; put it on a function that returns a System")
         self.make = make
         self.name = property_name(make)
-        self._functions: list[object] = []  # properties and triggers
+        self.functions: list[Any] = []  # properties and triggers
         self.definitions: list[PropertyDefinition] = []
         self.enables: Mapping[str, Collection[str]] = {}
         self.never: Collection[str] = ()
@@ -136,7 +138,7 @@ class Scenario:
         for value in given:
             if not callable(value):
                 raise WrongUsage(f"a property or trigger of {self.name} is {value!r}; pass a function")
-            self._functions.append(value)
+            self.functions.append(value)
         name = property_name(function)
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
@@ -168,7 +170,7 @@ class Scenario:
         SCOPE.set(scope.derive() if scope else Scope())
         if scope is None:
             clear_caches()
-            for function in self._functions:
+            for function in self.functions:
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
@@ -281,6 +283,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
     """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
     system, arguments = source.system(values), source.arguments(values)
     properties = [prop for definition in source.definitions for prop in definition.compile(system, arguments)]
+    impossible_kinds = tuple(kinds_without_arguments(system))
 
     def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
         with _locating(source.make):
@@ -302,6 +305,8 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         scope=system.scope,
         is_ordered=system.ordered,
         classes={name: type(process) for name, process in system.participants.items()},
+        impossible_kinds=impossible_kinds,
+        expects_messages=cache(partial(expects_messages, system, [source.make, *source.functions])),
     )
 
 
@@ -314,6 +319,18 @@ class _Compiled(CoreScenario):
     is_ordered: bool = field(default=False, eq=False)
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
+    impossible_kinds: tuple[str, ...] = field(default=(), eq=False)
+    expects_messages: Callable[[], bool] = field(default=bool, eq=False)
+
+    def not_required(self, values: Mapping[str, Any]) -> set[str]:
+        unexpected = () if self.expects_messages() else ("deliver",)
+        return super().not_required(values).union(self.impossible_kinds, unexpected)
+
+    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:  # noqa: ARG002  # compiled for them
+        return [
+            say("{} was not checked: it has no possible argument, such as another process", Identifier(kind))
+            for kind in self.impossible_kinds
+        ]
 
     def stored_payload(self, message: Json) -> Json:
         match message:

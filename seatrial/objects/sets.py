@@ -106,6 +106,9 @@ def _choose_member(container: Any) -> Any:
 class StateSet(set[Any], metaclass=StandIn):
     """A set in the state. A snapshot does not record its order, so any order is possible."""
 
+    __slots__ = ()  # like a set, it has no __dict__
+    __class__ = property(lambda _: set)  # type: ignore[assignment]  # as libraries see it
+
     def __iter__(self) -> Iterator[Any]:
         if _has_native_order(self):
             return iter(original(self))
@@ -116,7 +119,7 @@ class StateSet(set[Any], metaclass=StandIn):
 
     def __reduce__(self) -> tuple[Any, ...]:
         if isinstance(self, SetMirror | FrozenSetMirror):
-            return self.source.__reduce__()  # type: ignore[no-any-return]
+            return self.source_.__reduce__()  # type: ignore[no-any-return]
         return type(self), (members(self),)
 
     def pop(self) -> Any:
@@ -128,6 +131,8 @@ class StateSet(set[Any], metaclass=StandIn):
 class FrozenStateSet(frozenset[Any], metaclass=StandIn):
     """A frozenset in the state."""
 
+    __slots__ = ()
+    __class__ = property(lambda _: frozenset)  # type: ignore[assignment]
     __iter__ = StateSet.__iter__
     __reduce__ = StateSet.__reduce__
 
@@ -138,27 +143,29 @@ class FrozenStateSet(frozenset[Any], metaclass=StandIn):
 class SetMirror(StateSet):
     """Stands in for a built-in set that the model created or found. Changes are written to both."""
 
-    source: Any
-    is_from_state = False
+    __slots__ = ("is_from_state_", "source_")
+    source_: Any
+    is_from_state_: bool
 
 
 class FrozenSetMirror(FrozenStateSet):
     """Stands in for a built-in frozenset."""
 
-    source: Any
-    is_from_state = False
+    __slots__ = ("is_from_state_", "source_")
+    source_: Any
+    is_from_state_: bool
 
 
 def original(value: Any) -> Any:
     """Return the source of a mirror, and any other value unchanged."""
-    return value.source if type(value) is SetMirror or type(value) is FrozenSetMirror else value
+    return value.source_ if type(value) is SetMirror or type(value) is FrozenSetMirror else value
 
 
 def _has_native_order(value: Any) -> bool:
     """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
     if not isinstance(value, SetMirror | FrozenSetMirror):
         return False
-    return cannot_collide(value.source) if value.is_from_state else all(map(has_stable_hash, value.source))
+    return cannot_collide(value.source_) if value.is_from_state_ else all(map(has_stable_hash, value.source_))
 
 
 def cannot_collide(items: Iterable[Any]) -> bool:
@@ -168,12 +175,12 @@ def cannot_collide(items: Iterable[Any]) -> bool:
 
 def is_from_state(value: Any) -> bool:
     """Return whether a value is a set in the state, or was filled from one and has its unknown order."""
-    return value.is_from_state if type(value) is SetMirror else type(value) in _STATE_SETS
+    return value.is_from_state_ if type(value) is SetMirror else type(value) in _STATE_SETS
 
 
 def mirror(value: Any, *, refresh: bool = True) -> Any:
     """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
-    source, attempt = value.source if type(value) is SetMirror else value, current.attempt
+    source, attempt = value.source_ if type(value) is SetMirror else value, current.attempt
     if attempt is None or not attempt.is_running:
         return source
     if known := attempt.substitutes.get(id(source)):
@@ -182,7 +189,7 @@ def mirror(value: Any, *, refresh: bool = True) -> Any:
             set.__init__(result, source)
         return result
     result = SetMirror(source) if type(source) is set else FrozenSetMirror(source)
-    result.source = source
+    result.source_, result.is_from_state_ = source, False
     attempt.substitutes[id(source)] = source, result
     return result
 
@@ -208,14 +215,14 @@ def _mutator(name: str) -> Callable[..., Any]:
         if type(self) is not SetMirror:  # called as set.add(other, item)
             return method(self, *args)
         if name in ITEM_MUTATORS:
-            method(self.source, *args)
+            method(self.source_, *args)
             return (set.add if name == "add" else set.discard)(self, *args)
-        self.is_from_state |= any(map(is_from_state, args))
+        self.is_from_state_ |= any(map(is_from_state, args))
         try:
-            result = method(self.source, *args)
+            result = method(self.source_, *args)
         finally:
-            set.__init__(self, self.source)
-        return self if result is self.source else result
+            set.__init__(self, self.source_)
+        return self if result is self.source_ else result
 
     return mutate
 
@@ -260,6 +267,8 @@ class _Items(_View, ItemsView[Any, Any]):
 class UnorderedDict(dict[Any, Any], metaclass=StandIn):
     """A dict without an order: one that was filled from a set, or was created as unordered."""
 
+    __slots__ = ("__weakref__",)  # like a dict, it has no __dict__
+
     def __iter__(self) -> Iterator[Any]:
         return _iterate(self, sys._getframe(1))
 
@@ -296,6 +305,8 @@ class UnorderedDict(dict[Any, Any], metaclass=StandIn):
 class UnorderedDefaultDict(UnorderedDict, defaultdict[Any, Any]):
     """A defaultdict that was filled in the iteration order of a set."""
 
+    __slots__ = ()
+
 
 class UnorderedCounter(UnorderedDict, Counter[Any]):
     """A Counter that was filled in the iteration order of a set."""
@@ -312,7 +323,7 @@ def canonical(value: Any, field: str = "") -> Any:
     """Return the object to snapshot in place of a set or a dict that is found in a field."""
     kind, attempt = type(value), current.attempt
     if kind is SetMirror:
-        return value.source
+        return value.source_
     if kind is UnorderedDefaultDict or kind is UnorderedCounter:
         for key in members(value):  # a snapshot reads subclasses in storage order
             value[key] = value.pop(key)

@@ -159,7 +159,7 @@ class Freezer:
         parts = [item for item in attributes.items() if type(getattr(cls, item[0], 0)) is not cached_property]
         if layout.native in CONTAINERS:
             parts.append(("", layout.native(value) if cls is not defaultdict else dict(value)))
-        contents = [fork._any(part) for part in parts if fork._can_freeze(part)]
+        contents = [cls, *(fork._any(part) for part in parts if fork._can_freeze(part))]
         if constant.reference.contents is None:
             constant.reference.contents = contents
         if constant.reference.contents != contents:
@@ -505,7 +505,7 @@ _BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
     frozenset: Freezer._frozenset,
     FrozenStateSet: Freezer._frozenset,
     SetMirror: Freezer._set,
-    FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source),
+    FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source_),
     Named: Freezer._process,
     Enum: Freezer._member,
     FunctionType: Freezer._function,

@@ -116,6 +116,11 @@ class ModelSurvey:
         """Return whether any code but a constructor may assign an attribute of this name."""
         return attribute in self._stored or "*" in self._stored
 
+    def functions(self) -> set[FunctionType]:
+        """Return the user's functions that were found."""
+        found = (value for value, _, _ in self._found.values() if isinstance(value, FunctionType))
+        return {function for function in found if not _is_foreign(function.__globals__.get("__name__"))}
+
     def register(self, *, is_new_model: bool = False) -> None:
         """Make constants of the objects whose identity matters."""
         definitions, instances = [], []

@@ -46,23 +46,38 @@ def _nested(code: CodeType) -> Iterator[CodeType]:
             yield from _nested(constant)
 
 
+def _instructions(function: FunctionType) -> list[dis.Instruction]:
+    return [op for code in _nested(function.__code__) for op in instructions_of(code)]
+
+
+def attributes_read(function: FunctionType) -> tuple[set[str], set[str]]:
+    """Return the attributes that a function reads from its first parameter, and those from other objects."""
+    own, others = set[str](), set[str]()
+    receiver, instructions = list(function.__code__.co_varnames[:1]), _instructions(function)
+    for index, op in enumerate(instructions):
+        if op.opname not in {"LOAD_ATTR", "LOAD_METHOD"}:
+            continue
+        if instructions[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
+            own.add(op.argval)
+        elif all(earlier.argval != "super" for earlier in instructions[max(index - 3, 0) : index]):
+            others.add(op.argval)
+    return own, others
+
+
 def _usage_of(cls: type) -> Usage:
     usage = Usage(set(), set(), set(), set())
     for _, function in functions_of(cls):
         if function.__name__ in {"__init__", "__post_init__"}:
             continue
-        receiver = list(function.__code__.co_varnames[:1])
-        instructions = [op for code in _nested(function.__code__) for op in instructions_of(code)]
+        own, others = attributes_read(function)
+        usage.read_from_self.update(own)
+        usage.read_from_others.update(others)
+        instructions = _instructions(function)
         for index, op in enumerate(instructions):
             if op.opname == "STORE_ATTR":
                 usage.assigned.add(op.argval)
-            elif op.opname in {"LOAD_ATTR", "LOAD_METHOD"}:
-                if instructions[index - 1].argrepr.split()[-1:] == receiver:  # Python 3.13 fuses two loads
-                    usage.read_from_self.add(op.argval)
-                elif all(earlier.argval != "super" for earlier in instructions[max(index - 3, 0) : index]):
-                    usage.read_from_others.add(op.argval)
-                if _mutates(instructions[index + 1 : index + 3]):
-                    usage.mutated.add(op.argval)
+            elif op.opname in {"LOAD_ATTR", "LOAD_METHOD"} and _mutates(instructions[index + 1 : index + 3]):
+                usage.mutated.add(op.argval)
     return usage
 
 

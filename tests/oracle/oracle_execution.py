@@ -185,7 +185,7 @@ class Execution:
         yield from (("deliver", index) for index in heads)
         for name in alive:
             for action in actions(type(self.members[name])):
-                yield from (("act", name, action, *choice) for choice in self._choices(name, action))
+                yield from (("act", name, action, *choice) for choice in self.choices(name, action))
         sides = [side for size in range(1, len(names)) for side in combinations(names[1:], size)]
         targets = {
             "crashes": [name for name in alive if self._has_quota("crashes", name)],
@@ -222,7 +222,7 @@ class Execution:
         left = [self.quotas[key] for key in self._quota_keys(fault, name)]
         return not isinstance(self.system.allowed[fault], dict) or min(left, default=0) > 0
 
-    def _choices(self, name, action):
+    def choices(self, name, action):
         """Return every pair of process arguments (by name) and other arguments."""
         processes, values = [], []
         for parameter, hint in hints(getattr(type(self.members[name]), action)).items():
@@ -262,7 +262,7 @@ class Execution:
         for name, member in self.members.items():
             for method, mode in _marks(type(member)).items():
                 if mode == "initially":
-                    self.act(name, method, *self.pick(self._choices(name, method)))
+                    self.act(name, method, *self.pick(self.choices(name, method)))
 
     def act(self, name, action, processes, values):
         self.running = self.members[name]

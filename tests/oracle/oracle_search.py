@@ -172,8 +172,12 @@ class Search:
             return self._outcome("undetermined")
         execution = self.constructed
         expected = {function.__name__ for _, function, _ in self.scenario.properties}
-        for member in execution.members.values():
-            expected |= {(name, mode == "timeout") for name, mode in actions(type(member)).items()}
+        for process, member in execution.members.items():
+            expected |= {
+                (name, mode == "timeout")
+                for name, mode in actions(type(member)).items()
+                if any(execution.choices(process, name))
+            }
         expected |= {fault for fault in FAULTS if execution.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)
         return self._outcome("vacuous" if missing else "holds", detail=str(missing))

@@ -17,7 +17,9 @@ CASES = Path(__file__).parent / "cases"
 HOLDS, DEADLOCK, VIOLATED, LIVENESS, VACUOUS = 0, 11, 12, 13, 14
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
-both_engines = pytest.mark.parametrize("engine", ["reference", "compiled"])
+both_engines = pytest.mark.parametrize(
+    "engine", ["reference", pytest.param("compiled", marks=pytest.mark.slow)]
+)
 
 VERDICTS = {
     "after_other_process": (HOLDS, 3),
@@ -35,27 +37,35 @@ VERDICTS = {
     "durable_optional": (HOLDS, 4),
     "each_step_parameter": (HOLDS, 2),
     "early_return_send": (HOLDS, 2),
-    "empty_choice": (VACUOUS, 1, "go"),
+    "empty_choice": (HOLDS, 1),
     "eventually_after_dropped": (LIVENESS, 2, "idle", 1),
     "eventually_parens": (HOLDS, 2),
     "field_shown": (VIOLATED, 2, "hidden", 1),
     "float_limit": (VIOLATED, 3, "whole", 1),
     "frozen_slots_key": (HOLDS, 2),
+    "helper_makes_vacuous": (HOLDS, 3),
+    "in_flight_in_helper": (VIOLATED, 8, "conserved", 2),
     "inflight_and_process": (HOLDS, 2),
     "isinstance_peer": (VIOLATED, 3, "kept", 2),
     "keyword_called_name": (HOLDS, 4),
     "keyword_only_choice": (VIOLATED, 3, "whole", 1),
     "limit_nested": (HOLDS, 3),
     "limit_on_object": (HOLDS, 3),
+    "linearizable_in_all": (VIOLATED, 2, "each-key-is-linearizable", 1),
+    "liveness_headline": (LIVENESS, 3, "three", 2),
     "local_classes": (HOLDS, 2),
+    "long_message_line": (HOLDS, 4),
+    "memo_dict": (HOLDS, 3),
     "mixin_field": (VIOLATED, 2, "empty", 1),
     "mutant_of_base --mutant mutant_of_base:Sloppy --no-deepen": (VIOLATED, 3, "small", 1),
     "names_beat_types": (VIOLATED, 4, "one-leader", 2),
+    "no_peer": (HOLDS, 6),
     "ordered_merge": (HOLDS, 2),
     "peer_le": (HOLDS, 2),
     "peers_as_set": (HOLDS, 4),
     "prefix_match --mutant prefix_match:Over --no-deepen": (VIOLATED, 4, "bounded", 3),
     "process_environment": (VIOLATED, 3, "small", 1),
+    "protocol_isinstance": (VIOLATED, 2, "clean", 1),
     "self_as_peer": (LIVENESS, 3, "answered", 2),
     "sentinel_identity": (VIOLATED, 2, "never-misses", 1),
     "set_of_dataclasses": (HOLDS, 2),
@@ -71,6 +81,7 @@ VERDICTS = {
     "underscore_twin": (HOLDS, 2),
     "will_with_idle_choice": (LIVENESS, 2, "done", 0),
     "will_with_idle_choice --count 1": (LIVENESS, 4, "done", 2),
+    "wrapped_choose": (VIOLATED, 3, "never-nine", 1),
     "probes:all_messages": (HOLDS, 3),
     "probes:choice_in_handler": (VIOLATED, 2, "no-failure", 1),
     "probes:fifo": (HOLDS, 4),  # the positions of the ball
@@ -86,6 +97,7 @@ VERDICTS = {
 
 USAGE_ERRORS = {
     "async_method": ("@may", "async"),
+    "class_assigned": ("self.__class__ = Leader", "__class__"),
     "global_via_helper": ("@may", "CHOSEN"),
     "late_random": ("self.bad = random.random() < 0.01", "random.random"),
     "none_with_assert": ("@s.eventually", "returned None"),

@@ -1,4 +1,4 @@
-"""An action whose parameter has no values is never taken."""
+"""An action whose parameter has no values is never taken. That is a remark, not vacuity."""
 
 from seatrial import Process, System, may, scenario
 
