@@ -168,11 +168,13 @@ def test_platform_code_is_seen() -> None:
     assert platform_specific(tree) == {"fcntl", "os.sysconf", "signal.SIGALRM", "/proc/"}
 
 
+@pytest.mark.slow
 def test_platform_code_is_in_one_module() -> None:
     others = [path for path in FILES if path != "seatrial/core/platform.py"]
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
 
 
+@pytest.mark.slow
 def test_only_jit_imports_numba() -> None:
     """Anywhere else, a broken Numba would have no fallback."""
     others = [path for path in FILES if "/jit/" not in path]
@@ -251,6 +253,7 @@ def test_protocol_words_are_detected() -> None:
     assert found == {"leader", "vote", "raft", "replica", "pod"}
 
 
+@pytest.mark.slow
 def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
     code = (

@@ -146,6 +146,7 @@ def test_cite(capsys, saved):
     assert json.loads(saved.read_text("utf-8"))["trace"]["id"] in result.out
 
 
+@pytest.mark.slow
 def test_every_saved_trace_replays(capsys, tmp_path):
     run_in_process(capsys, "audit", HARBOR, "--drain", "north-1,north-2", "--traces", tmp_path)
     assert [12] * 5 == [run_in_process(capsys, "replay", path).code for path in tmp_path.iterdir()]
@@ -188,6 +189,7 @@ def test_no_damaged_field_of_a_trace_goes_unnoticed(tmp_path):
             replay(replaced(trace, path, value))
 
 
+@pytest.mark.slow
 def test_no_damaged_field_of_a_dump_crashes_or_is_quoted(tmp_path):
     objects, errors = constrained(), []
     for path, value in zip(paths(objects), cycle([[MARKER], None, {"x": [MARKER]}, -1, ""]), strict=False):
@@ -235,6 +237,7 @@ def test_names_stay_text_in_the_terminal(capsys, tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_report_does_not_depend_on_the_hash_seed():
     arguments = ("audit", HARBOR, "--lose", "east-1", "--drain", "north-1,north-2", "--format", "json")
     first, second = (wait_for_exit(start_subprocess(*arguments, PYTHONHASHSEED=seed)) for seed in "12")

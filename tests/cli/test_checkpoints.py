@@ -65,6 +65,7 @@ def is_killed(syncs: int, *args: object) -> bool:
     return process.returncode == 99
 
 
+@pytest.mark.slow
 def test_resumes_after_a_kill(tmp_path: Path, run: Run) -> None:
     """A kill while writing a checkpoint loses no states and counts none twice."""
     assert is_killed(150, "check", "raft", "--checkpoint", tmp_path)
@@ -108,6 +109,7 @@ def test_resume_rejects_changed_model(checkpoint: Path, run: Run, monkeypatch: p
     assert_usage_error(run(*SMALL, "--resume", checkpoint), "the model's behaviour has changed")
 
 
+@pytest.mark.slow
 def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, run: Run) -> None:
     """A run that stops immediately keeps its position within the level."""
     assert 20 == run("check", "raft", "--max-states", 500, "--checkpoint", tmp_path).code
@@ -175,6 +177,7 @@ def file_size_limit() -> Iterator[None]:
     resource.setrlimit(resource.RLIMIT_FSIZE, before)
 
 
+@pytest.mark.slow
 def test_checkpoint_survives_a_full_disk(tmp_path: Path, run: Run, request: pytest.FixtureRequest) -> None:
     """A failed write ends the run with an error, and the run resumes from its last checkpoint."""
     request.getfixturevalue("file_size_limit")
@@ -200,6 +203,7 @@ def test_remaining_states_are_estimated_once_levels_shrink(levels: list[int], re
     assert remaining == estimate_remaining(levels)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["failures", "kinds"])
 def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
     """Resuming with more runs gives the same report as doing all of them at once.

@@ -81,6 +81,7 @@ def test_list_prints_one_line_per_item(run: Run) -> None:
     assert re.search(r"^  raft-election +Three servers elect a leader, ", sections[0], re.MULTILINE)
 
 
+@pytest.mark.slow
 def test_list_verbose(run: Run) -> None:
     """The verbose list has descriptions, sources and default parameters."""
     result = run("list", "--verbose")
@@ -347,6 +348,7 @@ def test_single_property(run: Run) -> None:
     assert "\n  not checked: log-matching," in result.out
 
 
+@pytest.mark.slow
 def test_check_avoids_unneeded_imports() -> None:
     """Importing every library and model would take longer than most searches."""
     args = ("check", "lease-lock", "--leases", 1, "--writes", 1)
@@ -451,6 +453,7 @@ def test_output_file(run: Run, tmp_path: Path) -> None:
     assert f"Trace {report['trace']['id']}, 2 steps:\n" in result.out
 
 
+@pytest.mark.slow
 def test_output_file_with_json_format_still_prints_text(run: Run, tmp_path: Path) -> None:
     result = run("check", "raft-election", "-o", tmp_path / "report.json", "--format", "json", *REFERENCE)
     assert result.out.startswith("raft-election: HOLDS.")
@@ -538,6 +541,7 @@ def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int
     assert expected in result.out
 
 
+@pytest.mark.slow
 @needs_full_disk
 @pytest.mark.parametrize(
     ("args", "code"), [(("check", "raft", "--mutant", "quorum-half", *REFERENCE), 12), (("list",), 2)]
@@ -646,6 +650,7 @@ def test_usage_errors(run: Run, args: str, message: str) -> None:
     assert_usage_error(run("check", *shlex.split(args)), message)
 
 
+@pytest.mark.slow
 def test_large_symmetry_group_warns_and_continues(run: Run) -> None:
     result = run("check", "raft", "--servers", 6, "--symmetry", "--max-depth", 1)
     assert result.code == 20
@@ -659,6 +664,7 @@ def test_weights_out_of_range(run: Run, weight: str) -> None:
     assert_usage_error(result, "; use KIND=X, with X from 0 to 1,000,000")
 
 
+@pytest.mark.slow
 def test_maximum_weight_is_usable(run: Run) -> None:
     weight = ("--weight", "time-out=1000000")
     assert (
@@ -849,6 +855,7 @@ def test_user_mutant_must_override_exactly_one_rule(
     )
 
 
+@pytest.mark.slow
 def test_user_mutant_may_take_varargs(run: Run, write_module: Callable[[str, str], None]) -> None:
     write_module(
         "sloppy_raft",
@@ -1050,6 +1057,7 @@ def test_prove_as_json(run: Run) -> None:
     assert proof["told"]
 
 
+@pytest.mark.slow
 def test_prove_raft_by_induction(run: Run) -> None:
     """The proof succeeds, and the JSON has the number of solver queries."""
     result = run("prove", "raft", "--format", "json")
@@ -1225,6 +1233,7 @@ def test_interrupted() -> None:
     assert int(depth[1]) >= 4
 
 
+@pytest.mark.slow
 def test_interrupted_as_json() -> None:
     result, _ = run_on_terminal(*LONG_CHECK, "--format", "json", *REFERENCE, interrupt=True)
     assert (
@@ -1241,6 +1250,7 @@ def test_interrupted_during_import(tmp_path: Path) -> None:
     assert (130, "", "seatrial: interrupted\n") == (result.code, result.out, result.err)
 
 
+@pytest.mark.slow
 def test_progress_on_a_terminal() -> None:
     """The progress line is erased when the search ends."""
     result, terminal = run_on_terminal(*LONG_CHECK, "--max-states", 600, *REFERENCE)
@@ -1252,6 +1262,7 @@ def test_progress_on_a_terminal() -> None:
     assert after_last_erase == ""
 
 
+@pytest.mark.slow
 def test_progress_without_a_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Progress is printed periodically, on separate lines."""
     monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0.0)

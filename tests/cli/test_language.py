@@ -64,6 +64,7 @@ def test_machine_formats_do_not_change(run: Run, form: str) -> None:
     assert run(*command) == run(*command, "--lang", "zh-TW")
 
 
+@pytest.mark.slow
 def test_page_opens_in_chinese(run: Run) -> None:
     assert '<html lang="zh-Hant"' in run("show", "ST-2PAWDJDPDQ", "--format", "html", "--lang", "zh-TW").out
 
@@ -74,6 +75,7 @@ def test_untranslated_parts_stay_as_they_are() -> None:
     assert localize(say("sent: {}", Identifier("none")), "zh-TW").endswith("none")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("options", ["", "--format markdown", "--format svg", "--summary"])
 def test_users_data_is_not_translated(run: Run, tmp_path: Path, options: str) -> None:
     (path := tmp_path / "trace.json").write_text(

@@ -18,6 +18,7 @@ def _working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.syspath_prepend(tmp_path)
 
 
+@pytest.mark.slow_except("chain-replication")
 @pytest.mark.parametrize("example", examples())
 def test_every_example_can_be_copied(capsys: Capsys, example: str) -> None:
     """The copy has the new name and the same mutants, and its test imports both."""

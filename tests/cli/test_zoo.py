@@ -347,6 +347,7 @@ DOCUMENTED = documented_simulations()
 QUICK = {"vote-twice", "match-index-too-high", "create-over", "take-lease-at-once", "quorum-half"}
 
 
+@pytest.mark.slow_except("quorum-half", "vote-twice", "take-lease-at-once")
 @pytest.mark.parametrize(
     "name", [name if name in QUICK else pytest.param(name, marks=pytest.mark.deep) for name in DOCUMENTED]
 )
@@ -366,6 +367,7 @@ def test_every_safety_mutant_is_documented() -> None:
     } == {*DOCUMENTED}
 
 
+@pytest.mark.slow
 def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0)
     assert (result.code, result.err) == (0, "")
@@ -375,6 +377,7 @@ def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     assert "  the run failed after 12 steps; shrunk to 8, which a search proved the shortest" in result.out
 
 
+@pytest.mark.slow
 def test_simulation_reports_action_weights(run: Run) -> None:
     """A mutant that few runs expose has its own weights."""
     result = run("zoo", "evict-by-force", "--by", "simulation")
@@ -382,6 +385,7 @@ def test_simulation_reports_action_weights(run: Run) -> None:
     assert expected in " ".join(result.out.split())
 
 
+@pytest.mark.slow
 def test_seed_determines_the_runs(run: Run) -> None:
     args = ("zoo", "vote-not-persisted", "--by", "simulation", "--format", "json", "--seed")
     steps = [run(*args, seed).json["walked_steps"] for seed in (0, 1, 1)]
@@ -389,6 +393,7 @@ def test_seed_determines_the_runs(run: Run) -> None:
     assert steps[0] != steps[1]
 
 
+@pytest.mark.slow
 def test_simulation_without_violation_is_incomplete(run: Run) -> None:
     result = run("zoo", "ack-before-fsync", "--by", "simulation", "--runs", 1)
     assert result.code == 20

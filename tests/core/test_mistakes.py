@@ -223,6 +223,13 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
 }
 
 
+@pytest.mark.slow_except(
+    "too few initial states",
+    "processes given as a string",
+    "actions not a tuple",
+    "build without return",
+    "properties not a tuple",
+)
 @pytest.mark.parametrize("case", MALFORMED)
 def test_malformed_model_is_rejected(case: str) -> None:
     make_scenario, message = MALFORMED[case]
@@ -373,6 +380,7 @@ def test_simulation_and_fuzzing_check_pairs_of_equal_states(tmp_path: Path) -> N
     assert "one-at-a-time: both work" == fuzz_summary(make_scenario, traces=tmp_path)
 
 
+@pytest.mark.slow
 def test_vacuous_if_no_action_is_enabled() -> None:
     assert_vacuous(
         with_system(react=lambda process, local, event: None), "somebody-works, deliver, begin, finish"
@@ -404,6 +412,7 @@ def unbounded_system(**changes: Any) -> System:
     return system(bounds=(), **changes)
 
 
+@pytest.mark.slow
 def test_vacuous_if_a_property_matches_no_process() -> None:
     assert_vacuous(lambda: scenario(properties=(matches_no_process, somebody_works)), "matches-no-process")
     unbounded = scenario(lambda _, __: unbounded_system(), (matches_no_process, somebody_works))
@@ -411,6 +420,7 @@ def test_vacuous_if_a_property_matches_no_process() -> None:
     assert "never occurred: matches-no-process; " in fuzz_summary(lambda: unbounded)
 
 
+@pytest.mark.slow
 def test_coverage_missed_by_random_runs_is_inconclusive() -> None:
     """A longer run might reach the condition, so it is reported but the result is not vacuous."""
 
@@ -446,6 +456,7 @@ def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path) -> Non
     assert [f"{report.trace.id}.json"] == [path.name for path in tmp_path.iterdir()]
 
 
+@pytest.mark.slow
 def test_never_option_allows_missing_coverage() -> None:
     """Unknown names in ``never`` are rejected."""
     begin_only = with_system(

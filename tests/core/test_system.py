@@ -297,6 +297,7 @@ for number in range(120):
 """
 
 
+@pytest.mark.slow
 def test_walk_does_not_depend_on_the_hash_seed() -> None:
     outputs = {
         subprocess.run(

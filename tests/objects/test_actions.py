@@ -64,6 +64,7 @@ class Retired(Worker):
     finish = None
 
 
+@pytest.mark.slow_except("classes1-violated", "classes2-holds", "classes3-holds")
 @pytest.mark.parametrize(
     ("classes", "verdict"),
     [

@@ -41,6 +41,9 @@ def summary(code, report):
     return code, report["states"], report["transitions"], report["depth"], trace and trace["id"]
 
 
+@pytest.mark.slow_except(
+    "('systems.registers:answered',)-13", "('systems.registers:answered', '--losses', 0, '--link', 4)-0"
+)
 @pytest.mark.parametrize(
     ("model", "code"),
     [((REGISTER,), 0), ((ANSWERED,), 13), ((ANSWERED, "--losses", 0, "--link", 4), 0)]
@@ -66,6 +69,7 @@ def test_symmetry_finds_a_shortest_trace_that_replays(report, mutant):
     assert (MUTANTS[mutant], len(full["steps"])) == (reduced["property"], replay(reduced).seen_after)
 
 
+@pytest.mark.slow_except("('systems.registers:answered',)-('--max-memory', '1M')")
 @pytest.mark.parametrize(
     ("model", "memory"),
     [(mutated("Stale"), ()), ((ANSWERED,), TINY), ((REGISTER, *TWO, "--symmetry"), TINY)],
@@ -82,6 +86,7 @@ def test_a_checkpoint_resumes(report, tmp_path, monkeypatch, model, memory):
     assert bool(memory) == bool(spills)
 
 
+@pytest.mark.slow_except("failures")
 @pytest.mark.parametrize("strategy", ["failures", "kinds", "uniform", "swarm"])
 def test_simulation(report, strategy):
     options = ("--strategy", strategy, "--runs", 60, "--steps", 20)
@@ -109,6 +114,7 @@ class TestRegister(Fuzz):
     settings = settings(max_examples=10, derandomize=True, database=None)
 
 
+@pytest.mark.slow_except("Eager")
 @each_mutant
 def test_fuzzing_saves_a_trace_that_replays(tmp_path, mutant):
     attributes = {
@@ -123,6 +129,7 @@ def test_fuzzing_saves_a_trace_that_replays(tmp_path, mutant):
     assert replay(path).finding is not None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "model", [pytest.param((ANSWERED,), marks=pytest.mark.deep), mutated("Stale")], ids=str
 )

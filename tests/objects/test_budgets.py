@@ -32,6 +32,7 @@ def model(most=inf, **faults):
     return cluster
 
 
+@pytest.mark.slow_except("crashes0-6")
 @pytest.mark.parametrize(
     ("crashes", "states"),
     [

@@ -35,6 +35,7 @@ def once(compute, mark=may):
     return lambda: System(picker=Picker())
 
 
+@pytest.mark.slow_except("<lambda>-3_0", "<lambda>-5", "<lambda>-2_2", "<lambda>-3_4", "<lambda>-3_5")
 @pytest.mark.parametrize(
     ("compute", "outcomes"),
     [

@@ -99,11 +99,13 @@ def test_table_shows_the_tested_results() -> None:
     assert models == {arguments.partition(".")[0] for arguments, _, _ in rows}
 
 
+@pytest.mark.slow
 def test_symmetry_stands_for_the_published_count() -> None:
     result = check(load("two_phase"), participants=5, symmetry=True).result
     assert (314, 8832) == (result.states, result.unreduced_states)
 
 
+@pytest.mark.slow
 def test_limit_on_links_leaves_only_liveness_undetermined() -> None:
     """The refinement holds although the limit prunes a retransmission."""
     with pytest.raises(CheckFailed) as excinfo:
@@ -112,6 +114,7 @@ def test_limit_on_links_leaves_only_liveness_undetermined() -> None:
     assert expected == excinfo.value.report.property_statuses()
 
 
+@pytest.mark.slow_except("two_phase-hasty-consistent")
 @pytest.mark.parametrize(
     ("name", "mutant", "violated"),
     [
@@ -134,6 +137,7 @@ def test_mutant_is_detected_and_replays(name: str, mutant: str, violated: str) -
     assert trace.finding == replay(trace).finding
 
 
+@pytest.mark.slow_except("die_hard.py")
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -156,6 +160,7 @@ def fuzz(name: str, **attributes: Any) -> None:
     test().test_keeps_its_properties()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["paxos", "ewd840", "alternating_bit:over_links", "regular"])
 def test_fuzzing_passes(name: str) -> None:
     fuzz(name)

@@ -176,6 +176,7 @@ PURE = {
 }  # fmt: skip
 
 
+@pytest.mark.slow_except("helper", "closure", "key", "text", "stored and dropped")
 @pytest.mark.parametrize(("setup", "step", "message"), IMPURE.values(), ids=IMPURE)
 def test_impure_steps_are_rejected_every_time(model, setup, step, message):
     scenario = model(setup, step)
@@ -184,6 +185,9 @@ def test_impure_steps_are_rejected_every_time(model, setup, step, message):
             check(scenario)
 
 
+@pytest.mark.slow_except(
+    "warning", "cached property", "regex", "type", "counter", "single dispatch", "stored global", "idle poll"
+)
 @pytest.mark.filterwarnings("ignore:model")
 @pytest.mark.parametrize(("setup", "step"), PURE.values(), ids=PURE)
 def test_pure_steps_hold(model, setup, step):

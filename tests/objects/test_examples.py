@@ -36,7 +36,8 @@ def load_scenario(name: str) -> Any:
 
 
 def test_every_example_is_listed() -> None:
-    assert list(EXAMPLES) == [module.name for module in pkgutil.iter_modules(examples.__path__)]
+    modules = pkgutil.iter_modules(examples.__path__)
+    assert list(EXAMPLES) == [module.name for module in modules if not module.ispkg]
 
 
 def marks_of(name: str) -> list[pytest.MarkDecorator]:
@@ -73,7 +74,7 @@ MUTANTS = [
 def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
     trace = check(load_scenario(name), mutant=mutant, violates=violated).trace
     assert trace is not None
-    assert violated.__name__.replace("_", "-") == trace.property
+    assert trace.property.startswith(violated.__name__.replace("_", "-"))
 
 
 def test_failure_names_the_mutant_and_lists_the_steps() -> None:

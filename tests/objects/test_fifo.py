@@ -90,6 +90,7 @@ class Source(Process):
         choose(self.sinks).put(choose([0, 1]))
 
 
+@pytest.mark.slow_except("{'limits': {'link': 0}}-1")
 @pytest.mark.parametrize(
     ("options", "states"),
     [
@@ -125,6 +126,7 @@ class Repeater(Process):
         self.is_odd = not self.is_odd
 
 
+@pytest.mark.slow_except("False-False-1-violated")
 @pytest.mark.parametrize(
     ("ordered", "fair_loss", "letters", "verdict"),
     [
@@ -150,6 +152,7 @@ def test_fair_loss_does_not_save_a_message_that_is_sent_once():
     assert ["hear(a) from speaker1 to listener is lost"] == steps(report)
 
 
+@pytest.mark.slow_except("{'ordered': True, 'limits': {'links': 1}}-did you mean link")
 @pytest.mark.parametrize(
     ("options", "message"),
     [

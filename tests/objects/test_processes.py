@@ -82,6 +82,7 @@ DECLARATIONS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow_except("mixin first", "dataclass mixin", "dataclass", "post init", "cached")
 @pytest.mark.parametrize("head", DECLARATIONS.values(), ids=DECLARATIONS)
 def test_each_process_has_its_own_field(head):
     """However a field is declared, it is private state that properties see."""

@@ -70,6 +70,7 @@ def lamp_scenario(lamp: type[Lamp], get_decorator: Callable[[Scenario], Any], pr
     return scenario
 
 
+@pytest.mark.slow_except("always")
 @pytest.mark.parametrize(
     ("get_decorator", "predicate", "expected"),
     [

@@ -288,6 +288,16 @@ def test_exception_in_a_method_is_a_violation(
     assert re.search(rf"Trace ST-\w+, {steps} steps?: ", report)
 
 
+@pytest.mark.slow_except(
+    "clock",
+    "global list",
+    "remote field is read",
+    "async",
+    "property without return",
+    "scenario returns None",
+    "ambiguous reference",
+    "no processes",
+)
 @pytest.mark.parametrize(("changes", "expected"), USAGE_ERRORS.values(), ids=USAGE_ERRORS)
 def test_unsupported_usage_is_rejected(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, expected: str
@@ -302,6 +312,7 @@ def test_inconclusive_search_names_the_cause(
     assert expected in failure_message(monkeypatch, changes)
 
 
+@pytest.mark.slow_except("print")
 @pytest.mark.parametrize("changes", HARMLESS.values(), ids=HARMLESS)
 def test_harmless_change_is_accepted(monkeypatch: pytest.MonkeyPatch, changes: Changes) -> None:
     with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):

@@ -40,6 +40,7 @@ def conserved_by_steps(before: System, after: System):
     return total(before.accounts, before.in_flight) == total(after.accounts, after.in_flight)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ordered", [False, True])
 @pytest.mark.parametrize("prop", [{"always": conserved}, {"each_step": conserved_by_steps}], ids=list)
 def test_messages_are_seen_with_their_copies_and_add_no_states(prop, ordered):
@@ -90,6 +91,7 @@ def test_a_property_of_each_message_is_vacuous_without_messages():
     assert ["vacuous", "vacuous"] == verdicts
 
 
+@pytest.mark.slow
 def test_liveness_of_the_messages_in_flight():
     def is_quiet(messages: list[InFlight]):
         return not messages
@@ -176,6 +178,7 @@ def two_kinds(message: InFlight, messages: list[InFlight]):
     return message in messages
 
 
+@pytest.mark.slow_except("always-one_side-only each_step takes a System")
 @pytest.mark.parametrize(
     ("kind", "function", "message"),
     [

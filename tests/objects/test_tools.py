@@ -56,6 +56,7 @@ def test_simulate(capsys: pytest.CaptureFixture[str]) -> None:
     assert (12, True) == (result.code, "store.writes is [2, 1]" in result.out)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -168,6 +169,16 @@ def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
     assert (12, True) == (result.code, "still there after 11 steps" in result.out)
 
 
+@pytest.mark.slow_except(
+    "text-lock gets acquire(client1) from client1",
+    "markdown-def write(self, token)",
+    "mermaid-client1->>lock: 2. acquire(client1)",
+    "dot-digraph",
+    'shiviz-"client1"',
+    'itf-"#meta"',
+    "pytest-def test_st_",
+    'json-"method": "acquire"',
+)
 @pytest.mark.parametrize(
     ("output_format", "expected"),
     [

@@ -63,6 +63,7 @@ class Odd(Enum):
     B = b"b"
 
 
+@pytest.mark.slow_except("marker0", "marker3")
 @pytest.mark.parametrize("marker", [object(), Node("nil"), Id(0), [], (1, "x"), Odd.A, lambda: 0])
 def test_a_sentinel_keeps_its_identity(marker):
     class Peer(Process):

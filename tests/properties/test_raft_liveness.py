@@ -22,6 +22,7 @@ def test_only_expected_bounds_are_reached(scenario: Scenario) -> None:
     assert reached <= allowed.get(scenario.name, set())
 
 
+@pytest.mark.slow_except("raft-progress-parameters1")
 @pytest.mark.parametrize(
     ("name", "parameters"),
     [("raft-followers", {"losses": 0}), ("raft-progress", {"down": 1}), ("raft-progress", {"servers": 2})],
@@ -48,6 +49,7 @@ def test_split_votes_forever() -> None:
     assert trace.steps[0].sentence == "all servers time out at the same moment"
 
 
+@pytest.mark.slow
 def test_fairness_does_not_help() -> None:
     """Three servers can also split votes forever on a fair network. Only randomized timeouts prevent it."""
     report = check("raft-split-votes", {"servers": 3})
@@ -55,6 +57,7 @@ def test_fairness_does_not_help() -> None:
     assert report.result.bounds_reached == ()
 
 
+@pytest.mark.slow
 def test_partial_partition_deposes_leaders_forever() -> None:
     """n1 and n2 keep deposing each other through n3, and both are elected within the loop."""
     trace = check("raft-partial").trace

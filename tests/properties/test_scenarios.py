@@ -54,6 +54,7 @@ def test_every_mutant_has_a_mutation_test() -> None:
     }
 
 
+@pytest.mark.slow
 def test_liveness_mutants_preserve_safety() -> None:
     for mutant in (votes.CandidateIgnoresSameTermAppend, commitment.StopCommitScanAtOldTerm):
         parameters = RAFT.complete({"terms": 2, "entries": 1, "requests": 2})
@@ -94,6 +95,10 @@ def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
     assert search(RAFT.build(parameters, logs.MatchIndexTooHigh), RAFT.properties).verdict is Verdict.HOLDS
 
 
+@pytest.mark.slow_except(
+    "kubernetes-intruder-no-authoriser-unauthorised-is-refused-3",
+    "kubernetes-intruder-store-open-to-all-nothing-is-deleted-4",
+)
 @pytest.mark.parametrize(
     ("scenario", "mutant", "property_name", "steps"),
     [

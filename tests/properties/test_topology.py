@@ -59,6 +59,7 @@ def test_tolerated_is_the_worst_case(topology: Topology) -> None:
     assert not all(by_size[topology.tolerated + 1])
 
 
+@pytest.mark.slow_except("stacked, 1")
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_runs_in_every_fair_run_iff_topology_is_manageable(topology: Topology) -> None:
     for dead in failure_classes(topology):

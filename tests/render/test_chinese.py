@@ -34,6 +34,7 @@ FINISHED = {"missing": [], "fuzzy": [], "obsolete": []}
 # The catalogue
 
 
+@pytest.mark.slow
 def test_catalogue_is_current() -> None:
     catalogue = translations.load()
     translations.update(catalogue, translations.package_strings())
@@ -252,6 +253,16 @@ def random_walk_messages(scenario: Scenario, steps: int) -> Iterator[str]:
         state = successor
 
 
+@pytest.mark.slow_except(
+    "kubernetes",
+    "kubernetes-deposed-leader",
+    "kubernetes-on-raft",
+    "kubernetes-restore",
+    "kubernetes-stateful-set",
+    "raft",
+    "raft-faults",
+    "raft-progress",
+)
 @pytest.mark.parametrize("name", sorted(scenario.name for scenario in scenarios()))
 def test_random_walks_are_translated(name: str) -> None:
     """Cover actions that occur in no bundled trace."""
@@ -266,6 +277,7 @@ def test_scenarios_are_translated() -> None:
         assert {} == untranslated((scenario.summary, *descriptions, *names))
 
 
+@pytest.mark.slow
 def test_proof_steps_are_translated() -> None:
     """A mutant's page names the step at which the correct protocol's proof stops applying."""
     arguments = {name: index for index, name in enumerate("nmotuvwijkc")}

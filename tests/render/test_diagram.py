@@ -304,6 +304,7 @@ def test_coordinates_of_delivered_and_lost_messages() -> None:
     assert ((4, second.end),) == drawing.crosses
 
 
+@pytest.mark.slow_except("raft-faults-parameters0")
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, int]) -> None:
     """Also covers diagrams that start in the middle of a run."""
@@ -322,6 +323,7 @@ def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, 
     draw()
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.data())
 def test_messages_of_random_systems_are_drawn(data: st.DataObject) -> None:

@@ -86,6 +86,7 @@ def test_claim_trace_replays(name: str) -> None:
 # The site
 
 
+@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) -> None:
     (tmp_path / "traces").mkdir()
@@ -275,6 +276,7 @@ def test_lesson_exercise() -> None:
         exercise_html(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
 
 
+@pytest.mark.slow_except("trace", "process")
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [

@@ -317,6 +317,7 @@ def digest() -> str:
     return sha256(html.encode()).hexdigest()
 
 
+@pytest.mark.slow
 def test_page_is_independent_of_hash_seed() -> None:
     output = subprocess.run(
         [sys.executable, "-c", "from test_html import digest; print(digest())"],

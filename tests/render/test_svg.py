@@ -142,6 +142,7 @@ def test_violation_and_logs_are_legible_without_colour() -> None:
     assert ["2.6", "0.8", "0.8"] == [box.getAttribute("stroke-width") for box in elements(last, "box")]
 
 
+@pytest.mark.slow
 def test_state_without_a_figure_shows_its_changed_fields() -> None:
     svg = trace_svg(narrate_trace(trace_of("lease-lock", mutant="trusting")))
     assert words(elements(svg, "step")[-1]).endswith("store writes = [2, 1]")
@@ -237,6 +238,7 @@ def test_figure_converts_to_pdf() -> None:
     assert (b"%PDF", b"") == (result.stdout[:4], result.stderr)
 
 
+@pytest.mark.slow
 def test_notebooks_display_the_figure() -> None:
     report, replayed = (
         check("lease-lock", mutant="trusting", violates="no-stale-write"),
@@ -247,6 +249,7 @@ def test_notebooks_display_the_figure() -> None:
     assert evolve(report, trace=None)._repr_svg_() is None
 
 
+@pytest.mark.slow
 def test_report_displays_the_model_that_was_checked(monkeypatch: pytest.MonkeyPatch) -> None:
     """A notebook user fixes the model in a later cell, and displays the old report again."""
     notebook = ModuleType("notebook_cells")
@@ -279,6 +282,7 @@ def test_a_panel_names_the_cause(name: str, title: str) -> None:
 # The command line
 
 
+@pytest.mark.slow
 def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     (old := tmp_path / "old.svg").write_text("earlier")
     assert "old.svg keeps its earlier content" in run("check", "lease-lock", "-o", old).err

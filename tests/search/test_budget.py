@@ -96,6 +96,9 @@ COMMANDS = ("check", "check --engine reference", "simulate")
 REASONS = {hang: " seconds", hang_and_swallow: " seconds", leak: "6,144 MiB", exhaust: "available memory"}
 
 
+@pytest.mark.slow_except(
+    "check-loading-hang", "check-liveness-exhaust", "check --engine reference-liveness-exhaust"
+)
 @pytest.mark.parametrize("misbehave", REASONS)
 @pytest.mark.parametrize(
     ("command", "phase"), [(command, phase) for command in COMMANDS for phase in PHASES][:-1]

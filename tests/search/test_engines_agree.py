@@ -48,6 +48,7 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
 """Nontrivial cases that the reference engine finishes quickly."""
 
 
+@pytest.mark.slow_except("raft-None-parameters0")
 @pytest.mark.parametrize(("name", "mutant", "parameters"), SMALL)
 def test_agree_at_small_bounds(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
     system, properties = build_from_catalogue(name, mutant, **parameters)

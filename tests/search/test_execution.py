@@ -16,6 +16,7 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.inspection import Inspector
 
 
+@pytest.mark.slow_except("0", "9", "20", "31", "41", "50", "60", "70")
 @pytest.mark.parametrize("seed", range(80))
 def test_execution_agrees_with_the_system(seed):
     """Both enable the same actions, and report the same witnesses and violations."""
@@ -67,6 +68,7 @@ def assert_minimal(system, properties, violation):
     return len(actions)
 
 
+@pytest.mark.slow
 def test_no_step_can_be_removed_from_a_shrunk_run():
     shrunk = 0
     for seed in range(150):

@@ -60,6 +60,7 @@ class TestThreeServers(ReachesEveryWitness):
     parameters = large_bounds(servers=3)
 
 
+@pytest.mark.slow
 class TestFourServers(ReachesEveryWitness):
     """Four servers satisfy Raft's properties under all faults. Half of them is not a majority."""
 
@@ -67,6 +68,7 @@ class TestFourServers(ReachesEveryWitness):
     parameters = large_bounds(servers=4)
 
 
+@pytest.mark.slow
 class TestFiveServers(ReachesEveryWitness):
     """Five servers satisfy Raft's properties under all faults."""
 
@@ -82,6 +84,7 @@ SERVICE_FAULTS = {
 }
 
 
+@pytest.mark.slow
 class TestReads(ReachesEveryWitness):
     """Forwarded and retried reads are linearizable under all faults."""
 
@@ -89,6 +92,7 @@ class TestReads(ReachesEveryWitness):
     parameters = SERVICE_FAULTS | {"writes": 2, "reads": 3}
 
 
+@pytest.mark.slow
 class TestLeaseReads(ReachesEveryWitness):
     """So are lease reads, as long as the clocks keep to their drift."""
 
@@ -96,6 +100,7 @@ class TestLeaseReads(ReachesEveryWitness):
     parameters = TestReads.parameters | {"leases": 3, "forwarding": 1}
 
 
+@pytest.mark.slow
 class TestClients(ReachesEveryWitness):
     """Three clients that retry see a linearizable store under all faults."""
 
@@ -115,6 +120,7 @@ class TestFiveMembers(ReachesEveryWitness):
     parameters = bounds(members=5, deaths=8, returns=8)
 
 
+@pytest.mark.slow
 class TestFiveMembersCutOff(ReachesEveryWitness):
     """Five members lose no acknowledged write under failures and partitions."""
 
@@ -122,6 +128,7 @@ class TestFiveMembersCutOff(ReachesEveryWitness):
     parameters = bounds(members=5, deaths=4, cuts=6)
 
 
+@pytest.mark.slow
 class TestOneControlPlane(ReachesEveryWitness):
     """Workers keep running through repeated failures of the only control-plane host."""
 
@@ -129,6 +136,7 @@ class TestOneControlPlane(ReachesEveryWitness):
     parameters = bounds(revisions=20, deaths=5, returns=5, failures=9, containers=3)
 
 
+@pytest.mark.slow
 class TestThreeSchedulers(ReachesEveryWitness):
     """Three schedulers bind three pods to three nodes, once each."""
 
@@ -136,6 +144,7 @@ class TestThreeSchedulers(ReachesEveryWitness):
     parameters = bounds(revisions=40, schedulers=3, elect=1, nodes=3, pods=3)
 
 
+@pytest.mark.slow
 class TestStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, despite repeated kubelet crashes."""
 
@@ -143,6 +152,7 @@ class TestStatefulSet(ReachesEveryWitness):
     parameters = bounds(revisions=30, crashes=6)
 
 
+@pytest.mark.slow
 class TestSilentStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, although its node repeatedly becomes unreachable."""
 
@@ -150,6 +160,7 @@ class TestSilentStatefulSet(ReachesEveryWitness):
     parameters = bounds(revisions=40, cuts=6)
 
 
+@pytest.mark.slow
 class TestSilentNode(ReachesEveryWitness):
     """Pods are evicted and replaced, each with a unique address."""
 
@@ -157,6 +168,7 @@ class TestSilentNode(ReachesEveryWitness):
     parameters = bounds(revisions=40, cuts=6)
 
 
+@pytest.mark.slow
 class TestDeadWorker(ReachesEveryWitness):
     """Pods are replaced, however often a worker's host dies and returns empty."""
 
@@ -164,6 +176,7 @@ class TestDeadWorker(ReachesEveryWitness):
     parameters = bounds(revisions=40, deaths=4, returns=4)
 
 
+@pytest.mark.slow
 class TestAddresses(ReachesEveryWitness):
     """Sandboxes repeatedly stop and start on one node, and never share an address."""
 
@@ -171,6 +184,7 @@ class TestAddresses(ReachesEveryWitness):
     parameters = bounds(revisions=60, requests=12)
 
 
+@pytest.mark.slow
 class TestProxy(ReachesEveryWitness):
     """A proxy updates its rules when notified, despite repeated partitions."""
 
@@ -178,6 +192,7 @@ class TestProxy(ReachesEveryWitness):
     parameters = bounds(revisions=12, cuts=8)
 
 
+@pytest.mark.slow
 class TestOnRaft(ReachesEveryWitness):
     """An apiserver on a five-server Raft group loses no acknowledged write."""
 
@@ -185,6 +200,7 @@ class TestOnRaft(ReachesEveryWitness):
     parameters = bounds(servers=5, terms=5, requests=4, crashes=3, in_flight=30)
 
 
+@pytest.mark.slow
 class TestStackedCluster(ReachesEveryWitness):
     """A whole cluster with stacked etcd replaces a lost pod after a change of etcd's leader."""
 
@@ -192,6 +208,7 @@ class TestStackedCluster(ReachesEveryWitness):
     examples = 3
 
 
+@pytest.mark.slow
 class TestExternalCluster(ReachesEveryWitness):
     """A whole cluster with external etcd replaces a lost pod after a change of etcd's leader."""
 

@@ -77,6 +77,16 @@ SYMMETRIC = {3: 80, 5: 314, 6: 553}
 """TLC's state counts for two-phase commit with SYMMETRY, by number of resource managers."""
 
 
+@pytest.mark.slow_except(
+    "two-phase commit, 3-checker0",
+    "two-phase commit, 3-checker1",
+    "transaction commit, 3-checker0",
+    "transaction commit, 3-checker1",
+    "Peterson-checker0",
+    "Peterson-checker1",
+    "jugs-checker0",
+    "jugs-checker1",
+)
 @pytest.mark.parametrize("search", ENGINES, ids=lambda search: search.__module__.split(".")[1])
 @pytest.mark.parametrize("known", KNOWN.values(), ids=KNOWN)
 def test_published_counts(known: Known, search: Callable[..., Result]) -> None:
@@ -144,6 +154,7 @@ def test_two_phase_commit_with_partial_symmetry() -> None:
     assert count_depth_first(two_phase_commit(5), by_all_fields=True) == SYMMETRIC[5]
 
 
+@pytest.mark.slow_except("1 servers, 3 terms", "2 servers, 2 terms0", "2 servers, 1 terms3")
 @pytest.mark.parametrize(
     "bounds",
     [

@@ -135,6 +135,7 @@ def test_time_is_shared_equally(files, arguments, environment, tmp_path):
 
 @pytest.mark.slow
 def test_time_is_not_taken_for_a_path(tmp_path):
+    """The conftest files of ``testpaths`` must still load early, as they do in pytest 7.4 and later."""
     files = {
         "pytest.ini": "[pytest]\ntestpaths = src/suite",
         "src/suite/conftest.py": "def pytest_addoption(parser): parser.addoption('--mine')",

@@ -356,6 +356,7 @@ def test_all_property_receives_its_class_in_process_order() -> None:
     assert calls == [["n1", "n2", "n3"]]
 
 
+@pytest.mark.slow
 def test_search_is_deterministic() -> None:
     system = raft_group(RaftBounds(servers=2))
     first, second = (search(system, [election_safety]) for _ in range(2))

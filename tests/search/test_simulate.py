@@ -92,6 +92,7 @@ def witnesses_of(system: System, properties: tuple[Property, ...], run: Recorded
     return {observation.prop.name for path in run.paths for observation in inspector.of_run(system, path)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", [Strategy.FAILURES, Strategy.UNIFORM])
 @given(scenarios())
 def test_simulates_any_system(strategy: Strategy, scenario: Scenario) -> None:
@@ -118,6 +119,7 @@ def test_simulates_any_system(strategy: Strategy, scenario: Scenario) -> None:
         assert result.witnesses == {name: seen[name] for name in result.witnesses}
 
 
+@pytest.mark.slow_except("failures")
 @each_strategy
 def test_witnesses_are_counted_by_run(strategy: Strategy) -> None:
     """The counts match those from replaying every run."""
@@ -201,6 +203,7 @@ def test_system_without_actions_has_empty_runs(strategy: Strategy) -> None:
     assert (30, 0, {}) == (result.runs, result.steps, result.kinds)
 
 
+@pytest.mark.slow_except("failures")
 @default_and_plain
 def test_seed_determines_the_runs(strategy: Strategy) -> None:
     case = make_case("raft", {})
@@ -233,6 +236,7 @@ def test_swarm_strategy_disables_kinds() -> None:
     assert max(deliveries) > 20
 
 
+@pytest.mark.slow
 @default_and_plain
 def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
     case, plan = make_case("raft", {"crashes": 9}), Plan(runs=200, steps=20, strategy=strategy)
@@ -243,6 +247,7 @@ def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
     assert many.kinds["crash"] > default.kinds["crash"]
 
 
+@pytest.mark.slow
 @default_and_plain
 def test_weight_of_zero_disables_any_kind(strategy: Strategy) -> None:
     """This includes the deliveries, faults and repairs that a macro step takes without drawing a kind."""
@@ -278,6 +283,9 @@ FAST_MUTANTS = {
 """The mutants tested by default. `make deep` tests every mutant with every strategy."""
 
 
+@pytest.mark.slow_except(
+    "failures-quorum-half", "failures-vote-twice", "kinds-vote-twice", "uniform-vote-twice"
+)
 @pytest.mark.parametrize(
     ("strategy", "mutation"),
     [
@@ -305,6 +313,7 @@ def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
     assert report.shortened.found >= report.shortened.shrunk >= shortest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mutation",
     [
@@ -323,6 +332,7 @@ def test_correct_protocol_passes(mutation: MutationTest, strategy: Strategy) -> 
     assert report.trace is None
 
 
+@pytest.mark.slow
 def test_shrunk_run_is_1_minimal() -> None:
     """Removing any single action from a shrunk run removes the violation."""
     parameters = {"terms": 4, "crashes": 2, "losses": 2, "duplicates": 2, "in-flight": None}

@@ -24,6 +24,7 @@ MUTATIONS = [
 ]
 
 
+@pytest.mark.slow_except("raft-parameters1")
 @pytest.mark.parametrize(
     ("name", "parameters"),
     [
@@ -79,6 +80,7 @@ def count_orbits(system: System) -> int:
     return len(orbits)
 
 
+@pytest.mark.slow
 def test_symmetry_counts_orbits() -> None:
     system, properties = build_from_catalogue("raft", terms=1, requests=1)
     assert count_orbits(system) == compiled.search(system, properties, symmetric=True).states
@@ -128,6 +130,7 @@ def test_symmetry_needs_interchangeable_ids() -> None:
         compiled.search(evolve(system, symmetries=()), properties, symmetric=True)
 
 
+@pytest.mark.slow
 def test_unreduced_count_needs_a_symmetric_initial_state() -> None:
     """If one server starts down, the canonical states also represent unreachable states."""
     system, properties = build_from_catalogue("raft", down=1, requests=1)

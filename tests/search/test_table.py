@@ -50,6 +50,7 @@ def test_cells() -> None:
     assert {len(TABLE.columns)} == {len(row.cells) for row in TABLE.rows}
 
 
+@pytest.mark.slow
 def test_all_rows_are_confirmed() -> None:
     """Every row is proved, and groups of up to five members are also searched."""
     outcomes = list(confirm(TABLE))
@@ -58,6 +59,7 @@ def test_all_rows_are_confirmed() -> None:
     assert TABLE.rows == tuple(outcome.row for outcome in outcomes)
 
 
+@pytest.mark.slow
 def test_exhausted_beyond_tolerance() -> None:
     """With one failure too many, the search exhausts the state space without committing an entry."""
     for outcome in confirm(TABLE):

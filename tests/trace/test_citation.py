@@ -193,6 +193,9 @@ def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
         )
 
 
+@pytest.mark.slow_except(
+    "edit0-loop: the file has 0, the replay 2", "edit2-its loop returns to step 6, outside the range 0 to 5"
+)
 @pytest.mark.parametrize(
     ("edit", "message"),
     [

@@ -367,6 +367,7 @@ def test_mutated_rule_may_be_a_static_or_class_method(
     assert (result.code, result.err) == (12, "")
 
 
+@pytest.mark.slow
 def test_async_rule_is_rejected(
     run: Run, write_mutant: WriteMutant, recwarn: pytest.WarningsRecorder
 ) -> None:

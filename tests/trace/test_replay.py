@@ -274,6 +274,7 @@ def test_suggested_import_option_is_escaped(run: Run, file: Path) -> None:
     assert option == ["--import", "x';\\n$(reboot)"]
 
 
+@pytest.mark.slow
 def test_local_file_does_not_shadow_a_library(tmp_path: Path) -> None:
     """A jinja2.py in the working directory is not imported when rendering HTML."""
     file = ROOT / "traces" / "claims" / "apiserver-authorises.json"  # its mutant is given as module:Class

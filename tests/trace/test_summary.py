@@ -168,6 +168,7 @@ def test_deadlock() -> None:
     assert_is_true_summary(replayed, summarize(replayed))
 
 
+@pytest.mark.slow_except("loop")
 @pytest.mark.parametrize(
     ("model", "mutant"),
     [

@@ -47,6 +47,7 @@ def unload_modules(directory):
             del sys.modules[name]
 
 
+@pytest.mark.slow_except("light.py-light-light")
 @pytest.mark.parametrize(
     ("file", "argument", "recorded"),
     [
@@ -76,6 +77,7 @@ def test_a_file_in_a_package_has_relative_imports(run, save):
     assert run("check", file).out.startswith("house.main:lamp: VIOLATED")
 
 
+@pytest.mark.slow
 def test_files_of_the_same_name_are_not_confused(save):
     check(save("a/light.py", MODEL.replace("not lamp.on", "True")))
     assert check(save("b/light.py"), violates="dark").verdict == "violated"
@@ -86,6 +88,7 @@ def test_a_mutant_is_named_by_its_file(run, save):
     assert run("check", file, "--mutant", f"{file}:Stuck", "--format", "JSON").json["mutant"] == "light:Stuck"
 
 
+@pytest.mark.slow
 def test_a_regression_test_loads_the_file(run, save, tmp_path, monkeypatch):
     run("check", save("sub/light.py"), "--format", "pytest", "-o", "test_it.py")
     unload_modules(tmp_path)
@@ -155,6 +158,7 @@ def test_encodings_of_a_trace(run, encoding):
     assert run("cite", "t.json").out.startswith(VOTE_TWICE_TRACE["id"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
 def test_legacy_code_pages(run, encoding):
     usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
@@ -164,6 +168,7 @@ def test_legacy_code_pages(run, encoding):
     assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
+@pytest.mark.slow_except("replay", "cite")
 @pytest.mark.parametrize("command", ["show", "replay", "cite", "prove raft --trace"])
 def test_an_id_is_accepted_in_place_of_a_path(run, command):
     by_file = run(*command.split(), write(Path("t.json"), VOTE_TWICE_TRACE))
@@ -184,6 +189,7 @@ def test_a_newer_format_suggests_an_upgrade(run):
     assert_usage_error(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["light", "queue"])
 def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     model = "from light_rules import OK\n" + MODEL.replace("not lamp.on", "OK")
@@ -197,6 +203,7 @@ def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     check(f"a/{name}.py")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("argument", ["light", "light:lamp"])
 def test_a_module_name_means_the_current_directory(save, argument):
     save("light.py")

@@ -92,6 +92,7 @@ SYSTEMS = {"raft": raft_group(BOUNDS)} | {
 each_system = pytest.mark.parametrize("name", SYSTEMS)
 
 
+@pytest.mark.slow_except("0-raft")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_transitions(name: str, seed: int) -> None:
@@ -130,6 +131,7 @@ def test_normalization_preserves_safety_properties(name: str, seed: int) -> None
         assert expected == [hit.prop.name for hit in inspector.of_step(canonical, result[0])]
 
 
+@pytest.mark.slow_except("0-raft-split-votes", "0-raft-partial-prevote", "1-raft-partial")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: int) -> None:
@@ -156,6 +158,7 @@ def test_walks_exercise_nontrivial_normalization() -> None:
     )
 
 
+@pytest.mark.slow
 def test_walks_reach_normalized_terms_in_every_system() -> None:
     """The exception is the correct protocol with PreVote, whose terms never grow enough."""
     renamed = {
