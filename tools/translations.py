@@ -17,10 +17,13 @@ from jinja2 import Environment, nodes
 import seatrial
 from seatrial.article.claim import Count, Search
 from seatrial.article.claims import CLAIMS
+from seatrial.article.evidence import subjects
 from seatrial.article.questions import QUESTIONS
+from seatrial.article.subject import Subject
 from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
 from seatrial.core.catalogue import inductions, scenarios
+from seatrial.core.property import instances_in
 from seatrial.core.rule import rules_of
 
 PACKAGE = Path(seatrial.__file__).parent
@@ -129,11 +132,13 @@ def _article_messages() -> Iterator[str | None]:
     """Yield the texts of the claims, the questions and their evidence."""
     evidence = [item for claim in CLAIMS for item in claim.evidence]
     for claim in CLAIMS:
-        yield from (claim.statement, claim.reason, claim.correction)
+        yield from (claim.statement, claim.reason, claim.correction, claim.quoted)
     for question in QUESTIONS:
-        yield from (question.question, question.documented, question.limitations)
+        yield from (question.question, question.documented, question.background, question.limitations)
         yield from (text for line in (*question.short, *question.more) for text in (line.yes, line.no))
         evidence += question.evidence
+    for subject in instances_in((subjects,), Subject):
+        yield from (event.name for event in subject.events)
     for item in evidence:
         if isinstance(item, Search):
             yield from (item.scenario.summary, item.prop.name, item.prop.description)

@@ -11,6 +11,7 @@ from attrs import field, frozen
 from attrs.validators import min_len
 
 from seatrial.article.studies.study import Columns, Row, Study
+from seatrial.article.subject import Subject
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import AnyProperty, Scenario
 
@@ -88,6 +89,10 @@ class Claim:
         as_corrected: Evidence for the correction and related facts. If any of it fails, or any search is
             incomplete, the claim is unsettled.
         correction: A more precise statement, if one is needed.
+        about: The events that the statement is about. Unless `as_said` or `under_condition` contains each,
+            the claim is unsettled.
+        also_about: The further events that the reason and the correction are about. Any evidence counts.
+        quoted: Related facts that no evidence tests. Reports label them as quoted.
     """
 
     id: str
@@ -97,6 +102,9 @@ class Claim:
     under_condition: tuple[Evidence, ...] = ()
     as_corrected: tuple[Evidence, ...] = ()
     correction: str | None = None
+    about: tuple[Subject, ...] = ()
+    also_about: tuple[Subject, ...] = ()
+    quoted: str | None = None
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:

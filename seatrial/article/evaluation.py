@@ -1,7 +1,7 @@
 """Run the evidence for a claim and compute the claim's verdict.
 
 Each piece of evidence (see `seatrial.article.claim`) supports the claim, contradicts it or is inconclusive.
-The verdict depends on these results alone.
+The verdict depends on these results alone, provided that they contain the events that the claim is about.
 """
 
 from collections.abc import Sequence
@@ -11,6 +11,7 @@ from attrs import Factory, define, evolve, frozen
 
 from seatrial.article.claim import Claim, Count, Evidence, Search, Trials
 from seatrial.article.studies.study import StudyResult, run_study
+from seatrial.article.subject import Subject
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.check import search_case
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome, prove
@@ -27,6 +28,7 @@ from seatrial.checker.trace.file import Trace, make_trace
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import Scenario
+from seatrial.core.text import say
 from seatrial.model.raft.rules import Raft
 
 LIMITS = Limits(seconds=120.0, memory=6 * 2**30)
@@ -40,7 +42,7 @@ class ClaimVerdict(Enum):
     FALSE = "false"
     ONLY_IF = "only-if"
     UNSETTLED = "unsettled"
-    """A search stopped early, or the evidence contradicts the correction."""
+    """A search stopped early, or the evidence lacks a subject or contradicts the correction."""
 
 
 @frozen
@@ -63,15 +65,28 @@ class EvidenceResult:
     mutant_skipped: bool = False
 
 
+def missing_subject(subjects: Sequence[Subject], results: Sequence[EvidenceResult]) -> str | None:
+    """Return a message that names the first subject that none of the searches contains."""
+    searches = [(item.case, item.result) for item in results if item.case and item.result]
+    for subject in subjects:
+        if not any(subject.occurs(case, result) for case, result in searches):
+            return say("no search contains {}", subject.name)
+    return None
+
+
 @frozen
 class ClaimResult:
-    """A claim with the results of its three groups of evidence, and the mutant applied, if any."""
+    """A claim with the results of its three groups of evidence, and the mutant applied, if any.
+
+    `missing` names an event that the claim is about but that its evidence lacks.
+    """
 
     claim: Claim
     as_said: tuple[EvidenceResult, ...]
     under_condition: tuple[EvidenceResult, ...]
     as_corrected: tuple[EvidenceResult, ...]
     mutant: type | None = None
+    missing: str | None = None
 
     @property
     def evidence_results(self) -> tuple[EvidenceResult, ...]:
@@ -80,9 +95,8 @@ class ClaimResult:
     @property
     def verdict(self) -> ClaimVerdict:
         """The verdict. See `Claim` for the role of each group of evidence."""
-        if any(item.supports_claim is None for item in self.evidence_results) or not _all_support(
-            self.as_corrected
-        ):
+        is_incomplete = any(item.supports_claim is None for item in self.evidence_results)
+        if is_incomplete or self.missing is not None or not _all_support(self.as_corrected):
             return ClaimVerdict.UNSETTLED
         if _all_support(self.as_said):
             return ClaimVerdict.TRUE
@@ -106,7 +120,7 @@ class ClaimResult:
         """The message that explains the verdict, preferring a failure of the conditional statement."""
         failed = [item for item in self.under_condition if not item.supports_claim]
         decisive = failed if failed and self.verdict is ClaimVerdict.FALSE else self.deciding
-        return next((item.message for item in decisive if item.message is not None), None)
+        return next((item.message for item in decisive if item.message is not None), self.missing)
 
     @property
     def trace(self) -> Trace | None:
@@ -146,7 +160,13 @@ class ClaimEvaluator:
             evaluate_group(claim.under_condition),
             evaluate_group(claim.as_corrected),
         )
-        return ClaimResult(claim, *groups, self.mutant if self.mutant_applies_to(claim.evidence) else None)
+        result = ClaimResult(claim, *groups, self.mutant if self.mutant_applies_to(claim.evidence) else None)
+        # A mutant may break the protocol before the claim's events can happen.
+        is_broken = result.mutant is not None and result.verdict is ClaimVerdict.FALSE
+        if is_broken or result.verdict is ClaimVerdict.UNSETTLED:
+            return result
+        missing = missing_subject(claim.about, (*result.as_said, *result.under_condition))
+        return evolve(result, missing=missing or missing_subject(claim.also_about, result.evidence_results))
 
     def run_evidence(
         self, evidence: Evidence, on_progress: ProgressCallback = ignore_progress

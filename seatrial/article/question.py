@@ -1,7 +1,8 @@
 """Data types for cluster operators' questions, and the function that answers them.
 
 Each sentence of an answer has two versions, and evidence (see `seatrial.article.claim`) selects one. Numbers
-are computed too, so changing a rule of the model or applying a mutant changes the answer.
+are computed too, so changing a rule of the model or applying a mutant changes the answer. A sentence also
+declares the events that it is about (see `seatrial.article.subject`), and is undecided if one is absent.
 """
 
 from collections.abc import Callable, Sequence
@@ -10,7 +11,8 @@ from attrs import field, frozen
 from attrs.validators import min_len
 
 from seatrial.article.claim import Evidence, ValueTable
-from seatrial.article.evaluation import ClaimEvaluator, EvidenceResult
+from seatrial.article.evaluation import ClaimEvaluator, EvidenceResult, missing_subject
+from seatrial.article.subject import Subject
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import Trace
 from seatrial.core.text import Text, say
@@ -23,20 +25,26 @@ UNDECIDED = "Undecided, because the evidence is incomplete: {}"
 class AnswerLine:
     """One sentence of an answer: `yes` if all the evidence comes out as expected, otherwise `no`.
 
-    `arguments` computes the values for the placeholders of either template.
+    `arguments` computes the values for the placeholders of either template. `about` lists the events that the
+    evidence must contain to support `yes`.
     """
 
     yes: str
     no: str
     evidence: tuple[Evidence, ...] = field(validator=min_len(1))
     arguments: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
+    about: tuple[Subject, ...] = ()
 
 
 def line(
-    yes: str, no: str, *evidence: Evidence, arguments: Callable[[], Sequence[object]] = tuple
+    yes: str,
+    no: str,
+    *evidence: Evidence,
+    arguments: Callable[[], Sequence[object]] = tuple,
+    about: Sequence[Subject] = (),
 ) -> AnswerLine:
     """Build an `AnswerLine` from positional evidence."""
-    return AnswerLine(yes, no, evidence, arguments)
+    return AnswerLine(yes, no, evidence, arguments, tuple(about))
 
 
 @frozen
@@ -48,11 +56,12 @@ class Question:
         question: The text of the question.
         short: The short answer.
         more: Further details.
-        documented: Facts that the short answer needs but the model lacks. Follows "Not in the model:".
-        limitations: Other aspects that the model omits. Follows the same prefix.
+        documented: Facts that the short answer needs but no evidence tests. Reports label them as quoted.
+        limitations: Aspects that the model omits. Follows "Not in the model:".
         tables: Tables to show with the answer.
         sources: URLs of threads in which the question was asked.
         pages: URLs of official documentation.
+        background: Like `documented`, but shown after the further details.
     """
 
     id: str
@@ -64,6 +73,7 @@ class Question:
     tables: tuple[ValueTable, ...] = ()
     sources: tuple[str, ...] = ()
     pages: tuple[str, ...] = ()
+    background: str | None = None
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
@@ -73,24 +83,26 @@ class Question:
 
 @frozen
 class LineResult:
-    """A sentence with the results of its evidence. `holds` is None if they are inconclusive."""
+    """A sentence with the results of its evidence. `holds` is None if they are inconclusive.
+
+    `missing` names an event that the sentence is about but that its evidence lacks.
+    """
 
     line: AnswerLine
     evidence_results: tuple[EvidenceResult, ...]
+    missing: str | None = None
 
     @property
     def holds(self) -> bool | None:
         outcomes = [item.supports_claim for item in self.evidence_results]
-        return False if False in outcomes else None if None in outcomes else True
+        return False if False in outcomes else None if None in outcomes or self.missing else True
 
     @property
     def text(self) -> Text:
         """The version of the sentence that the evidence selects."""
         if self.holds is None:
-            return say(
-                UNDECIDED,
-                next(item.message or "" for item in self.evidence_results if item.supports_claim is None),
-            )
+            reasons = (item.message or "" for item in self.evidence_results if item.supports_claim is None)
+            return say(UNDECIDED, next(reasons, self.missing))
         return say(self.line.yes if self.holds else self.line.no, *self.line.arguments())
 
 
@@ -116,8 +128,9 @@ class AnsweredQuestion:
 
     @property
     def is_inconclusive(self) -> bool:
-        """Whether some of the evidence is incomplete."""
-        return any(item.supports_claim is None for item in self.evidence_results)
+        """Whether some of the evidence is incomplete, or lacks an event that its sentence is about."""
+        is_missing = any(part.missing for part in (*self.short, *self.more))
+        return is_missing or any(item.supports_claim is None for item in self.evidence_results)
 
     @property
     def interrupted(self) -> bool:
@@ -129,12 +142,11 @@ def answer(
 ) -> AnsweredQuestion:
     """Evaluate the evidence for a question and return its answer."""
 
-    def evaluate(lines: tuple[AnswerLine, ...]) -> tuple[LineResult, ...]:
-        return tuple(
-            LineResult(
-                part, tuple(evaluator.run_evidence(evidence, on_progress) for evidence in part.evidence)
-            )
-            for part in lines
-        )
+    def evaluate(part: AnswerLine) -> LineResult:
+        results = tuple(evaluator.run_evidence(evidence, on_progress) for evidence in part.evidence)
+        is_supported = all(item.supports_claim for item in results)
+        return LineResult(part, results, missing_subject(part.about, results) if is_supported else None)
 
-    return AnsweredQuestion(question, evaluate(question.short), evaluate(question.more))
+    return AnsweredQuestion(
+        question, tuple(map(evaluate, question.short)), tuple(map(evaluate, question.more))
+    )

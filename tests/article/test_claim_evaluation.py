@@ -160,7 +160,7 @@ deep = pytest.mark.deep
     ("name", "mutant", "verdict"),
     [
         ("apiserver-authorises", apiserver.NoAuthoriser, "false"),
-        ("single-master-down", node.StopWhenCutOff, "false"),
+        pytest.param("single-master-down", node.StopWhenCutOff, "false", marks=pytest.mark.slow),
         ("ha-no-single-point", AllMustWrite, "false"),
         ("even-stops-at-one-loss", MajorityOfFollowers, "true"),
         ("majority-of-followers", MajorityOfFollowers, "unsettled"),
@@ -200,6 +200,7 @@ def test_verdict_is_independent_of_load_balancing_policy() -> None:
     )
 
 
+@pytest.mark.slow
 def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatch) -> None:
     """If sandboxes survived a crash, etcd would not hold all of the cluster's state."""
     crash = kubelet.HANDLERS[Crash]
@@ -216,6 +217,7 @@ def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatc
     )
 
 
+@pytest.mark.slow
 def test_detects_two_values_for_a_key(monkeypatch: pytest.MonkeyPatch) -> None:
     """If a write kept the key's old value, etcd would not be a key-value store."""
 
@@ -239,6 +241,7 @@ def test_detects_apiserver_that_outlives_its_host(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.parametrize("name", ["stacked-three", "external-three-three", "external-double-cost"])
+@pytest.mark.slow
 def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     before = ClaimEvaluator().evaluate(BY_ID[name]).verdict
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2 + 2)
@@ -254,6 +257,7 @@ def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.
     ],
     ids=lambda value: getattr(value, "name", None) or value.__name__,
 )
+@pytest.mark.slow
 def test_vote_properties_kill_their_mutants(prop: Property, mutant: type) -> None:
     broken = always(GROUP, prop, terms=2, entries=1, requests=1, protocol=mutant)
     assert ClaimEvaluator().evaluate(make_claim((broken,))).verdict is ClaimVerdict.FALSE

@@ -122,6 +122,7 @@ def test_writes_wait_longer_in_larger_groups() -> None:
         assert all(wait(masters) > wait(masters + 1) for masters in (2, 4, 6, 8))
 
 
+@pytest.mark.slow
 def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[str]) -> None:
     result = run_in_process(capsys, "practice", "--host-availability", "0.999")
     assert result.code == 0

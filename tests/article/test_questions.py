@@ -37,6 +37,7 @@ def answered(court: ClaimEvaluator) -> dict[str, AnsweredQuestion]:
     return {question.id: answer(question, court) for question in QUESTIONS}
 
 
+@pytest.mark.slow
 def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuestion]) -> None:
     """The evidence supports every statement, and every trace replays."""
     for name, result in answered.items():
@@ -50,14 +51,14 @@ def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuesti
         )
 
 
+@pytest.mark.slow
 def test_every_search_has_its_command(answered: dict[str, AnsweredQuestion]) -> None:
     """Each search comes with a command that reproduces it, including its parameters."""
     commands = {command_of(result) for result in answered["two-datacentres"].evidence_results}
     assert "seatrial check raft-split --property entry-committed --split 2+3 --clients 2" in commands
     cases = [item.case for result in answered.values() for item in result.evidence_results if item.case]
-    assert all(item.scenario.complete(item.scenario.play_parameters) for item in cases), (
-        "`play` must accept it"
-    )
+    for case in cases:  # `play` must accept it
+        assert case.scenario.complete(case.scenario.play_parameters).keys() == case.parameters.keys()
     assert all(
         command_of(item)
         for result in answered.values()
@@ -75,8 +76,8 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
     "timed-out-write": (1, "create-over"),
     "deposed-leader": (1, "read-without-quorum"),
     "two-failures": (1, {"members": 5}),
-    "three-to-five-members": (2, {"down": 1}),
-    "second-member": (0, {"down": 0}),
+    "three-to-five-members": (2, {"dead": "none"}),
+    "second-member": (0, {"starts": 1}),
     "dead-member": (0, {"dead": "n4"}),
     "lost-quorum": (2, {"dead": "n2"}),
     "wiped-disk": (0, {"crashes": 0}),
@@ -96,6 +97,7 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
 """Maps a question to the index of a statement in its answer, and a mutant or parameters that flip it."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda evidence: evidence.id)
 def test_mutant_or_parameters_change_the_answer(question: Question, court: ClaimEvaluator) -> None:
     index, change = CHANGES[question.id]
@@ -114,6 +116,7 @@ def test_mutant_or_parameters_change_the_answer(question: Question, court: Claim
     assert (result.holds, result.text) == (False, say(statement.no, *statement.arguments()))
 
 
+@pytest.mark.slow
 def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, AnsweredQuestion]) -> None:
     """The required cluster size is derived from the model's quorum function."""
     statement = answered["two-failures"].short[0]
@@ -132,7 +135,9 @@ def test_incomplete_evidence_replaces_the_answer() -> None:
 
 
 def texts_of(question: Question) -> Iterator[str]:
-    yield from filter(None, (question.question, question.documented, question.limitations))
+    yield from filter(
+        None, (question.question, question.documented, question.background, question.limitations)
+    )
     yield from (text for line in (*question.short, *question.more) for text in (line.yes, line.no))
 
 
@@ -142,12 +147,14 @@ def test_chinese_is_complete(question: Question) -> None:
     assert [] == [text for text in texts_of(question) if text not in CHINESE]
 
 
+@pytest.mark.slow
 def test_chinese_pages_have_no_english_prose(answered: dict[str, AnsweredQuestion]) -> None:
     page = "\n".join(answer_page(result, chinese) for result in answered.values())
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
+@pytest.mark.slow
 def test_generated_pages_are_current(answered: dict[str, AnsweredQuestion]) -> None:
     pages = run_path(str(ROOT / "docs" / "generate.py"))["question_pages"](answered.values())
     assert [file.name for file in pages] == ["questions.md", "questions.zh-TW.md"]
@@ -234,6 +241,7 @@ def test_a_page_begins_with_the_question(run: Run) -> None:
     assert positions[-1] < page.index("<main>")
 
 
+@pytest.mark.slow
 def test_answer_without_trace_rejects_html_but_allows_markdown(
     run: Run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -247,6 +255,7 @@ def test_answer_without_trace_rejects_html_but_allows_markdown(
     assert "| 2 | 5 | 3 + 5 |" in file.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, AnsweredQuestion]) -> None:
     """A mutant's behaviour must not be presented as that of every cluster."""
     page = answer_page(answered["stateful-pod"], english)
@@ -254,6 +263,7 @@ def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, Answer
     assert f"- Assumption: {rule} Possible: db-0 runs on w1 and on w2 at once" in page
 
 
+@pytest.mark.slow
 def test_markdown_puts_each_command_on_its_own_line(answered: dict[str, AnsweredQuestion]) -> None:
     page = answer_page(answered["deposed-leader"], english)
     assert re.search(r"8 steps\*\)\\\n  `seatrial check kubernetes-deposed-leader ", page)

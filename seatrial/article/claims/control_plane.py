@@ -2,6 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
+from seatrial.article.evidence import subjects
 from seatrial.article.evidence.kubernetes_scenarios import ADDRESSES, INTRUDER, NO_CONTROL_PLANE, NODE, ONE_CONTROL_PLANE, RESTORE, STORE_ON_RAFT, TOPOLOGY
 from seatrial.article.evidence.messages import CHANNELS
 from seatrial.article.evidence.outages import FROM_BACKUP, LOST_POD, REBUILT
@@ -26,6 +27,8 @@ APISERVER_RELAYS_ALL = Claim(
         CHANNELS,
         some_run(NODE, cluster.reached_without_apiserver, deaths=1),
     ),
+    about=(subjects.WRITE, subjects.ELECTION),
+    also_about=(subjects.CONTROL_PLANE_DOWN & subjects.POD_START,),
 )
 
 APISERVER_AUTHORISES = Claim(
@@ -45,6 +48,7 @@ APISERVER_AUTHORISES = Claim(
         some_run(INTRUDER, access.unauthorised_is_refused, protocol=NoAuthoriser),
         some_run(INTRUDER, access.apiserver_between, protocol=StoreOpenToAll),
     ),
+    about=(subjects.WRITE & subjects.REJECTION,),
 )
 
 APISERVER_DOWN_PARALYSES = Claim(
@@ -65,6 +69,7 @@ APISERVER_DOWN_PARALYSES = Claim(
         some_run(NODE, cluster.reached_without_apiserver, deaths=1),
         always(TOPOLOGY, liveness.the_pod_runs, control_planes=3, dead=1),
     ),
+    about=(subjects.APISERVER_DOWN & subjects.WRITE, subjects.CONTROL_PLANE_DOWN & subjects.PENDING_POD),
 )
 
 ETCD_HOLDS_STATE = Claim(
@@ -79,6 +84,7 @@ ETCD_HOLDS_STATE = Claim(
         always(NODE, cluster.a_key_has_one_value),
     ),
     as_corrected=(some_run(REBUILT, reachability.static_pod_runs, kept=0),),
+    about=(subjects.CRASH & subjects.RESTART & subjects.POD_START,),
 )
 
 BACKUP_REBUILDS = Claim(
@@ -87,9 +93,9 @@ BACKUP_REBUILDS = Claim(
     reason="Only if you can accept losing the writes made after the backup, and you first stop the kube-apiservers and the kubelets that watch through them.",
     correction=(
         "A restore recovers exactly the saved data. Later writes can be lost even if they were acknowledged, and the revision can decrease. A watcher that keeps running has "
-        "seen newer revisions than etcd now has and waits for later ones, so stop the kube-apiservers and kubelets first. Volumes and certificates are not in etcd and need "
-        "separate backups."
+        "seen newer revisions than etcd now has and waits for later ones, so stop the kube-apiservers and kubelets first."
     ),
+    quoted="Volumes and certificates are not in etcd and need separate backups.",
     as_said=(never(RESTORE, store.restore_loses_write),),
     under_condition=(
         some_run(FROM_BACKUP, reachability.pod_runs),
@@ -103,6 +109,7 @@ BACKUP_REBUILDS = Claim(
         some_run(RESTORE, store.nobody_waits_for_the_past, protocol=RestoreUnderKubelets),
         never(FROM_BACKUP, reachability.pod_runs, backup=0),
     ),
+    about=(subjects.RESTORATION & subjects.WRITE, subjects.RESTORATION & subjects.POD_START),
 )
 
 SCHEDULER_PLACES = Claim(
@@ -121,6 +128,7 @@ SCHEDULER_PLACES = Claim(
         never(NODE, reachability.pod_runs, scheduler=0),
         some_run(NO_CONTROL_PLANE, reachability.static_pod_runs),
     ),
+    about=(subjects.BINDING & subjects.POD_START,),
 )
 
 CONTROLLER_RESTARTS = Claim(
@@ -138,4 +146,5 @@ CONTROLLER_RESTARTS = Claim(
         always(LOST_POD, liveness.failed_containers_are_restarted, controllers=0),
         some_run(LOST_POD, reachability.pod_bound, controllers=0),
     ),
+    about=(subjects.CONTAINER_FAILURE, subjects.POD_CREATION),
 )

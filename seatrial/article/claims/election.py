@@ -2,7 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import raft_properties as group
-from seatrial.article.evidence import trials
+from seatrial.article.evidence import subjects, trials
 from seatrial.article.evidence.raft_scenarios import CONNECTED, CONNECTED_PREVOTE, GROUP, LED, LED_IN_LEASE, TIMELY, TIMELY_PREVOTE
 from seatrial.article.studies.clock import MS
 from seatrial.model.raft.mutants import votes
@@ -25,6 +25,7 @@ NO_LEADER_ALL_CANDIDATES = Claim(
         always(GROUP, group.whoever_starts_follows, VOTES, crashes=1),
         always(GROUP, group.a_candidate_stands_for_itself, VOTES),
     ),
+    also_about=(subjects.ELECTION,),
 )
 
 RANDOM_TIMERS = Claim(
@@ -64,6 +65,7 @@ RANDOM_TIMERS = Claim(
         always(PROGRESS, liveness.a_leader_is_elected, entries=0, requests=0),
         always(GROUP, safety.election_safety, ALL_VOTES),
     ),
+    about=(subjects.ELECTION,),
 )
 
 VOTES_IF_NO_LEADER = Claim(
@@ -92,6 +94,8 @@ VOTES_IF_NO_LEADER = Claim(
         some_run(GROUP, safety.election_safety, terms=1, entries=0, requests=0, in_flight=None, protocol=votes.VoteTwice),
         some_run(GROUP, safety.leader_completeness, ONE_ENTRY, protocol=votes.NoLogCheckInVote),
     ),
+    about=(subjects.ELECTION,),
+    also_about=(subjects.ELECTION & subjects.WRITE, subjects.QUORUM_CHECK),
 )
 
 MAJORITY_LEADS = Claim(
@@ -112,7 +116,10 @@ MAJORITY_LEADS = Claim(
         quorum_lemmas.majorities_intersect,
         some_run(LED, group.one_leader_at_a_time),
         always(GROUP, safety.leader_completeness, ONE_ENTRY),
+        never(CONNECTED, reachability.leader_elected, down=2),
     ),
+    about=(subjects.ELECTION,),
+    also_about=(subjects.ELECTION & subjects.MEMBER_DOWN, subjects.ELECTION & subjects.WRITE),
 )
 
 HEARTBEATS = Claim(
@@ -134,6 +141,8 @@ HEARTBEATS = Claim(
         some_run(TIMELY, leader_unseated, cuts=1),
         never(TIMELY_PREVOTE, leader_unseated, cuts=1),
     ),
+    about=(subjects.PARTITION & subjects.ELECTION,),
+    also_about=(subjects.PARTITION & subjects.QUORUM_CHECK,),
 )
 
 REELECTION = Claim(
@@ -155,6 +164,8 @@ REELECTION = Claim(
         some_run(PARTIAL, liveness.a_leader_stays),
         always(PARTIAL_PREVOTE, liveness.a_leader_stays),
     ),
+    about=(subjects.LEADER_CRASH & subjects.ELECTION,),
+    also_about=(subjects.QUORUM_DOWN, subjects.PARTITION & subjects.ELECTION),
 )
 
 FASTEST_TIMER_WINS = Claim(
@@ -177,4 +188,5 @@ FASTEST_TIMER_WINS = Claim(
         trials.crashes("with timeouts of 150 to 151 ms, the member with the longest log (n2) wins more often", trials.longest_log_wins_more, trials.describe_wins, (150, 151)),
         always(GROUP, safety.leader_completeness, ONE_ENTRY),
     ),
+    also_about=(subjects.ELECTION & subjects.WRITE,),
 )

@@ -2,7 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
-from seatrial.article.evidence import lemmas
+from seatrial.article.evidence import lemmas, subjects
 from seatrial.article.evidence.kubernetes_scenarios import COPIES, NO_CONTROL_PLANE, ONE_CONTROL_PLANE, TOPOLOGY, WRITES
 from seatrial.article.evidence.outages import DOOR, LOST_POD
 from seatrial.properties.kubernetes import access, liveness, pods, reachability, store, traffic
@@ -24,6 +24,8 @@ SINGLE_MASTER_DOWN = Claim(
         some_run(ONE_CONTROL_PLANE, reachability.pod_replaced, down=1),
         always(ONE_CONTROL_PLANE, cluster.a_replacement_runs, down=1, deaths=0, revisions=6),
     ),
+    about=(subjects.CONTROL_PLANE_DOWN & subjects.PENDING_POD,),
+    also_about=(subjects.CONTROL_PLANE_DOWN & subjects.RESTART & subjects.POD_CREATION,),
 )
 
 SINGLE_MASTER_NO_RESTART = Claim(
@@ -32,6 +34,7 @@ SINGLE_MASTER_NO_RESTART = Claim(
     reason="The kubelet restarts a failed container by itself. Only a lost pod is not replaced.",
     as_said=(never(NO_CONTROL_PLANE, reachability.container_restarted),),
     as_corrected=(never(NO_CONTROL_PLANE, reachability.pod_replaced),),
+    about=(subjects.CONTROL_PLANE_DOWN & subjects.CONTAINER_FAILURE,),
 )
 
 HA_NO_SINGLE_POINT = Claim(
@@ -53,6 +56,8 @@ HA_NO_SINGLE_POINT = Claim(
         availability.even_groups_are_less_available,
         never(DOOR, access.request_allowed, alive=0),
     ),
+    about=(subjects.APISERVER_DOWN & subjects.MEMBER_DOWN & subjects.WRITE,),
+    also_about=(subjects.QUORUM_DOWN,),
 )
 
 ETCD_COPIES = Claim(
@@ -73,6 +78,7 @@ ETCD_COPIES = Claim(
         quorum_lemmas.majorities_intersect,
         some_run(WRITES, store.unacknowledged_write_lost, revisions=1, give_ups=1),
     ),
+    about=(subjects.WRITE & subjects.CRASH,),
 )
 
 NEEDS_LOAD_BALANCER = Claim(
@@ -89,4 +95,6 @@ NEEDS_LOAD_BALANCER = Claim(
         some_run(DOOR, access.request_allowed),
     ),
     as_corrected=(some_run(DOOR, traffic.stuck_on_dead_apiserver, checks=0, first=0),),
+    about=(subjects.APISERVER_DOWN & subjects.WRITE,),
+    also_about=(subjects.APISERVER_DOWN & subjects.TIMEOUT, subjects.HEALTH_CHECK),
 )

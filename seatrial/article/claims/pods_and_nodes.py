@@ -2,6 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
+from seatrial.article.evidence import subjects
 from seatrial.article.evidence.kubernetes_scenarios import ADDRESSES, NODE
 from seatrial.article.evidence.outages import REBUILT
 from seatrial.properties.kubernetes import pods, reachability
@@ -23,16 +24,16 @@ POD_ADDRESS = Claim(
         some_run(ADDRESSES, cluster.address_reused),
         some_run(NODE, cluster.bound_without_address),
     ),
+    about=(subjects.POD_START,),
+    also_about=(subjects.POD_END & subjects.POD_CREATION, subjects.BINDING),
 )
 
 NODE_PARTS = Claim(
     "node-parts",
     "Every node needs a kubelet, a container runtime and a kube-proxy.",
-    reason="Pods run without kube-proxy. Only Services need it, and some network plugins replace it.",
-    correction=(
-        "Without a kubelet or a container runtime, a pod can be bound to the node but never runs. Without kube-proxy it runs, but no Service routes to it. A network plugin "
-        "such as Cilium can replace kube-proxy; the model does not include one."
-    ),
+    reason="Pods run without kube-proxy. Only Services need it.",
+    correction=("Without a kubelet or a container runtime, a pod can be bound to the node but never runs. Without kube-proxy it runs, but no Service routes to it."),
+    quoted="A network plugin such as Cilium can replace kube-proxy.",
     as_said=(
         never(NODE, reachability.pod_runs, kubelet=0),
         never(NODE, reachability.pod_runs, runtime=0),
@@ -48,4 +49,5 @@ NODE_PARTS = Claim(
         some_run(NODE, reachability.pod_bound, kubelet=0),
         some_run(NODE, reachability.pod_bound, runtime=0),
     ),
+    about=(subjects.BINDING & subjects.POD_START,),
 )

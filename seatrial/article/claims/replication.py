@@ -2,7 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
-from seatrial.article.evidence import lemmas
+from seatrial.article.evidence import lemmas, subjects
 from seatrial.article.evidence import raft_properties as group
 from seatrial.article.evidence.kubernetes_scenarios import COPIES, CUT_SHORT, WRITES
 from seatrial.article.evidence.raft_scenarios import GROUP, UNSYNCED
@@ -33,6 +33,8 @@ LEADER_LOGS_FIRST = Claim(
         some_run(UNSYNCED, safety.leader_completeness, leader_loses=1),
         some_run(UNSYNCED, safety.leader_completeness, follower_loses=1),
     ),
+    about=(subjects.WRITE,),
+    also_about=(subjects.WRITE & subjects.LEADER_CRASH,),
 )
 
 MAJORITY_OF_FOLLOWERS = Claim(
@@ -46,6 +48,7 @@ MAJORITY_OF_FOLLOWERS = Claim(
         some_run(GROUP, reachability.entry_committed, down=1, terms=1, requests=1),
         quorum_lemmas.followers_only_tolerates_one_fewer,
     ),
+    about=(subjects.WRITE,),
 )
 
 BELOW_MAJORITY_IS_VOID = Claim(
@@ -59,6 +62,7 @@ BELOW_MAJORITY_IS_VOID = Claim(
         some_run(GROUP, group.only_its_own_leader_commits, entries=2, requests=2),
         always(COPIES, store.acknowledged_survives, members=3, deaths=1),
     ),
+    about=(subjects.WRITE & subjects.LEADER_CRASH & subjects.TIMEOUT & subjects.ELECTION,),
 )
 
 EVEN_STOPS_AT_ONE_LOSS = Claim(
@@ -72,6 +76,8 @@ EVEN_STOPS_AT_ONE_LOSS = Claim(
         quorum_lemmas.even_group_survives_one_loss,
         quorum_lemmas.even_member_adds_nothing,
     ),
+    about=(subjects.MEMBER_DOWN & subjects.WRITE,),
+    also_about=(subjects.QUORUM_DOWN,),
 )
 
 MUST_BE_ODD = Claim(
@@ -87,4 +93,5 @@ MUST_BE_ODD = Claim(
         quorum_lemmas.even_member_adds_nothing,
         availability.even_member_lowers_availability,
     ),
+    about=(subjects.WRITE,),
 )

@@ -2,7 +2,7 @@
 
 from seatrial.article.claim import Claim, always, never, some_run
 from seatrial.article.evidence import kubernetes_properties as cluster
-from seatrial.article.evidence import lemmas
+from seatrial.article.evidence import lemmas, subjects
 from seatrial.article.evidence.kubernetes_scenarios import HOSTS, TOPOLOGY
 from seatrial.properties.kubernetes import reachability
 from seatrial.properties.lemmas import topology as topology_lemmas
@@ -20,6 +20,7 @@ STACKED_THREE = Claim(
         some_run(TOPOLOGY, reachability.pod_runs, control_planes=2, dead=0),
         some_run(TOPOLOGY, reachability.pod_runs, control_planes=1, dead=0),
     ),
+    about=(subjects.APISERVER_DOWN & subjects.MEMBER_DOWN & subjects.WRITE,),
 )
 
 STACKED_LOSES_BOTH = Claim(
@@ -31,20 +32,18 @@ STACKED_LOSES_BOTH = Claim(
         some_run(HOSTS, cluster.a_dead_host_takes_one),
     ),
     as_corrected=(always(HOSTS, cluster.a_dead_host_takes_one, control_planes=2, members=3),),
+    about=(subjects.CRASH,),
 )
 
 EXTERNAL_THREE_THREE = Claim(
     "external-three-three",
     "An external etcd topology requires at least three control-plane nodes and three etcd servers.",
-    reason=(
-        "Two control-plane nodes and three etcd servers tolerate the loss of any one host. The Kubernetes documentation calls for three control-plane nodes, but one "
-        "surviving kube-apiserver is enough."
-    ),
+    reason="Two control-plane nodes and three etcd servers tolerate the loss of any one host, because one surviving kube-apiserver is enough.",
     correction=(
         "etcd needs a majority, so three members is the minimum that tolerates a failure. The kube-apiservers need no majority, because each can serve every request. "
-        "Schedulers and controllers elect their leader through a lease stored in etcd, not by voting. The third control-plane node in the documentation helps only when two "
-        "fail at once."
+        "A third control-plane node helps only when two fail at once."
     ),
+    quoted="The Kubernetes documentation calls for three control-plane nodes. Schedulers and controllers elect their leader through a lease stored in etcd, not by voting.",
     as_said=(
         lemmas.external_takes_three_and_three,
         never(TOPOLOGY, reachability.pod_runs, control_planes=2, members=3, dead=1),
@@ -55,6 +54,8 @@ EXTERNAL_THREE_THREE = Claim(
         topology_lemmas.third_control_plane_adds_nothing,
         some_run(TOPOLOGY, reachability.pod_runs, control_planes=2, members=3, dead=4),
     ),
+    about=(subjects.APISERVER_DOWN & subjects.WRITE,),
+    also_about=(subjects.MEMBER_DOWN & subjects.WRITE,),
 )
 
 EXTERNAL_DOUBLE_COST = Claim(

@@ -26,6 +26,7 @@ from seatrial.model.kubernetes.store.raft_store import APISERVER
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.properties.kubernetes.liveness import BUSY
 from seatrial.properties.kubernetes.store import stores_and_users
+from seatrial.properties.kubernetes.traffic import stale_backend
 
 Parts = tuple[ProcessState, ...]
 
@@ -94,6 +95,15 @@ def reached_without_apiserver(parts: Parts) -> PropertyResult:
     if pod is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
         return None
     return say("the service leads to {} at {}, and no apiserver is up", *pod)
+
+
+@sometimes(Shape.ALL, ProcessState, cites="Kubernetes documentation, Virtual IPs and service proxies")
+def dead_backend_without_apiserver(parts: Parts) -> PropertyResult:
+    """A Service routes to a pod that is gone while no apiserver is up."""
+    stale = stale_backend(parts)
+    if stale is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
+        return None
+    return say("no apiserver is up, and {} sends connections to {}, where nothing runs", *stale)
 
 
 @always(Shape.MESSAGE, object, cites="the article, apiserver")

@@ -17,7 +17,7 @@ from seatrial.model.kubernetes.store.data import Data
 from seatrial.model.kubernetes.store.objects import Node, Pod, Role
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.topology import external
-from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, traffic
+from seatrial.properties.kubernetes import access, clusters, liveness, reachability, scenarios, store, traffic
 from seatrial.properties.kubernetes.clusters import W1, A, address
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
 
@@ -71,6 +71,46 @@ LOST_POD = scenario_of(
     reachability.pod_replaced,
     reachability.pod_bound,
     liveness=(liveness.failed_containers_are_restarted,),
+)
+
+
+def _orphaned_service(_: Values, protocol: type[Kubernetes]) -> System:
+    """Build a Service whose control plane is down, and one of whose pods is on a node that can fail."""
+    spec = clusters.proxy({"requests": 0, "revisions": 3, "deaths": 1})
+    return cluster(evolve(spec, dead=frozenset({"cp1"}), mortal=(W1,)), protocol)
+
+
+ORPHANED_SERVICE = scenario_of(
+    "orphaned-service",
+    "The control plane is down, and the node of one of a Service's pods fails.",
+    _orphaned_service,
+    (),
+    article_properties.dead_backend_without_apiserver,
+)
+
+# Two of three etcd members fail
+
+
+def _survivor(_: Values, protocol: type[Kubernetes]) -> System:
+    """Build three etcd members of which two fail while a user writes. No election precedes the failures."""
+    lost = ("db1", "db2")
+    spec = Spec(topology=external(1, 3), plan=(A,), mortal=lost, budgets=Budgets(revisions=1, deaths=2))
+    system, guards = cluster(spec, protocol), [(FAULTS, IsDead(host)) for host in lost]
+    kinds = (
+        evolve(kind, static=tuple(evolve(action, parts=(*action.parts, *guards)) for action in kind.static))
+        if kind.name == "elect"
+        else kind
+        for kind in system.kinds
+    )
+    return evolve(system, kinds=tuple(kinds))
+
+
+SURVIVOR = scenario_of(
+    "survivor",
+    "Two of three etcd members fail while a user writes.",
+    _survivor,
+    (),
+    store.acknowledged_survives,
 )
 
 # Everything except etcd fails

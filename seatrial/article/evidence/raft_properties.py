@@ -36,7 +36,7 @@ def without_a_leader_all_are_candidates(servers: Servers) -> PropertyResult:
     return say("no server leads, and {} is a follower", followers[0])
 
 
-@always(Shape.ONE, Server, cites="the article, election 1; §5.2")
+@always(Shape.ONE, Server, cites="the article, election 1; Raft paper §5.2")
 def a_candidate_stands_for_itself(server: Server) -> PropertyResult:
     """Every candidate has voted for itself."""
     if _role(server) is not Role.CANDIDATE or server.durable.voted_for == server.id:
@@ -45,7 +45,7 @@ def a_candidate_stands_for_itself(server: Server) -> PropertyResult:
     return say("{} is a candidate of term {}, and has not voted for itself", server.id, term)
 
 
-@each_step(Server, cites="§5.2, Figure 2")
+@each_step(Server, cites="Raft paper §5.2, Figure 2")
 def whoever_starts_follows(before: Server, after: Server) -> PropertyResult:
     """A server starts as a follower, whether or not there is a leader."""
     if before.volatile is not None or after.volatile is None or _role(after) is Role.FOLLOWER:
@@ -53,7 +53,7 @@ def whoever_starts_follows(before: Server, after: Server) -> PropertyResult:
     return say("{} starts as a {}", after.id, _role(after))
 
 
-@always(Shape.ALL, Server, cites="the article, election 5; §5.2")
+@always(Shape.ALL, Server, cites="the article, election 5; Raft paper §5.2")
 def nobody_stands_beside_a_leader(servers: Servers) -> PropertyResult:
     """While there is a leader, no other server is a candidate."""
     for leader in _leaders(servers)[:1]:
@@ -70,7 +70,7 @@ def nobody_stands_beside_a_leader(servers: Servers) -> PropertyResult:
     return None
 
 
-@always(Shape.ALL, Server, cites="the article, election 4; §5.2")
+@always(Shape.ALL, Server, cites="the article, election 4; Raft paper §5.2")
 def nobody_stands_who_has_won(servers: Servers) -> PropertyResult:
     """A candidate with the votes of a majority becomes the leader."""
     for server in servers:
@@ -99,7 +99,7 @@ def votes_are_given_without_a_leader(servers: Servers) -> PropertyResult:
     return None
 
 
-@each_step(Server, cites="the article, election 3; dissertation §4.2.3")
+@each_step(Server, cites="the article, election 3; Ongaro's dissertation §4.2.3")
 def nobody_in_a_lease_votes(before: Server, after: Server) -> PropertyResult:
     """A leader, or a server that recently heard from one, votes for no other server in a later term."""
     old_term, new_term, vote = (
@@ -153,7 +153,7 @@ def _open_elections(servers: Servers) -> Iterator[tuple[Server, int, Server]]:
             yield from ((candidate, term, voter) for voter in servers)
 
 
-@always(Shape.ALL, Server, cites="the article, election 3; §5.4.1")
+@always(Shape.ALL, Server, cites="the article, election 3; Raft paper §5.4.1")
 def nobody_votes_for_less_than_it_has(servers: Servers) -> PropertyResult:
     """No server votes for a candidate whose log is less up to date than its own."""
     for candidate, term, voter in _open_elections(servers):
@@ -164,7 +164,7 @@ def nobody_votes_for_less_than_it_has(servers: Servers) -> PropertyResult:
     return None
 
 
-@always(Shape.ALL, Server, cites="the article, election 3; Figure 2 (RequestVote)")
+@always(Shape.ALL, Server, cites="the article, election 3; Raft paper, Figure 2 (RequestVote)")
 def a_refusal_has_a_reason(servers: Servers) -> PropertyResult:
     """A server rejects a candidate only if it has voted for another in that term, is in a later term, or has
     a more up-to-date log.
@@ -190,7 +190,7 @@ def one_leader_at_a_time(a: Server, b: Server) -> PropertyResult:
     return say("{} leads term {} and {} leads term {} at the same time", a.id, terms[0], b.id, terms[1])
 
 
-@always(Shape.ALL, Server, cites="the article, election 4; §5.2")
+@always(Shape.ALL, Server, cites="the article, election 4; Raft paper §5.2")
 def a_leader_had_a_majority(servers: Servers) -> PropertyResult:
     """For every leader, a majority has voted for it in its term or moved to a later term."""
     for leader in _leaders(servers):
@@ -208,7 +208,7 @@ def a_leader_had_a_majority(servers: Servers) -> PropertyResult:
     return None
 
 
-@each_step(Server, cites="§5.1, Figure 2 (all servers)")
+@each_step(Server, cites="Raft paper §5.1, Figure 2 (all servers)")
 def a_leader_gives_way(before: Server, after: Server) -> PropertyResult:
     """A leader that learns of a later term steps down."""
     old_term, new_term = before.durable.current_term, after.durable.current_term
@@ -231,7 +231,7 @@ def leader_has_failed(servers: Servers) -> GoalResult:
     return say("{}, elected in term {}, has failed", latest.id, latest.history.elected[-1])
 
 
-@leads_to(Server, leader_has_failed, fairness=RANDOM, cites="the article, election 6; §5.6")
+@leads_to(Server, leader_has_failed, fairness=RANDOM, cites="the article, election 6; Raft paper §5.6")
 def a_failed_leader_is_replaced(servers: Servers) -> GoalResult:
     """After the leader fails, a server eventually becomes leader in a later term."""
     latest = _elected_last(servers)
@@ -241,7 +241,7 @@ def a_failed_leader_is_replaced(servers: Servers) -> GoalResult:
 # Log replication
 
 
-@always(Shape.ALL, Server, cites="the article, replication 1-3; §5.3")
+@always(Shape.ALL, Server, cites="the article, replication 1-3; Raft paper §5.3")
 def a_leader_has_what_is_of_its_term(servers: Servers) -> PropertyResult:
     """A leader has every entry of its own term that any server has, at the same index."""
     for leader in _leaders(servers):
@@ -275,7 +275,7 @@ def committed_on_majority_of_followers(servers: Servers) -> PropertyResult:
     return None
 
 
-@always(Shape.ONE, Server, cites="the article, replication 4; §5.4.2")
+@always(Shape.ONE, Server, cites="the article, replication 4; Raft paper §5.4.2")
 def only_its_own_leader_commits(server: Server) -> PropertyResult:
     """An entry that the leader of its term did not commit is never committed."""
     late = (committed for committed in server.history.committed if committed.term > committed.entry.term)

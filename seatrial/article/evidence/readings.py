@@ -10,7 +10,8 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.store.objects import Address, NodeName
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable
+from seatrial.model.raft.state import Configuration, Durable, Log
+from seatrial.model.raft.variants.membership import SingleChange
 
 
 class MajorityOfFollowers(Raft):
@@ -40,3 +41,10 @@ class NewClusterOfOne(Kubernetes):
 
     def may_lead(self, position: tuple[int, int], voters: Sequence[tuple[int, int]], members: int) -> bool:
         return True
+
+
+class ChangeOnCommit(SingleChange):
+    """A membership change takes effect only once it is committed, as in etcd."""
+
+    def configuration(self, log: Log, commit_index: int) -> Configuration:
+        return super().configuration(log[:commit_index], commit_index)

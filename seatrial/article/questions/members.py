@@ -1,18 +1,20 @@
 """Operators' questions about adding, removing and recovering etcd members."""
 
-from seatrial.article.claim import ValueTable, never, some_run
-from seatrial.article.evidence.readings import NewClusterOfOne, WipedDisk
+from seatrial.article.claim import ValueTable, always, never, some_run
+from seatrial.article.evidence import subjects
+from seatrial.article.evidence.growth import GROWTH, quorum_is_up, write_after_change
+from seatrial.article.evidence.outages import SURVIVOR
+from seatrial.article.evidence.readings import ChangeOnCommit, NewClusterOfOne, WipedDisk
 from seatrial.article.question import Question, line
 from seatrial.article.studies.study import Row
 from seatrial.model.raft.quorum import majority, tolerated
-from seatrial.properties.kubernetes.scenarios import WRITES
 from seatrial.properties.kubernetes.store import acknowledged_survives
 from seatrial.properties.raft import pre_vote, safety
 from seatrial.properties.raft.liveness_scenarios import PROGRESS
 from seatrial.properties.raft.operations import REPLACED, REPLACED_ONE
 from seatrial.properties.raft.reachability import configuration_changed as changed
 from seatrial.properties.raft.reachability import entry_committed as committed
-from seatrial.properties.raft.scenarios import CHANGE, RAFT, RETURN, RETURN_PREVOTE
+from seatrial.properties.raft.scenarios import RAFT, RETURN, RETURN_PREVOTE
 
 STEPS = (
     ("three members", 3, 3),
@@ -48,27 +50,36 @@ THREE_TO_FIVE = Question(
         line(
             "Add one member as a learner, promote it to voter when it has caught up, and only then add the next.",
             "Adding learners one at a time does not help.",
-            some_run(CHANGE, committed, servers=4, members=3, changes=0, learners=0, down=2),
-            some_run(PROGRESS, committed, servers=4, down=1),
+            some_run(GROWTH, write_after_change),
+            about=[subjects.LEARNER_ADDED & subjects.PROMOTION & subjects.WRITE],
         ),
         line(
-            "In this order, writes continue if any one member fails during the change.",
+            "In this order, a quorum remains if any one member fails during the change, and writes can continue even if it is the leader.",
             "Even in this order, writes stop if a member fails during the change.",
-            some_run(CHANGE, committed, servers=4, members=3, changes=0, learners=0, down=2),
-            some_run(PROGRESS, committed, servers=4, down=1),
+            always(GROWTH, quorum_is_up, fails="n1,n2,n3,n4,n5"),
+            *(some_run(GROWTH, write_after_change, changes=changes, fails="n1", terms=2) for changes in (1, 2, 3, 4)),
+            about=[subjects.LEARNER_ADDED & subjects.PROMOTION & subjects.LEADER_CRASH & subjects.WRITE],
         ),
     ),
     more=(
         line(
             "A member added as a voter raises the quorum before it starts. If one of the original three then fails, writes stop.",
             "A voter that has not started does no harm, even if one of the three fails.",
-            never(PROGRESS, committed, servers=4, down=2),
+            never(GROWTH, write_after_change, servers=4, learners=0, dead="n4", fails="n3"),
+            about=[subjects.VOTER_ADDED & subjects.MEMBER_DOWN & subjects.CRASH & subjects.WRITE],
+        ),
+        line(
+            "A learner that has not started does no such harm.",
+            "A learner that has not started does the same harm.",
+            some_run(GROWTH, write_after_change, servers=4, changes=1, dead="n4", fails="n3"),
+            about=[subjects.LEARNER_ADDED & subjects.MEMBER_DOWN & subjects.CRASH & subjects.WRITE],
         ),
         line(
             "Raft can switch between any two configurations at once if a majority of each is up.",
             "Raft cannot change all members at once.",
             some_run(REPLACED, changed, target="n3,n4,n5"),
             never(REPLACED, changed, target="n3,n4,n5", dead="n4,n5"),
+            about=[subjects.VOTER_ADDED & subjects.REMOVAL],
         ),
     ),
     limitations="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
@@ -82,28 +93,33 @@ SECOND_MEMBER = Question(
         line(
             "A quorum now needs both members, and the second has not started yet.",
             "The second member is not the cause: one of two is enough.",
-            never(PROGRESS, committed, servers=2, down=1),
+            never(GROWTH, write_after_change, servers=2, members=1, learners=0, dead="n2"),
+            about=[subjects.VOTER_ADDED & subjects.MEMBER_DOWN & subjects.WRITE],
         ),
         line(
             "Start it, and writes resume.",
             "Even with both up, nothing can be written.",
-            some_run(PROGRESS, committed, servers=2),
+            some_run(GROWTH, write_after_change, servers=2, members=1, learners=0, dead="n2", starts=1),
+            about=[subjects.VOTER_ADDED & subjects.RESTART & subjects.WRITE],
         ),
     ),
     more=(
         line(
             "Do not stop at two members: two tolerate {} failures, and three tolerate {}.",
             "Under these rules a third member does not help: two tolerate {} failures, and three tolerate {}.",
+            never(PROGRESS, committed, servers=2, down=1),
             some_run(PROGRESS, committed, servers=3, down=1),
             arguments=lambda: (tolerated(2), tolerated(3)),
+            about=[subjects.QUORUM_DOWN, subjects.MEMBER_DOWN & subjects.WRITE],
         ),
         line(
             "If the second member cannot start, it cannot be removed either, because the removal must be committed.",
             "If the second cannot start, simply remove it.",
-            never(PROGRESS, committed, servers=2, down=1),
+            never(REPLACED_ONE, changed, servers=2, members=2, target="n1", dead="n2", protocol=ChangeOnCommit),
+            about=[subjects.REMOVAL & subjects.QUORUM_DOWN],
         ),
     ),
-    limitations="to recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
+    background="To recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
     pages=("https://etcd.io/docs/latest/op-guide/runtime-configuration/",),
     sources=("https://github.com/etcd-io/etcd/issues/7820", "https://github.com/etcd-io/etcd/issues/3505"),
 )
@@ -117,12 +133,14 @@ DEAD_MEMBER = Question(
             "It has no reason to refuse: four members have a quorum of {}, and two are enough.",
             never(REPLACED_ONE, changed, target="n1,n2,n3,n4", dead="n3,n4"),
             arguments=lambda: (majority(4),),
+            about=[subjects.VOTER_ADDED & subjects.MEMBER_DOWN],
         ),
         line(
             "Remove the dead one first, and then add the new one.",
             "The dead one cannot be removed.",
             some_run(REPLACED_ONE, changed, target="n1,n2", dead="n3"),
             some_run(REPLACED_ONE, changed, servers=3, members=2, target="n1,n2,n3"),
+            about=[subjects.REMOVAL & subjects.MEMBER_DOWN, subjects.VOTER_ADDED],
         ),
     ),
     sources=("https://github.com/etcd-io/etcd/issues/10499", "https://github.com/etcd-io/etcd/issues/6103"),
@@ -137,21 +155,24 @@ LOST_QUORUM = Question(
             "The surviving member can still commit writes.",
             never(PROGRESS, committed, servers=3, down=2),
             never(REPLACED_ONE, changed, target="n1,n2", dead="n2,n3"),
+            about=[subjects.REMOVAL & subjects.QUORUM_DOWN],
         ),
         line(
             "Create a new cluster from the surviving member. Writes that it had not received are lost, even if they were acknowledged.",
             "Create a new cluster from the surviving member. No acknowledged write is lost.",
-            some_run(WRITES, acknowledged_survives, protocol=NewClusterOfOne),
+            some_run(SURVIVOR, acknowledged_survives, protocol=NewClusterOfOne),
+            about=[subjects.WRITE & subjects.QUORUM_DOWN & subjects.ELECTION],
         ),
         line(
             "Then add others, one at a time.",
             "No members can be added to it.",
             some_run(REPLACED_ONE, changed, servers=2, members=1, target="n1,n2"),
+            about=[subjects.VOTER_ADDED],
         ),
     ),
     documented=(
-        "to do so, stop the apiservers, save a snapshot of the surviving member (`etcdctl snapshot save`) and restore it as a new cluster (`etcdutl snapshot restore`), or "
-        "start that member once with `--force-new-cluster`. An older snapshot loses more data."
+        "To create the new cluster, stop the apiservers, save a snapshot of the surviving member (`etcdctl snapshot save`) and restore it as a new cluster "
+        "(`etcdutl snapshot restore`), or start that member once with `--force-new-cluster`. An older snapshot loses more data."
     ),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
 )
@@ -161,15 +182,17 @@ WIPED_DISK = Question(
     "The disk of one member was wiped. Can I just start it again?",
     short=(
         line(
-            "No. etcd normally refuses to start or panics, and for good reason: the member has lost the entries that it confirmed, so an acknowledged write could be lost.",
+            "No. The member has lost the entries that it confirmed, so an acknowledged write could be lost.",
             "Yes. No data is lost.",
             some_run(RAFT, safety.leader_completeness, protocol=WipedDisk, terms=2, entries=1, requests=1, crashes=1),
+            about=[subjects.WRITE & subjects.CRASH & subjects.RESTART],
         ),
         line(
             "Remove it, and add it again as a new member.",
             "It cannot be removed while it is down.",
             some_run(REPLACED_ONE, changed, target="n1,n2", dead="n3"),
             some_run(REPLACED_ONE, changed, servers=3, members=2, target="n1,n2,n3"),
+            about=[subjects.REMOVAL & subjects.MEMBER_DOWN, subjects.VOTER_ADDED],
         ),
     ),
     more=(
@@ -177,12 +200,13 @@ WIPED_DISK = Question(
             "It has also lost the record of its vote, so two elections can be won in one term.",
             "Its lost vote does no harm: no two elections are won in one term.",
             some_run(RAFT, safety.election_safety, protocol=WipedDisk, terms=1, entries=0, requests=0, in_flight=None, crashes=1),
+            about=[subjects.CRASH & subjects.RESTART & subjects.ELECTION],
         ),
     ),
     documented=(
-        "etcd's own checks. With `--initial-cluster-state new` the member exits with `member … has already been bootstrapped`. With `existing` it panics with "
-        "`tocommit(…) is out of range` when the leader's heartbeat arrives. Do not rely on either: the first needs a reachable peer, and the second a leader that "
-        "remembers the member's old log."
+        "etcd normally refuses to start or panics. With `--initial-cluster-state new` the member exits with `member … has already been bootstrapped`. With `existing` it "
+        "panics with `tocommit(…) is out of range` when the leader's heartbeat arrives. Do not rely on either: the first needs a reachable peer, and the second a leader "
+        "that remembers the member's old log."
     ),
     sources=("https://github.com/etcd-io/etcd/issues/3453",),
 )
@@ -195,12 +219,15 @@ RETURNING_MEMBER = Question(
             "While isolated, it kept starting elections. When it returns with a higher term, the leader steps down.",
             "The returning member is not the cause: it never makes a leader step down.",
             some_run(RETURN, pre_vote.leader_unseated),
+            about=[subjects.PARTITION & subjects.ELECTION & subjects.RECONNECTION],
         ),
         line(
-            "PreVote, the default since etcd 3.5, prevents this.",
+            "PreVote prevents this.",
             "PreVote does not prevent it.",
             never(RETURN_PREVOTE, pre_vote.leader_unseated),
+            about=[subjects.PARTITION & subjects.ELECTION & subjects.RECONNECTION],
         ),
     ),
+    background="PreVote is the default since etcd 3.5.",
     sources=("https://github.com/etcd-io/etcd/issues/8499", "https://github.com/etcd-io/etcd/issues/14893"),
 )

@@ -5,6 +5,7 @@ from itertools import count
 from attrs import evolve
 
 from seatrial.article.claim import always, never, some_run
+from seatrial.article.evidence import subjects
 from seatrial.article.evidence.counts import practice_table
 from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.topology import external, stacked
@@ -31,18 +32,21 @@ TWO_DATACENTRES = Question(
             always(PARTITIONED, eventually_committed, split="3+2", clients=1),
             some_run(PARTITIONED, committed, split="2+3", clients=2),
             always(PARTITIONED, eventually_committed, split="2+3", clients=2),
+            about=[subjects.PARTITION & subjects.WRITE],
         ),
         line(
             "The side with two cannot.",
             "The side with two can also write, so the two sides may diverge.",
             never(PARTITIONED, committed, split="3+2", clients=2),
             never(PARTITIONED, committed, split="2+3", clients=1),
+            about=[subjects.PARTITION & subjects.WRITE & subjects.ELECTION],
         ),
         line(
-            "If one of the three then fails, neither side can write until that member or the link recovers.",
+            "If one of the three then fails, neither side can write.",
             "If one of the three then fails, one side can still write.",
             never(PARTITIONED, committed, split="3+2", clients=1, dead="n3"),
             never(PARTITIONED, committed, split="3+2", clients=2, dead="n3"),
+            about=[subjects.PARTITION & subjects.MEMBER_DOWN & subjects.WRITE],
         ),
     ),
     more=(
@@ -51,6 +55,7 @@ TWO_DATACENTRES = Question(
             "An old leader on the side with two remains leader.",
             some_run(PARTITIONED_CHECK_QUORUM, raft.leader_gives_up, split="2+3", clients=1),
             never(PARTITIONED_CHECK_QUORUM, committed, split="2+3", clients=1),
+            about=[subjects.PARTITION & subjects.WRITE & subjects.QUORUM_CHECK],
         ),
     ),
     pages=("https://etcd.io/docs/latest/op-guide/failures/",),
@@ -65,6 +70,7 @@ THREE_DATACENTRES = Question(
             "With two datacentres, writes continue even if the larger one is lost.",
             never(PARTITIONED, committed, split="3+2", dead="n1,n2,n3", clients=2),
             quorum.majorities_intersect,
+            about=[subjects.QUORUM_DOWN],
         ),
         line(
             (
@@ -77,6 +83,7 @@ THREE_DATACENTRES = Question(
             some_run(PARTITIONED, committed, split="4+1", dead="n5", clients=1),
             never(PARTITIONED, committed, split="3+2", dead="n1,n2,n3", clients=2),
             never(PARTITIONED, committed, servers=4, split="2+2", dead="n1,n2", clients=2),
+            about=[subjects.MEMBER_DOWN & subjects.WRITE, subjects.QUORUM_DOWN],
         ),
     ),
     more=(
@@ -84,18 +91,22 @@ THREE_DATACENTRES = Question(
             "If all links between the three sites are cut at once, no site can write.",
             "Even if all links between the three sites are cut, one site can write.",
             *(never(PARTITIONED, committed, split="2+2+1", clients=part) for part in (1, 2, 3)),
+            about=[subjects.PARTITION & subjects.WRITE],
         ),
         line(
             "If only the link between the two large sites is cut, they can repeatedly depose each other's leader through the arbiter.",
             "If only the link between the two large sites is cut, leadership is stable.",
             some_run(PARTIAL, liveness.a_leader_stays),
+            about=[subjects.PARTITION & subjects.ELECTION],
         ),
         line(
-            "With PreVote and CheckQuorum, the default since etcd 3.5, leadership is stable.",
+            "With PreVote and CheckQuorum, leadership is stable.",
             "PreVote and CheckQuorum do not help there.",
             always(PARTIAL_PREVOTE, liveness.a_leader_stays),
+            about=[subjects.PARTITION & subjects.QUORUM_CHECK],
         ),
     ),
+    background="PreVote is the default since etcd 3.5.",
     limitations="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
 )
 
@@ -108,11 +119,13 @@ TIMED_OUT_WRITE = Question(
             "The timeout shows whether the write was applied.",
             some_run(RETRY, store.unknown_write_applied),
             some_run(RETRY, store.unacknowledged_write_lost),
+            about=[subjects.WRITE & subjects.TIMEOUT, subjects.WRITE & subjects.CRASH],
         ),
         line(
             "You can safely retry creating an object with a fixed name: it is never created twice.",
             "Do not simply retry: the object may be created twice.",
             always(RETRY, store.created_once),
+            about=[subjects.WRITE & subjects.TIMEOUT],
         ),
     ),
     more=(
@@ -120,6 +133,7 @@ TIMED_OUT_WRITE = Question(
             "If the retry reports that the object already exists, your first request may have created it.",
             "A retry is never rejected because the first request succeeded.",
             some_run(RETRY, store.retry_finds_it_done),
+            about=[subjects.WRITE & subjects.TIMEOUT],
         ),
     ),
     limitations=(
@@ -136,13 +150,16 @@ DEPOSED_LEADER = Question(
             "Yes, if the read is serializable. It responds from local data, which may lack a write that its successor has acknowledged.",
             "No. It never returns stale data.",
             some_run(DEPOSED, store.deposed_leader_answers),
+            about=[subjects.PARTITION & subjects.ELECTION & subjects.WRITE & subjects.READ],
         ),
         line(
-            "A linearizable read, the default, is never stale: it waits for a majority, which the old leader cannot reach.",
+            "A linearizable read is never stale: it waits for a majority, which the old leader cannot reach.",
             "A linearizable read can also be stale.",
             always(DEPOSED, store.quorum_read_is_current),
+            about=[subjects.PARTITION & subjects.ELECTION & subjects.WRITE & subjects.READ],
         ),
     ),
+    background="Reads in etcd are linearizable by default.",
     sources=("https://github.com/etcd-io/etcd/issues/741",),
 )
 
@@ -166,12 +183,14 @@ TWO_FAILURES = Question(
             topology.external_costs_half_as_much_again,
             *(always(TOPOLOGY, kubernetes.the_pod_runs, control_planes=3, members=5, dead=dead) for dead in ("cp1,cp2", "cp1,db1", "db1,db2")),
             arguments=_sizes_for_two_failures,
+            about=[subjects.APISERVER_DOWN & subjects.MEMBER_DOWN & subjects.WRITE],
         ),
         line(
             "A fourth member does not help: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             "A fourth member tolerates one more failure: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             never(TOPOLOGY, reachability.pod_runs, control_planes=3, members=4, dead="db1,db2"),
             arguments=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
+            about=[subjects.QUORUM_DOWN & subjects.WRITE],
         ),
     ),
     tables=(evolve(practice_table("placements"), title=PLACEMENTS),),

@@ -1,6 +1,6 @@
 """Render the answer to an operator's question, followed by its evidence, as Markdown or JSON."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from seatrial.article.claim import Search
 from seatrial.article.evaluation import EvidenceResult
@@ -18,7 +18,8 @@ from seatrial.locale import LANGUAGES
 INTRODUCTION = (
     "Each answer is computed on demand from evidence: a search that exhausts a small cluster's states or "
     "finds a shortest trace, a lemma proved for any number of members, or a calculated table. If a rule of "
-    "the model changes, so does the answer. Search results are valid only within their bounds."
+    "the model changes, so does the answer. The evidence must contain the events that a sentence is about. "
+    "Facts from other sources are labelled as quoted. Search results are valid only within their bounds."
 )
 
 
@@ -52,8 +53,8 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     question = result.question
     yield f"> {formatter(question.question)}\n"
     yield f"**{short_answer(result, formatter)}**\n"
-    if result.more:
-        yield f"{sentences(result.more, formatter)}\n"
+    if details := _details(result, formatter):
+        yield f"{details}\n"
     if question.limitations:
         yield formatter("Not in the model: {}", question.limitations) + "\n"
     yield formatter("{}:", "Evidence") + "\n"
@@ -88,24 +89,20 @@ def _outcome(item: EvidenceResult, formatter: Formatter) -> str:
 
 
 def short_answer(result: AnsweredQuestion, formatter: Formatter) -> str:
-    """Return the short answer, including any facts taken from the documentation."""
-    documented = result.question.documented
-    text = sentences(result.short, formatter)
-    return (
-        text
-        if documented is None
-        else _join_sentences((text, formatter("Not in the model: {}", documented)), formatter)
-    )
+    """Return the short answer, followed by any quoted facts that it needs."""
+    quoted = formatter.quoted(result.question.documented)
+    return formatter.sentences((sentences(result.short, formatter), quoted))
 
 
-def _join_sentences(texts: Iterable[str], formatter: Formatter) -> str:
-    """Join sentences, without spaces in Chinese."""
-    return ("" if formatter.language.startswith("zh") else " ").join(texts)
+def _details(result: AnsweredQuestion, formatter: Formatter) -> str:
+    """Return the rest of the answer, followed by any quoted background."""
+    quoted = formatter.quoted(result.question.background)
+    return formatter.sentences((sentences(result.more, formatter), quoted))
 
 
 def sentences(lines: Sequence[LineResult], formatter: Formatter) -> str:
     """Translate and join the sentences of an answer."""
-    return _join_sentences((formatter(line.text) for line in lines), formatter)
+    return formatter.sentences(formatter(line.text) for line in lines)
 
 
 def caption(result: AnsweredQuestion) -> Caption:
@@ -143,7 +140,7 @@ def question_json(result: AnsweredQuestion, formatter: Formatter) -> Json:
         "question": formatter(result.question.question),
         "verdict": "unsettled" if result.is_inconclusive else "answered",
         "answer": short_answer(result, formatter),
-        "more": sentences(result.more, formatter),
+        "more": _details(result, formatter),
         "evidence": [
             {**evidence_json(item, formatter), "command": command_of(item)}
             for item in result.evidence_results

@@ -52,6 +52,14 @@ class Formatter:
         """Return table columns with translated headings and cells."""
         return {self(heading): lambda row, cell=cell: self(cell(row)) for heading, cell in columns.items()}  # type: ignore[misc]
 
+    def sentences(self, texts: Iterable[str]) -> str:
+        """Join translated sentences, without spaces in Chinese."""
+        return ("" if self.language.startswith("zh") else " ").join(filter(None, texts))
+
+    def quoted(self, facts: str | None) -> str:
+        """Label facts that no evidence tests. Return an empty string if there are none."""
+        return "" if facts is None else self("Quoted, not computed: {}", facts)
+
     def steps(self, count: int) -> str:
         return self("{} step" if count == 1 else "{} steps", count)
 

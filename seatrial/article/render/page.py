@@ -88,6 +88,8 @@ def _claim_lines(result: ClaimResult, formatter: Formatter) -> Iterator[str]:
     correction = formatter.correction(result)
     if correction:
         yield LABEL.sub(r"**\1**\2", correction) + "\n"
+    if claim.quoted:
+        yield LABEL.sub(r"**\1**\2", formatter.quoted(claim.quoted)) + "\n"
     groups = result.as_said, result.under_condition, result.as_corrected
     for title, group in zip(GROUPS, groups, strict=True):
         if group:

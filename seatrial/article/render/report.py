@@ -36,10 +36,14 @@ def claim_json(result: ClaimResult, formatter: Formatter) -> Json:
     mutant.
     """
     is_unsettled = result.mutant is None and result.verdict is ClaimVerdict.UNSETTLED
+    claim = result.claim
+    correct = formatter.sentences(
+        (formatter(claim.correction or claim.reason), formatter.quoted(claim.quoted))
+    )
     return {
         **claims_json([result], formatter),
         "verdict": result.verdict.value,
-        "correct": None if is_unsettled else formatter(result.claim.correction or result.claim.reason),
+        "correct": None if is_unsettled else correct,
         "trace": result.trace and result.trace.as_json(),
     }
 
@@ -50,7 +54,7 @@ def correction_json(result: ClaimResult) -> Json:
     ``correct_holds`` is null if the evidence is inconclusive, or the mutant was not applied to all of it.
     """
     holds, rules = None, None
-    if not result.interrupted:
+    if not result.interrupted and result.missing is None:
         baseline = result if result.mutant is None else ClaimEvaluator().evaluate(result.claim)
         is_true = baseline.verdict is ClaimVerdict.TRUE
         support = (*result.as_corrected, *(result.as_said if is_true else result.under_condition))

@@ -1,0 +1,109 @@
+"""The events that a sentence is about, and the check that its evidence contains them.
+
+A search can come out as expected for the wrong reason: no write is lost if nothing fails. So each sentence
+declares its subjects (see `seatrial.article.evidence.subjects`), and is undecided if one is absent.
+"""
+
+from collections import deque
+from collections.abc import Callable, Iterator, Sequence
+from itertools import islice
+from typing import Self
+
+from attrs import field, frozen
+
+from seatrial.checker.case import Case
+from seatrial.checker.search.verdict import Result
+from seatrial.core.process import Local
+from seatrial.core.system import Action, System
+from seatrial.core.text import joined
+
+Locals = tuple[Local, ...]
+
+MAX_TRANSITIONS = 200_000
+"""How far to look for a matching step in an exhaustive search. An event beyond that counts as absent."""
+
+
+@frozen
+class Transition:
+    """An action with the local states before and after it."""
+
+    before: Locals
+    action: Action
+    after: Locals
+
+
+@frozen
+class Event:
+    """Something that happens in a run, or that has happened before it starts.
+
+    Attributes:
+        name: A noun phrase, such as "a crash".
+        kinds: The action kinds that can be this event.
+        matches: Selects among the transitions of those kinds. By default, all of them count.
+        initially: Whether a scenario starts after the event, for example with a server down.
+    """
+
+    name: str
+    kinds: tuple[str, ...]
+    matches: Callable[[Transition], bool] | None = field(default=None, eq=False)
+    initially: Callable[[Case], bool] = field(default=lambda _: False, eq=False)
+
+    def occurs(self, case: Case, result: Result) -> bool:
+        """Return whether the event is in a search's trace or, if it found none, in any of its runs."""
+        if self.initially(case):
+            return True
+        if result.violation is not None:
+            transitions = _run(case.system, result.violation.actions)
+        elif not any(result.taken.get(kind) for kind in self.kinds):
+            return False
+        elif self.matches is None:
+            return True
+        else:
+            transitions = islice(_reachable(case.system), MAX_TRANSITIONS)
+        return any(
+            step.action.kind in self.kinds and (self.matches is None or self.matches(step))
+            for step in transitions
+        )
+
+
+@frozen
+class Subject:
+    """Events that a single piece of evidence must contain. Combine subjects with ``&``."""
+
+    events: tuple[Event, ...]
+
+    def __and__(self, other: Self) -> "Subject":
+        return Subject((*self.events, *other.events))
+
+    @property
+    def name(self) -> str:
+        return joined(" + ", [event.name for event in self.events])
+
+    def occurs(self, case: Case, result: Result) -> bool:
+        """Return whether a search contains all the events."""
+        return all(event.occurs(case, result) for event in self.events)
+
+
+def _run(system: System, actions: Sequence[Action]) -> Iterator[Transition]:
+    """Yield the transitions of a run from the initial state."""
+    state = system.initial()
+    for action in actions:
+        stepped = system.step(state, action)
+        assert stepped is not None, "a search reports only enabled actions"
+        yield Transition(state.locals, action, stepped[0].locals)
+        state = stepped[0]
+
+
+def _reachable(system: System) -> Iterator[Transition]:
+    """Yield the transitions within the bounds, breadth first."""
+    visited = {system.initial()}
+    queue = deque(visited)
+    while queue:
+        state = queue.popleft()
+        for action, successor, exceeded_bounds in system.actions(state):
+            if exceeded_bounds:
+                continue
+            yield Transition(state.locals, action, successor.locals)
+            if successor not in visited:
+                visited.add(successor)
+                queue.append(successor)
