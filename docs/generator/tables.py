@@ -26,9 +26,9 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.model.raft.variants.snapshots.rules import Snapshots, UnbatchedSnapshots
 from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer, Transfer
+from seatrial.properties.catalogue import SCENARIOS_OF
 from seatrial.properties.kubernetes.scenarios import SCENARIOS as KUBERNETES
 from seatrial.properties.raft.extensions import EXTENSIONS
-from seatrial.properties.raft.operations import OPERATIONS
 from seatrial.properties.raft.scenarios import RAFT_SCENARIOS
 
 ROOT = Path(__file__).parents[2]
@@ -68,7 +68,9 @@ def variants() -> Lines:
     for protocol in VARIANTS:
         yield f"### {protocol.__name__}\n"
         yield f"{description_of(protocol)} (`{protocol.__module__.replace('.', '/')}.py`)\n"
-        yield from _rules(rules_of(protocol)[name] for name in rules_of(protocol) if name in vars(protocol))
+        overridden = [rule for name, rule in rules_of(protocol).items() if name in vars(protocol)]
+        bases = " and ".join(f"`{base.__name__}`" for base in protocol.__bases__)
+        yield from _rules(overridden) if overridden else [f"It combines {bases}, and overrides no rule."]
         yield ""
 
 
@@ -85,9 +87,12 @@ def witnesses() -> Lines:
 def scenarios() -> Lines:
     """Tabulate the Raft scenarios."""
     rows = (
-        (f"`{scenario.name}`", scenario.summary, f"`{scenario.protocol.__name__}`")
-        for scenario in (*RAFT_SCENARIOS, *OPERATIONS, *EXTENSIONS)
-        if scenario.protocol
+        (
+            f"`{scenario.name}`",
+            scenario.summary,
+            f"`{scenario.protocol.__name__}`" if scenario.protocol else "",
+        )
+        for scenario in (*SCENARIOS_OF["raft"](), *SCENARIOS_OF["ongaro"]())
     )
     yield from _table(("scenario", "description", "protocol"), rows)
 

@@ -1,4 +1,6 @@
-"""Termination detection in a ring (Dijkstra, Feijen, van Gasteren), after ``EWD840`` in the TLA+ examples.
+"""Termination detection in a ring, after ``EWD840`` by Stephan Merz in the TLA+ examples.
+
+The algorithm is by Dijkstra, Feijen and van Gasteren.
 
 A token travels from the last node down to node 0. A node that wakes one that the token may have passed turns
 black, and blackens the token. A white token at an idle, white node 0 proves that every node is idle.

@@ -1,5 +1,7 @@
 """A key-value store with snapshot isolation, after ``KeyValueStore`` in the TLA+ examples.
 
+That specification is by Andrew Helwer and Murat Demirbas.
+
 A transaction works on a copy of the store. It can commit unless another transaction has meanwhile committed
 a write to a key that it also wrote.
 """

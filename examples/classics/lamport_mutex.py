@@ -1,4 +1,4 @@
-"""Leslie Lamport's distributed mutual exclusion, after ``LamportMutex`` in the TLA+ examples.
+"""Leslie Lamport's mutual exclusion, after ``LamportMutex`` by Stephan Merz in the TLA+ examples.
 
 Requests carry logical timestamps, and the oldest goes first. Links are FIFO, so a node that has a peer's
 acknowledgement also has every earlier request of that peer.

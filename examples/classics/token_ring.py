@@ -1,5 +1,7 @@
 """Edsger Dijkstra's self-stabilizing token ring (EWD 426), after ``TokenRing`` in the TLA+ examples.
 
+That specification is by Murat Demirbas and Markus Kuppe.
+
 Node 0 has a token if its counter equals its predecessor's, and any other node if the two differ. Whatever the
 counters are at first, exactly one token remains, provided that they have enough values.
 """

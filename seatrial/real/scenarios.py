@@ -40,7 +40,7 @@ def no_panic(server: RealServer) -> PropertyResult:
     return say("{} gave up: {}", server.id, server.panic) if server.panic else None
 
 
-@always(Shape.ONE, RealServer, cites="dissertation §6.4")
+@always(Shape.ONE, RealServer, cites="Ongaro's dissertation §6.4")
 def linearizable_reads(server: RealServer) -> PropertyResult:
     """A read sees every entry that was committed before it began."""
     stale = (read for read in server.answered if read.seen < read.committed)

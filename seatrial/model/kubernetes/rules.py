@@ -38,7 +38,7 @@ class Kubernetes:
         replicas: The ReplicaSet's desired number of pods.
         addresses: The number of pod addresses per node.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
-        as_released: Whether the components behave as in release 0.1, without its later corrections.
+        as_released: Whether the components behave as in release 0.1.0, without its later corrections.
 
     Example:
         Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::

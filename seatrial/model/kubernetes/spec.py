@@ -100,7 +100,7 @@ class Spec:
         budgets: The bounds on writes and faults.
         partitions_kubelets: Whether kubelets can be partitioned even if the cluster has proxies.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
-        as_released: Whether the components behave as in release 0.1, without its later corrections.
+        as_released: Whether the components behave as in release 0.1.0, without its later corrections.
 
     Example:
         ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``

@@ -26,7 +26,10 @@ def disks_and_apiserver(local: Any) -> Any:
 
 
 @always(
-    Shape.ALL, object, cites="etcd documentation, KV API guarantees; §5.3", projection=disks_and_apiserver
+    Shape.ALL,
+    object,
+    cites="etcd documentation, KV API guarantees; Raft paper §5.3",
+    projection=disks_and_apiserver,
 )
 def acknowledged_on_majority_of_disks(states: tuple[Any, ...]) -> PropertyResult:
     """An acknowledged object is in the logs of a majority of the Raft group."""

@@ -64,7 +64,7 @@ def one_replaced_keeps_intersection() -> Any:
     return Implies(And(WELL_FORMED, replaced, _is_majority("A", "old"), _is_majority("B", "new")), INTERSECT)
 
 
-@lemma(_explain, cites="§6")
+@lemma(_explain, cites="Raft paper §6")
 def joint_majority_meets_both() -> Any:
     """A set with majorities of both configurations intersects every old and every new majority."""
     return Implies(
@@ -73,7 +73,7 @@ def joint_majority_meets_both() -> Any:
     )
 
 
-@lemma(_explain, cites="§6; CCF, NSDI 2025", expected="refuted")
+@lemma(_explain, cites="Raft paper §6; CCF, NSDI 2025", expected="refuted")
 def majority_of_union_meets_old() -> Any:
     """A majority of the union of both configurations intersects every old majority."""
     in_union = And(CHANGE.size_outside("A", "old", "new") == 0)

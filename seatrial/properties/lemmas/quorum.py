@@ -60,7 +60,7 @@ def _always_intersect(size: Any, members: Any) -> Any:
 # Quorum intersection
 
 
-@lemma(_describe_disjoint, cites="§5.2")
+@lemma(_describe_disjoint, cites="Raft paper §5.2")
 def majorities_intersect() -> Any:
     """Any two majorities of the same members intersect."""
     a_is_majority = quorum.is_quorum(SETS.size("A"), SETS.size())
@@ -74,14 +74,14 @@ def majorities_intersect() -> Any:
     lambda model: (
         f"{_describe_overlap(model['s'], model['N'])}, and the quorum is {quorum.majority(model['N'])}"
     ),
-    cites="§5.2",
+    cites="Raft paper §5.2",
 )
 def majority_is_least() -> Any:
     """A majority is the smallest size at which any two sets of members intersect."""
     return Implies(And(n >= 1, s >= 0, s <= n), _always_intersect(s, n) == quorum.is_quorum(s, n))
 
 
-@lemma(_describe_disjoint, cites="§5.2; akka-raft#42", expected="refuted")
+@lemma(_describe_disjoint, cites="Raft paper §5.2; akka-raft#42", expected="refuted")
 def halves_intersect() -> Any:
     """Any two sets of N // 2 out of N >= 2 members intersect."""
     half = SETS.size() // 2
@@ -166,13 +166,13 @@ def _describe_followers(model: Counterexample) -> str:
     )
 
 
-@lemma(_describe_followers, cites="§5.3")
+@lemma(_describe_followers, cites="Raft paper §5.3")
 def followers_only_stops_three() -> Any:
     """If N // 2 + 1 *followers* had to confirm, three members could commit only with all three up."""
     return Implies(And(n == 3, f >= 0, f < n), _followers_suffice(n, f) == (f == 0))
 
 
-@lemma(_describe_followers, cites="§5.3")
+@lemma(_describe_followers, cites="Raft paper §5.3")
 def followers_only_tolerates_one_fewer() -> Any:
     """If N // 2 + 1 *followers* had to confirm, every group would tolerate exactly one failure fewer; one
     or two members could commit nothing at all.
@@ -215,7 +215,7 @@ def failure_tolerance(members: int, quorum_size: int, tolerated: int) -> Lemma:
             f"Of {_members(members)}, any two sets of {quorum_size} intersect, and smaller sets need not; "
             f"after f failures a majority is left exactly when f <= {tolerated}."
         ),
-        cites="§5.2; etcd FAQ, What is failure tolerance?",
+        cites="Raft paper §5.2; etcd FAQ, What is failure tolerance?",
         claim=claim,
         format_counterexample=explain,
     )

@@ -29,7 +29,7 @@ def _server(name: ServerId, term: int, log: Log, role: Role, commit_index: int) 
     return Server(name, Durable(current_term=term, log=log), Volatile(frozenset(), role, commit_index))
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.2", projection=_leadership_and_log)
+@always(Shape.PAIR, Server, cites="Raft paper, Figure 3, §5.2", projection=_leadership_and_log)
 def election_safety(a: Server, b: Server) -> PropertyResult:
     """No two servers lead the same term at the same time."""
     if a.id == b.id or not a.leads() or not b.leads():
@@ -43,7 +43,7 @@ log_matching = evolve(raft_safety.log_matching, of=Server)
 leader_append_only = evolve(raft_steps.leader_append_only, of=Server)
 
 
-@always(Shape.ONE, Server, cites="Figure 2 (state: commitIndex)")
+@always(Shape.ONE, Server, cites="Raft paper, Figure 2 (state: commitIndex)")
 def commit_index_within_log(server: Server) -> PropertyResult:
     """A server's commit index is not beyond the end of its log."""
     commit_index, last = server.volatile.commit_index, len(server.durable.log)
@@ -52,7 +52,13 @@ def commit_index_within_log(server: Server) -> PropertyResult:
     return say("{} has commit index {}, and its log ends at index {}", server.id, commit_index, last)
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", projection=_leadership_and_log, include_self=True)
+@always(
+    Shape.PAIR,
+    Server,
+    cites="Raft paper, Figure 3, §5.4.3",
+    projection=_leadership_and_log,
+    include_self=True,
+)
 def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     """Two servers have the same entry at every index that both know to be committed."""
     for index, (entry_a, entry_b) in enumerate(zip(_committed(a), _committed(b), strict=False), start=1):
@@ -68,7 +74,9 @@ def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4", projection=_leadership_and_log, include_self=True)
+@always(
+    Shape.PAIR, Server, cites="Raft paper, Figure 3, §5.4", projection=_leadership_and_log, include_self=True
+)
 def leader_completeness(a: Server, b: Server) -> PropertyResult:
     """A leader's log has every entry that a server of its term, or an older one, knows to be committed.
 
@@ -88,20 +96,20 @@ def leader_completeness(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ONE, Server, cites="§5.2")
+@sometimes(Shape.ONE, Server, cites="Raft paper §5.2")
 def leader_elected(server: Server) -> PropertyResult:
     """A leader is elected."""
     return say("{} leads term {}", server.id, server.durable.current_term) if server.leads() else None
 
 
-@sometimes(Shape.ONE, Server, cites="§5.3")
+@sometimes(Shape.ONE, Server, cites="Raft paper §5.3")
 def entry_committed(server: Server) -> PropertyResult:
     """An entry is committed."""
     committed = _committed(server)
     return say("{} knows {} to be committed", server.id, committed[0]) if committed else None
 
 
-@sometimes(Shape.STEP, Server, cites="§5.3, Figure 7")
+@sometimes(Shape.STEP, Server, cites="Raft paper §5.3, Figure 7")
 def entry_removed(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is removed."""
     if len(after.durable.log) >= len(before.durable.log):

@@ -52,13 +52,13 @@ RANDOM = Fairness(
 """Every deliverable message disables timeouts, so weak fairness alone would not force them to fire."""
 
 
-@eventually(Server, fairness=TIMELY, cites="§5.2, §5.6", projection=projections.term_and_role)
+@eventually(Server, fairness=TIMELY, cites="Raft paper §5.2, §5.6", projection=projections.term_and_role)
 def a_leader_is_elected(servers: tuple[Server, ...]) -> GoalResult:
     """A leader is eventually elected."""
     return None if any(server.leads() for server in servers) else "no server leads"
 
 
-@eventually_always(Server, fairness=TIMELY, cites="§5.6", projection=projections.term_and_role)
+@eventually_always(Server, fairness=TIMELY, cites="Raft paper §5.6", projection=projections.term_and_role)
 def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     """Eventually there is always a leader, with a majority in its term.
 
@@ -71,7 +71,9 @@ def a_leader_stays(servers: tuple[Server, ...]) -> GoalResult:
     return "no server leads a term that a majority is in"
 
 
-@always_eventually(Server, fairness=RANDOM, cites="§5.4, §5.6, §6", projection=projections.role_and_log)
+@always_eventually(
+    Server, fairness=RANDOM, cites="Raft paper §5.4, §5.6, §6", projection=projections.role_and_log
+)
 def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     """There is a leader infinitely often, provided that a majority of the voters are up.
 
@@ -108,7 +110,9 @@ def uncommitted_entry(servers: tuple[Server, ...]) -> GoalResult:
     return None
 
 
-@leads_to(Server, uncommitted_entry, fairness=DELIVERED, cites="§5.3", projection=projections.leader_log)
+@leads_to(
+    Server, uncommitted_entry, fairness=DELIVERED, cites="Raft paper §5.3", projection=projections.leader_log
+)
 def what_a_leader_takes_is_committed(servers: tuple[Server, ...]) -> GoalResult:
     """An entry that a leader appends in its own term is eventually committed, unless it stops leading."""
     return uncommitted_entry(servers)
@@ -128,7 +132,11 @@ def candidate_beside_leader(servers: tuple[Server, ...]) -> GoalResult:
 
 
 @leads_to(
-    Server, candidate_beside_leader, fairness=DELIVERED, cites="§5.2", projection=projections.term_and_role
+    Server,
+    candidate_beside_leader,
+    fairness=DELIVERED,
+    cites="Raft paper §5.2",
+    projection=projections.term_and_role,
 )
 def candidates_follow(servers: tuple[Server, ...]) -> GoalResult:
     """A candidate eventually follows the leader of its term, or one of the two enters another term."""

@@ -6,7 +6,7 @@ from seatrial.model.raft.state import Role, Server
 from seatrial.properties.raft import projections
 
 
-@always(Shape.ONE, Server, cites="dissertation §9.6; daos-stack/raft#70")
+@always(Shape.ONE, Server, cites="Ongaro's dissertation §9.6; daos-stack/raft#70")
 def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
     """A leader grants no pre-vote."""
     if not server.history.pre_votes_as_leader:
@@ -14,7 +14,7 @@ def leader_grants_no_pre_vote(server: Server) -> PropertyResult:
     return say("{} led term {} and granted a pre-vote", server.id, server.history.pre_votes_as_leader[0])
 
 
-@each_step(Server, cites="dissertation §9.6")
+@each_step(Server, cites="Ongaro's dissertation §9.6")
 def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResult:
     """A server that requests pre-votes keeps its term, and does not vote for itself."""
     if after.volatile is None or after.volatile.role is not Role.PRE_CANDIDATE:
@@ -29,7 +29,7 @@ def pre_candidate_keeps_its_term(before: Server, after: Server) -> PropertyResul
     return None
 
 
-@always(Shape.ALL, Server, cites="§5.2, dissertation §9.6", projection=projections.vote)
+@always(Shape.ALL, Server, cites="Raft paper §5.2, Ongaro's dissertation §9.6", projection=projections.vote)
 def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     """A term begins with a candidate that votes for itself, never with a pre-vote."""
     latest = max(server.durable.current_term for server in servers)
@@ -39,7 +39,7 @@ def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     return say("{} is in term {}, in which nobody was a candidate", in_latest_term[0].id, latest)
 
 
-@sometimes(Shape.STEP, Server, cites="dissertation §9.6; etcd#8499")
+@sometimes(Shape.STEP, Server, cites="Ongaro's dissertation §9.6; etcd#8499")
 def leader_unseated(before: Server, after: Server) -> PropertyResult:
     """A running leader discovers a newer term and steps down."""
     if not before.leads() or after.volatile is None or after.leads():

@@ -10,13 +10,13 @@ from seatrial.model.raft.state import Configuration, Server
 from seatrial.properties.raft import projections
 
 
-@sometimes(Shape.ONE, Server, cites="§5.2")
+@sometimes(Shape.ONE, Server, cites="Raft paper §5.2")
 def leader_elected(server: Server) -> PropertyResult:
     """A leader is elected."""
     return say("{} leads term {}", server.id, server.durable.current_term) if server.leads() else None
 
 
-@sometimes(Shape.PAIR, Server, cites="§5.2", projection=projections.elections)
+@sometimes(Shape.PAIR, Server, cites="Raft paper §5.2", projection=projections.elections)
 def leader_replaced(a: Server, b: Server) -> PropertyResult:
     """A leader is replaced by another in a later term."""
     if a.id == b.id or not a.history.elected or not b.history.elected:
@@ -27,7 +27,7 @@ def leader_replaced(a: Server, b: Server) -> PropertyResult:
     return say("{} was elected in term {}, and {} in term {}", a.id, earlier, b.id, later)
 
 
-@sometimes(Shape.ONE, Server, cites="§5.3")
+@sometimes(Shape.ONE, Server, cites="Raft paper §5.3")
 def entry_committed(server: Server) -> PropertyResult:
     """An entry is committed."""
     if not server.history.committed:
@@ -35,7 +35,7 @@ def entry_committed(server: Server) -> PropertyResult:
     return say("{} knows of {}", server.id, server.history.committed[0])
 
 
-@sometimes(Shape.STEP, Server, cites="§5.3, Figure 7")
+@sometimes(Shape.STEP, Server, cites="Raft paper §5.3, Figure 7")
 def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is overwritten."""
     if before.volatile is None or after.volatile is None:
@@ -46,7 +46,7 @@ def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ALL, Server, cites="§5.2", projection=projections.vote)
+@sometimes(Shape.ALL, Server, cites="Raft paper §5.2", projection=projections.vote)
 def split_vote(servers: tuple[Server, ...]) -> PropertyResult:
     """All servers have voted in one term, and no candidate has a majority."""
     terms = {server.durable.current_term for server in servers}
@@ -64,7 +64,7 @@ def split_vote(servers: tuple[Server, ...]) -> PropertyResult:
     )
 
 
-@sometimes(Shape.ONE, Server, cites="§6, dissertation §4.1")
+@sometimes(Shape.ONE, Server, cites="Raft paper §6, Ongaro's dissertation §4.1")
 def configuration_changed(server: Server) -> PropertyResult:
     """A configuration change completes."""
     for committed in projections.commits(server).history.committed:
@@ -74,7 +74,7 @@ def configuration_changed(server: Server) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.STEP, Server, cites="dissertation §6.2; etcd documentation, Failure modes")
+@sometimes(Shape.STEP, Server, cites="Ongaro's dissertation §6.2; etcd documentation, Failure modes")
 def leader_gives_up(before: Server, after: Server) -> PropertyResult:
     """A leader that cannot reach a majority steps down."""
     if not before.leads() or after.volatile is None or after.leads():

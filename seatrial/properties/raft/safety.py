@@ -11,7 +11,13 @@ from seatrial.model.raft.state import Log, Server, term_at
 from seatrial.properties.raft import projections
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.2", projection=projections.elections, include_self=True)
+@always(
+    Shape.PAIR,
+    Server,
+    cites="Raft paper, Figure 3, §5.2",
+    projection=projections.elections,
+    include_self=True,
+)
 def election_safety(a: Server, b: Server) -> PropertyResult:
     """At most one leader can be elected in a given term.
 
@@ -28,7 +34,7 @@ def election_safety(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.3", projection=projections.log)
+@always(Shape.PAIR, Server, cites="Raft paper, Figure 3, §5.3", projection=projections.log)
 def log_matching(a: Server, b: Server) -> PropertyResult:
     """If two logs contain an entry with the same index and term, then the logs are identical in all
     entries up through the given index.
@@ -60,7 +66,7 @@ def log_matching(a: Server, b: Server) -> PropertyResult:
 @always(
     Shape.PAIR,
     Server,
-    cites="Figure 3, §5.4",
+    cites="Raft paper, Figure 3, §5.4",
     projection=projections.leader_log_and_commits,
     include_self=True,
 )
@@ -83,7 +89,13 @@ def leader_completeness(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@always(Shape.PAIR, Server, cites="Figure 3, §5.4.3", projection=projections.commits, include_self=True)
+@always(
+    Shape.PAIR,
+    Server,
+    cites="Raft paper, Figure 3, §5.4.3",
+    projection=projections.commits,
+    include_self=True,
+)
 def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     """If a server has applied a log entry at a given index, no other server will ever apply a different
     log entry for the same index.
@@ -104,7 +116,7 @@ def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@always(Shape.ALL, Server, cites="§5.3, §5.4", projection=projections.log_and_commits)
+@always(Shape.ALL, Server, cites="Raft paper §5.3, §5.4", projection=projections.log_and_commits)
 def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
     """A committed entry is on the disks of a majority."""
     for server in servers:

@@ -8,7 +8,7 @@ from seatrial.core.text import say
 from seatrial.model.raft.state import Server
 
 
-@each_step(Server, cites="Figure 3, §5.3")
+@each_step(Server, cites="Raft paper, Figure 3, §5.3")
 def leader_append_only(before: Server, after: Server) -> PropertyResult:
     """A leader never overwrites or deletes entries in its log; it only appends new entries."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:
@@ -19,7 +19,7 @@ def leader_append_only(before: Server, after: Server) -> PropertyResult:
     return say("{}, leader of term {}, did not keep its log", after.id, after.durable.current_term)
 
 
-@each_step(Server, cites="§5.2, Figure 2 (state: votedFor)")
+@each_step(Server, cites="Raft paper §5.2, Figure 2 (state: votedFor)")
 def one_vote_per_term(before: Server, after: Server) -> PropertyResult:
     """A server votes for at most one candidate in a term, and remembers it across crashes."""
     voted_for, term = before.durable.voted_for, before.durable.current_term
@@ -36,7 +36,7 @@ def one_vote_per_term(before: Server, after: Server) -> PropertyResult:
     return None
 
 
-@each_step(Server, cites="§5.1, Figure 2 (state: currentTerm)")
+@each_step(Server, cites="Raft paper §5.1, Figure 2 (state: currentTerm)")
 def term_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A server's current term increases monotonically, even across crashes."""
     if after.durable.current_term >= before.durable.current_term:
@@ -46,7 +46,7 @@ def term_never_goes_back(before: Server, after: Server) -> PropertyResult:
     )
 
 
-@each_step(Server, cites="Figure 2 (state: commitIndex)")
+@each_step(Server, cites="Raft paper, Figure 2 (state: commitIndex)")
 def commit_index_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A server's commit index increases monotonically between crashes."""
     if before.volatile is None or after.volatile is None:
@@ -61,7 +61,7 @@ def commit_index_never_goes_back(before: Server, after: Server) -> PropertyResul
     )
 
 
-@each_step(Server, cites="Figure 2 (state: matchIndex)")
+@each_step(Server, cites="Raft paper, Figure 2 (state: matchIndex)")
 def match_index_never_goes_back(before: Server, after: Server) -> PropertyResult:
     """A leader's match index of a follower increases monotonically within a term."""
     if not before.leads() or not after.leads() or before.durable.current_term != after.durable.current_term:

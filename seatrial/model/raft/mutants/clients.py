@@ -9,7 +9,7 @@ from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 
 
-@mutant("local-read", cites="§8; xraft#40, consul#54")
+@mutant("local-read", cites="Raft paper §8; xraft#40, consul#54")
 class LocalRead(ReadIndex):
     """A leader answers a read without asking a quorum. If it has been replaced, it returns an old value."""
 
@@ -17,7 +17,7 @@ class LocalRead(ReadIndex):
         return True
 
 
-@mutant("readindex-before-own-term-commit", cites="§8; etcd#7331, redisraft#22, tikv#6340")
+@mutant("readindex-before-own-term-commit", cites="Raft paper §8; etcd#7331, redisraft#22, tikv#6340")
 class ReadIndexBeforeOwnTermCommit(ReadIndex):
     """A new leader serves reads before its no-op is committed. Its commit index may still be too low."""
 
@@ -33,7 +33,7 @@ class ReadIndexContextReused(ReadIndex):
         return f"{command.client}.{command.serial}"
 
 
-@mutant("read-before-applied", cites="dissertation §6.4")
+@mutant("read-before-applied", cites="Ongaro's dissertation §6.4")
 class ReadBeforeApplied(ReadIndex):
     """A server answers as soon as it has a read index. A follower that lags behind returns an old value."""
 
@@ -41,7 +41,7 @@ class ReadBeforeApplied(ReadIndex):
         return True
 
 
-@mutant("lease-with-clock-drift", cites="§8, dissertation §6.4.1; hashicorp/raft#108")
+@mutant("lease-with-clock-drift", cites="Raft paper §8, Ongaro's dissertation §6.4.1; tikv/tikv#964")
 class LeaseWithClockDrift(LeaseReads):
     """A lease lasts a whole election timeout. On a slow clock it outlives the election of the next leader."""
 
@@ -49,7 +49,7 @@ class LeaseWithClockDrift(LeaseReads):
         return Fraction(1)
 
 
-@mutant("promise-lost-in-restart", cites="dissertation §6.4.1")
+@mutant("promise-lost-in-restart", cites="Ongaro's dissertation §6.4.1")
 class PromiseLostInRestart(LeaseReads):
     """A server may vote right after a restart. It helps to elect a leader during a lease that it granted."""
 
@@ -57,7 +57,7 @@ class PromiseLostInRestart(LeaseReads):
         return False
 
 
-@mutant("no-session-dedup", cites="§8; etcd#18424")
+@mutant("no-session-dedup", cites="Raft paper §8; etcd#18424")
 class NoSessionDedup(Sessions):
     """The state machine ignores sessions. A command that its client retries takes effect twice."""
 
@@ -65,7 +65,7 @@ class NoSessionDedup(Sessions):
         return False
 
 
-@mutant("dedup-latest-only", cites="dissertation §6.3")
+@mutant("dedup-latest-only", cites="Ongaro's dissertation §6.3")
 class DedupLatestOnly(Sessions):
     """Only a client's latest command counts as a duplicate. A late copy of an earlier one is executed."""
 
@@ -73,7 +73,7 @@ class DedupLatestOnly(Sessions):
         return session is not None and command.serial == session.serial
 
 
-@mutant("reply-by-index", cites="§5.3, §8")
+@mutant("reply-by-index", cites="Raft paper §5.3, §8")
 class ReplyByIndex(Sessions):
     """A former leader replies when a command's index is applied, even if another command is there now."""
 

@@ -7,7 +7,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Entry, Progress, ServerId, last_index
 
 
-@mutant("commit-quorum-half", cites="§5.3; akka-raft#42")
+@mutant("commit-quorum-half", cites="Raft paper §5.3; akka-raft#42")
 class CommitQuorumHalf(Raft):
     """Half of the replicas counts as a majority. A later leader lacks committed entries."""
 
@@ -15,7 +15,7 @@ class CommitQuorumHalf(Raft):
         return len(self.servers) // 2
 
 
-@mutant("commit-index-regress", cites="Figure 2 (AppendEntries 5); PySyncObj#166, raft.tla#19")
+@mutant("commit-index-regress", cites="Raft paper, Figure 2 (AppendEntries 5); PySyncObj#166, raft.tla#19")
 class CommitIndexRegress(Raft):
     """A follower copies the commit index from every message. A delayed message decreases it."""
 
@@ -23,7 +23,10 @@ class CommitIndexRegress(Raft):
         return min(leader_commit, last_new_index)
 
 
-@mutant("commit-without-min", cites="Figure 2 (AppendEntries 5); copycat#265, scylladb#9965, etcd#1203")
+@mutant(
+    "commit-without-min",
+    cites="Raft paper, Figure 2 (AppendEntries 5); copycat#265, scylladb#9965, etcd#1203",
+)
 class CommitWithoutMin(Raft):
     """A follower's commit index goes beyond the entries known to match. It applies conflicting ones."""
 
@@ -31,7 +34,10 @@ class CommitWithoutMin(Raft):
         return max(commit_index, leader_commit)
 
 
-@mutant("commit-old-term-by-count", cites="§5.4.2, Figure 8; logcabin#44, PySyncObj#169, canonical/raft#220")
+@mutant(
+    "commit-old-term-by-count",
+    cites="Raft paper §5.4.2, Figure 8; logcabin#44, PySyncObj#169, canonical/raft#220",
+)
 class CommitOldTermByCount(Raft):
     """A leader commits an entry of an older term by counting replicas. A later leader overwrites it."""
 
@@ -39,7 +45,7 @@ class CommitOldTermByCount(Raft):
         return True
 
 
-@mutant("stop-commit-scan-at-old-term", cites="§5.4.2, Figure 2 (leaders); raftos PR#30")
+@mutant("stop-commit-scan-at-old-term", cites="Raft paper §5.4.2, Figure 2 (leaders); raftos PR#30")
 class StopCommitScanAtOldTerm(Raft):
     """A leader's scan for entries to commit stops at one of an older term. Later ones never commit."""
 

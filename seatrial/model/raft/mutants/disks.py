@@ -6,7 +6,9 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable
 
 
-@mutant("vote-not-persisted", cites="Figure 2 (state: votedFor); seaweedfs/raft#9, hashicorp/raft#661")
+@mutant(
+    "vote-not-persisted", cites="Raft paper, Figure 2 (state: votedFor); seaweedfs/raft#9, hashicorp/raft#661"
+)
 class VoteNotPersisted(Raft):
     """A vote is not on disk when it is sent. After a restart, the server votes for another candidate."""
 
@@ -14,7 +16,7 @@ class VoteNotPersisted(Raft):
         return replace(durable, voted_for=None)
 
 
-@mutant("term-not-persisted", cites="Figure 2 (state: currentTerm); raft.tla PR#5")
+@mutant("term-not-persisted", cites="Raft paper, Figure 2 (state: currentTerm); raft.tla PR#5")
 class TermNotPersisted(Raft):
     """The term is not on disk when a server responds. After a restart, it votes in that term again."""
 
@@ -22,7 +24,7 @@ class TermNotPersisted(Raft):
         return replace(durable, current_term=0)
 
 
-@mutant("ack-before-fsync", cites="Figure 2 (state); etcd#10166, etcd#14370, tikv#994")
+@mutant("ack-before-fsync", cites="Raft paper, Figure 2 (state); etcd#10166, etcd#14370, tikv#994")
 class AckBeforeFsync(Raft):
     """Entries are acknowledged before they are on disk. After a crash, a later leader lacks them."""
 

@@ -7,7 +7,7 @@ from seatrial.model.raft.variants.new_leader import PromptPreVote
 from seatrial.model.raft.variants.pre_vote import PreVote
 
 
-@mutant("leader-grants-prevote", cites="dissertation §9.6; daos-stack/raft#70")
+@mutant("leader-grants-prevote", cites="Ongaro's dissertation §9.6; daos-stack/raft#70")
 class LeaderGrantsPrevote(PreVote):
     """A leader ignores its own lease. It grants pre-votes to other servers."""
 
@@ -15,7 +15,7 @@ class LeaderGrantsPrevote(PreVote):
         return leader is not None
 
 
-@mutant("prevote-raises-term", cites="dissertation §9.6")
+@mutant("prevote-raises-term", cites="Ongaro's dissertation §9.6")
 class PrevoteRaisesTerm(PreVote):
     """A pre-candidate increments its term. It disrupts the leader as if PreVote were off."""
 
@@ -31,7 +31,10 @@ class PrevoteDeadlock(PromptPreVote):
         return request.term >= current_term
 
 
-@mutant("partial-connectivity-livelock", cites="dissertation §4.2.3; Cloudflare's outage of 2 November 2020")
+@mutant(
+    "partial-connectivity-livelock",
+    cites="Ongaro's dissertation §4.2.3; Cloudflare's outage of 2 November 2020",
+)
 class PartialConnectivityLivelock(PromptPreVote):
     """A follower with a live leader still grants votes. Two servers that cannot reach each other depose each
     other forever through a third.

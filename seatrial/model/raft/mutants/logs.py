@@ -6,7 +6,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Entry, Log, Role, last_index
 
 
-@mutant("match-index-too-high", cites="§5.3; CCF#6016, RavenDB#9325")
+@mutant("match-index-too-high", cites="Raft paper §5.3; CCF#6016, RavenDB#9325")
 class MatchIndexTooHigh(Raft):
     """A follower acknowledges the length of its log. Conflicting entries count as replicas."""
 
@@ -14,7 +14,7 @@ class MatchIndexTooHigh(Raft):
         return last_index(log)
 
 
-@mutant("truncate-without-conflict", cites="§5.3, Figure 2; akka-raft#66, CCF#5991, raftos#26")
+@mutant("truncate-without-conflict", cites="Raft paper §5.3, Figure 2; akka-raft#66, CCF#5991, raftos#26")
 class TruncateWithoutConflict(Raft):
     """A follower truncates its log after each message. A late message removes committed entries."""
 
@@ -22,7 +22,7 @@ class TruncateWithoutConflict(Raft):
         return log[:prev_log_index] + entries
 
 
-@mutant("match-index-regress", cites="Figure 2 (state: matchIndex); raftos#25, raft.tla#18")
+@mutant("match-index-regress", cites="Raft paper, Figure 2 (state: matchIndex); raftos#25, raft.tla#18")
 class MatchIndexRegress(Raft):
     """A late acknowledgement replaces a newer one. The leader's match index decreases."""
 
@@ -30,7 +30,7 @@ class MatchIndexRegress(Raft):
         return acknowledged
 
 
-@mutant("stale-term-append-accepted", cites="§5.1, Figure 2 (AppendEntries 1)")
+@mutant("stale-term-append-accepted", cites="Raft paper §5.1, Figure 2 (AppendEntries 1)")
 class StaleTermAppendAccepted(Raft):
     """A follower accepts the entries of a stale leader. They overwrite committed entries."""
 
@@ -38,7 +38,7 @@ class StaleTermAppendAccepted(Raft):
         return True
 
 
-@mutant("no-prev-term-check", cites="§5.3, Figure 2 (AppendEntries 2); akka-raft#58")
+@mutant("no-prev-term-check", cites="Raft paper §5.3, Figure 2 (AppendEntries 2); akka-raft#58")
 class NoPrevTermCheck(Raft):
     """A follower checks prevLogIndex but not prevLogTerm. It appends to a log that has diverged."""
 
@@ -46,7 +46,7 @@ class NoPrevTermCheck(Raft):
         return prev_log_index <= last_index(log)
 
 
-@mutant("nack-treated-as-ack", cites="§5.3; CCF (NSDI 2025, Table 2)")
+@mutant("nack-treated-as-ack", cites="Raft paper §5.3; CCF (NSDI 2025, Table 2)")
 class NackTreatedAsAck(Raft):
     """A leader counts a rejection as an acknowledgement. It commits unreplicated entries."""
 
@@ -54,7 +54,7 @@ class NackTreatedAsAck(Raft):
         return response.match_index if response.success else sent_up_to
 
 
-@mutant("overwrite-without-truncate", cites="§5.3, Figure 2 (AppendEntries 3); mofa#1150")
+@mutant("overwrite-without-truncate", cites="Raft paper §5.3, Figure 2 (AppendEntries 3); mofa#1150")
 class OverwriteWithoutTruncate(Raft):
     """A follower overwrites conflicting entries without truncating. Stale entries follow new ones."""
 
@@ -62,7 +62,7 @@ class OverwriteWithoutTruncate(Raft):
         return log[:prev_log_index] + entries + log[prev_log_index + len(entries) :]
 
 
-@mutant("stale-term-ack-counted", cites="§5.1; Students' Guide to Raft, Term confusion")
+@mutant("stale-term-ack-counted", cites="Raft paper §5.1; Students' Guide to Raft, Term confusion")
 class StaleTermAckCounted(Raft):
     """A leader counts acknowledgements from an older term. They refer to entries since replaced."""
 

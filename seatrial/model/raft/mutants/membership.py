@@ -7,7 +7,7 @@ from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
 from seatrial.model.raft.variants.new_leader import PromptChange
 
 
-@mutant("direct-config-switch", cites="§6, Figure 10")
+@mutant("direct-config-switch", cites="Raft paper §6, Figure 10")
 class DirectConfigSwitch(JointConsensus):
     """The new configuration replaces the old one in one step. Their majorities do not overlap."""
 
@@ -23,7 +23,7 @@ class ReconfigBeforeOwnTermCommit(SingleChange):
         return True
 
 
-@mutant("conf-change-at-apply-lag", cites="dissertation §4.1; etcd#7280, etcd#11284, etcd#12134")
+@mutant("conf-change-at-apply-lag", cites="Ongaro's dissertation §4.1; etcd#7280, etcd#11284, etcd#12134")
 class ConfChangeAtApplyLag(JointConsensus):
     """A configuration takes effect only once committed. A lagging server campaigns with a stale one."""
 
@@ -31,7 +31,7 @@ class ConfChangeAtApplyLag(JointConsensus):
         return super().configuration(log[:commit_index], commit_index)
 
 
-@mutant("quorum-over-union", cites="§6; CCF (NSDI 2025)")
+@mutant("quorum-over-union", cites="Raft paper §6; CCF (NSDI 2025)")
 class QuorumOverUnion(JointConsensus):
     """Joint consensus counts votes over the union of both configurations. One can lack a majority."""
 
@@ -40,7 +40,7 @@ class QuorumOverUnion(JointConsensus):
         return is_quorum(len(agreeing & members), len(members))
 
 
-@mutant("joint-left-before-committed", cites="§6, Figure 11; camunda#60086")
+@mutant("joint-left-before-committed", cites="Raft paper §6, Figure 11; camunda#60086")
 class JointLeftBeforeCommitted(JointConsensus):
     """Joint consensus ends before its entry is committed. The old majority can still decide alone."""
 
@@ -48,7 +48,7 @@ class JointLeftBeforeCommitted(JointConsensus):
         return True
 
 
-@mutant("learner-refuses-vote", cites="dissertation §4.2.2; etcd#10998, raft-rs#57")
+@mutant("learner-refuses-vote", cites="Ongaro's dissertation §4.1, §4.2.1; etcd#10998, raft-rs#57")
 class LearnerRefusesVote(PromptChange):
     """A promoted learner refuses to vote until it learns of its promotion. No leader is elected."""
 

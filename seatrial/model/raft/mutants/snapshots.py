@@ -12,7 +12,7 @@ from seatrial.model.raft.variants.snapshots.rules import (
 from seatrial.model.raft.variants.snapshots.state import Snapshot
 
 
-@mutant("compact-uncommitted", cites="§7")
+@mutant("compact-uncommitted", cites="Raft paper §7")
 class CompactUncommitted(Snapshots):
     """A snapshot covers the whole log. It includes entries that may never be committed."""
 
@@ -20,7 +20,7 @@ class CompactUncommitted(Snapshots):
         return len(log)
 
 
-@mutant("stale-snapshot-installed", cites="§7")
+@mutant("stale-snapshot-installed", cites="Raft paper §7")
 class StaleSnapshotInstalled(Snapshots):
     """A follower installs a delayed snapshot. Its state machine goes back to an earlier state."""
 
@@ -28,7 +28,7 @@ class StaleSnapshotInstalled(Snapshots):
         return False
 
 
-@mutant("snapshot-discards-matching-suffix", cites="Figure 13 (InstallSnapshot 6)")
+@mutant("snapshot-discards-matching-suffix", cites="Raft paper, Figure 13 (InstallSnapshot 6)")
 class SnapshotDiscardsMatchingSuffix(Snapshots):
     """A snapshot always replaces the whole log. A follower loses entries that it has acknowledged."""
 
@@ -36,7 +36,7 @@ class SnapshotDiscardsMatchingSuffix(Snapshots):
         return ()
 
 
-@mutant("snapshot-keeps-conflicting-suffix", cites="Figure 13 (InstallSnapshot 7)")
+@mutant("snapshot-keeps-conflicting-suffix", cites="Raft paper, Figure 13 (InstallSnapshot 7)")
 class SnapshotKeepsConflictingSuffix(Snapshots):
     """A follower always keeps the entries after a snapshot. Stale entries then follow newer ones."""
 
@@ -44,7 +44,7 @@ class SnapshotKeepsConflictingSuffix(Snapshots):
         return log[snapshot.index :]
 
 
-@mutant("empty-append-instead-of-snapshot", cites="§7; willemt/raft#118")
+@mutant("empty-append-instead-of-snapshot", cites="Raft paper §7; willemt/raft#118")
 class EmptyAppendInsteadOfSnapshot(UnbatchedSnapshots):
     """A leader sends an empty AppendEntries instead of its snapshot. A follower that trusts the leader's
     commit index keeps a conflicting entry and commits it.
@@ -54,7 +54,10 @@ class EmptyAppendInsteadOfSnapshot(UnbatchedSnapshots):
         return False
 
 
-@mutant("snapshot-drops-joint-config", cites="Figure 13 (InstallSnapshot 8); etcd#11003, async-raft#133")
+@mutant(
+    "snapshot-drops-joint-config",
+    cites="Raft paper, Figure 13 (InstallSnapshot 8); etcd#11003, async-raft#133",
+)
 class SnapshotDropsJointConfig(JointSnapshots):
     """A follower ignores the configuration in a snapshot. It misses the joint phase, and is elected by the
     old majority alone.
@@ -64,7 +67,7 @@ class SnapshotDropsJointConfig(JointSnapshots):
         return _with_configuration_of(log[: snapshot.index], snapshot)
 
 
-@mutant("snapshot-keeps-stale-config", cites="Figure 13 (InstallSnapshot 8); openraft#1808")
+@mutant("snapshot-keeps-stale-config", cites="Raft paper, Figure 13 (InstallSnapshot 8); openraft#1808")
 class SnapshotKeepsStaleConfig(JointSnapshots):
     """A follower keeps a discarded configuration if its index is higher than that of the snapshot's. It is
     elected by a quorum that no longer exists.
@@ -75,7 +78,7 @@ class SnapshotKeepsStaleConfig(JointSnapshots):
         return own if own.configuration_index > snapshot.configuration_index else snapshot
 
 
-@mutant("snapshot-takes-uncommitted-config", cites="§7; canonical/raft#250")
+@mutant("snapshot-takes-uncommitted-config", cites="Raft paper §7; canonical/raft#250")
 class SnapshotTakesUncommittedConfig(JointSnapshots):
     """A snapshot records the server's current configuration. An uncommitted one cannot be rolled back."""
 

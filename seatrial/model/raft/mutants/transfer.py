@@ -5,7 +5,7 @@ from seatrial.model.raft.state import Log
 from seatrial.model.raft.variants.transfer.rules import PreVoteTransfer
 
 
-@mutant("transfer-before-catch-up", cites="dissertation §3.10 (step 2)")
+@mutant("transfer-before-catch-up", cites="Ongaro's dissertation §3.10 (step 2)")
 class TransferBeforeCatchUp(PreVoteTransfer):
     """A leader sends TimeoutNow to a target that lacks entries. The target deposes it and cannot win."""
 
@@ -13,7 +13,7 @@ class TransferBeforeCatchUp(PreVoteTransfer):
         return True
 
 
-@mutant("request-during-transfer", cites="dissertation §3.10 (step 1)")
+@mutant("request-during-transfer", cites="Ongaro's dissertation §3.10 (step 1)")
 class RequestDuringTransfer(PreVoteTransfer):
     """A leader accepts requests during a transfer. The target falls behind again and loses its election."""
 
@@ -21,7 +21,7 @@ class RequestDuringTransfer(PreVoteTransfer):
         return True
 
 
-@mutant("lease-blocks-transfer", cites="dissertation §4.2.3")
+@mutant("lease-blocks-transfer", cites="Ongaro's dissertation §4.2.3")
 class LeaseBlocksTransfer(PreVoteTransfer):
     """Leases also apply to the election of a transfer. The target gets no votes, but deposes the leader."""
 
@@ -29,7 +29,7 @@ class LeaseBlocksTransfer(PreVoteTransfer):
         return False
 
 
-@mutant("transfer-with-prevote", cites="dissertation §3.10, §9.6; canonical/raft#203")
+@mutant("transfer-with-prevote", cites="Ongaro's dissertation §3.10, §9.6; canonical/raft#203")
 class TransferWithPrevote(PreVoteTransfer):
     """The target of a transfer asks for pre-votes. Its term stays, so a heartbeat cancels its campaign."""
 

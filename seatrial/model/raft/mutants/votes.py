@@ -9,7 +9,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, Role, ServerId, last_index, term_at
 
 
-@mutant("quorum-half", cites="§5.2; akka-raft#42")
+@mutant("quorum-half", cites="Raft paper §5.2; akka-raft#42")
 class QuorumHalf(Raft):
     """Half of the votes counts as a majority. Two candidates win the same term."""
 
@@ -17,7 +17,7 @@ class QuorumHalf(Raft):
         return len(self.servers) // 2
 
 
-@mutant("vote-twice", cites="§5.2, Figure 2 (RequestVote 2)")
+@mutant("vote-twice", cites="Raft paper §5.2, Figure 2 (RequestVote 2)")
 class VoteTwice(Raft):
     """A server ignores that it has already voted in this term. Two candidates win with its vote."""
 
@@ -25,7 +25,7 @@ class VoteTwice(Raft):
         return True
 
 
-@mutant("no-stepdown-on-higher-term", cites="§5.1, Figure 2 (all servers)")
+@mutant("no-stepdown-on-higher-term", cites="Raft paper §5.1, Figure 2 (all servers)")
 class NoStepdownOnHigherTerm(Raft):
     """A server that adopts a newer term keeps its role. A stale leader leads a term that it did not win."""
 
@@ -33,7 +33,7 @@ class NoStepdownOnHigherTerm(Raft):
         return role
 
 
-@mutant("stale-term-vote-counted", cites="§5.2; xraft#33, akka-raft#46, little-raft#44")
+@mutant("stale-term-vote-counted", cites="Raft paper §5.2; xraft#33, akka-raft#46, little-raft#44")
 class StaleTermVoteCounted(Raft):
     """A candidate ignores the term of a response. It wins with votes of an earlier election."""
 
@@ -41,7 +41,9 @@ class StaleTermVoteCounted(Raft):
         return role is Role.CANDIDATE
 
 
-@mutant("vote-cleared-on-same-term-stepdown", cites="§5.2, Figure 2 (state: votedFor); akka-raft#56")
+@mutant(
+    "vote-cleared-on-same-term-stepdown", cites="Raft paper §5.2, Figure 2 (state: votedFor); akka-raft#56"
+)
 class VoteClearedOnSameTermStepdown(Raft):
     """A server clears its vote on discovering the leader of its term. It then votes a second time."""
 
@@ -60,7 +62,7 @@ class Again:
         return say("{} again", self.voter)
 
 
-@mutant("duplicate-votes-counted", cites="§5.2; akka-raft#45")
+@mutant("duplicate-votes-counted", cites="Raft paper §5.2; akka-raft#45")
 class DuplicateVotesCounted(Raft):
     """A vote that arrives twice counts twice. In a group of four, a duplicate replaces a missing vote."""
 
@@ -68,7 +70,7 @@ class DuplicateVotesCounted(Raft):
         return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[arg-type]  # the injected bug
 
 
-@mutant("no-log-check-in-vote", cites="§5.4.1")
+@mutant("no-log-check-in-vote", cites="Raft paper §5.4.1")
 class NoLogCheckInVote(Raft):
     """A server votes without comparing the logs. A leader lacks committed entries."""
 
@@ -76,7 +78,7 @@ class NoLogCheckInVote(Raft):
         return True
 
 
-@mutant("compare-last-term-only", cites="§5.4.1")
+@mutant("compare-last-term-only", cites="Raft paper §5.4.1")
 class CompareLastTermOnly(Raft):
     """Voters compare the last terms of two logs, not their lengths. A leader lacks committed entries."""
 
@@ -84,7 +86,7 @@ class CompareLastTermOnly(Raft):
         return last_log_term >= (term_at(log, last_index(log)) or 0)
 
 
-@mutant("compare-length-only", cites="§5.4.1; simpleRaft#10")
+@mutant("compare-length-only", cites="Raft paper §5.4.1; simpleRaft#10")
 class CompareLengthOnly(Raft):
     """The longer log wins, whatever its last term. A leader lacks committed entries."""
 
@@ -92,7 +94,7 @@ class CompareLengthOnly(Raft):
         return last_log_index >= last_index(log)
 
 
-@mutant("candidate-ignores-same-term-append", cites="§5.2, Figure 2 (candidates); influxdb#1663")
+@mutant("candidate-ignores-same-term-append", cites="Raft paper §5.2, Figure 2 (candidates); influxdb#1663")
 class CandidateIgnoresSameTermAppend(Raft):
     """A candidate ignores the leader of its own term. It never becomes a follower."""
 

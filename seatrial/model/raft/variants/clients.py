@@ -17,17 +17,17 @@ from seatrial.model.raft.variants.new_leader import NoOp
 class Sessions(NoOp):
     """Raft with a key-value state machine and client sessions. Reads go through the log, like writes."""
 
-    @rule(cites="§8, dissertation §6.3")
+    @rule(cites="Raft paper §8, Ongaro's dissertation §6.3")
     def is_duplicate(self, command: Command, session: Session | None) -> bool:
         """A command is not executed if its client's session has the same serial number or a later one."""
         return session is not None and command.serial <= session.serial
 
-    @rule(cites="§5.3, §8")
+    @rule(cites="Raft paper §5.3, §8")
     def is_outcome_of(self, applied: object, proposed: Command) -> bool:
         """A server replies only if the entry that it applies is the one that it appended at that index."""
         return applied == proposed
 
-    @rule(cites="§8")
+    @rule(cites="Raft paper §8")
     def bypasses_log(self, command: Command) -> bool:
         """Every command is appended to the log, even a read."""
         return False

@@ -36,24 +36,24 @@ class Membership(Raft):
     initial: Configuration = Factory(lambda rules: Configuration(frozenset(rules.servers)), takes_self=True)
     current: Configuration = Factory(lambda rules: rules.initial, takes_self=True)
 
-    @rule(cites="§6, dissertation §4.1")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         """A server uses the latest configuration in its log, whether it is committed or not."""
         configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]
         return configurations[-1] if configurations else self.initial
 
-    @rule(cites="§6, dissertation §4.1")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def in_force(self, log: Log, commit_index: int) -> Self:
         """The voting servers are the active configuration's voters, including outgoing voters."""
         current = self.configuration(log, commit_index)
         return replace(self, current=current, servers=tuple(sorted(current.voters | current.outgoing)))
 
-    @rule(cites="§6, dissertation §4.2.1")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.2.1")
     def followed_up(self, leader: ServerId) -> tuple[ServerId, ...]:
         """A leader tracks all other servers of the configuration, learners included."""
         return tuple(peer for peer in sorted({*self.servers, *self.current.learners}) if peer != leader)
 
-    @rule(cites="§6, dissertation §4.3")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.3")
     def has_quorum(self, agreeing: frozenset[ServerId]) -> bool:
         """A quorum is a majority of the voters and, in joint consensus, also of the outgoing voters."""
         return all(
@@ -62,7 +62,7 @@ class Membership(Raft):
             if members
         )
 
-    @rule(cites="§5.2, §6")
+    @rule(cites="Raft paper §5.2, §6")
     def vote_result(self, granted: frozenset[ServerId], refused: frozenset[ServerId]) -> VoteResult:
         """An election is won with a quorum of the configuration, and lost once that is impossible."""
         if self.has_quorum(granted):
@@ -71,32 +71,32 @@ class Membership(Raft):
             return VoteResult.LOST
         return VoteResult.PENDING
 
-    @rule(cites="§5.3, §6")
+    @rule(cites="Raft paper §5.3, §6")
     def is_replicated(self, holders: frozenset[ServerId]) -> bool:
         """An entry is committed once a quorum of the configuration has it."""
         return self.has_quorum(holders)
 
-    @rule(cites="dissertation §4.1")
+    @rule(cites="Ongaro's dissertation §4.1")
     def has_settled(self, log: Log, commit_index: int) -> bool:
         """No change begins before the latest configuration in the log is committed."""
         return not any(isinstance(entry.value, Configuration) for entry in log[commit_index:])
 
-    @rule(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
+    @rule(cites="Ongaro's dissertation §4.1; Ongaro, raft-dev, July 2015")
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         """A leader changes the configuration only after an entry of its own term is committed."""
         return term_at(log, commit_index) == current_term
 
-    @rule(cites="§6, dissertation §4.1")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def may_become(self, current: Configuration, target: Configuration) -> bool:
         """A new configuration must differ, have a voter, and list no voter as a learner."""
         return bool(target.voters) and not target.voters & target.learners and current != target
 
-    @rule(cites="§6")
+    @rule(cites="Raft paper §6")
     def is_in_one_phase(self, current: Configuration) -> bool:
         """No change begins during joint consensus."""
         return not current.outgoing
 
-    @rule(cites="§6, dissertation §4.1")
+    @rule(cites="Raft paper §6, Ongaro's dissertation §4.1")
     def first_step(self, current: Configuration, target: Configuration) -> Configuration:
         """A change is made in one step."""
         return target
@@ -106,7 +106,7 @@ class Membership(Raft):
 class SingleChange(Membership):
     """Membership in which one server is added, removed, made a learner or promoted at a time."""
 
-    @rule(cites="dissertation §4.1, §4.2.1")
+    @rule(cites="Ongaro's dissertation §4.1, §4.2.1")
     def may_become(self, current: Configuration, target: Configuration) -> bool:
         """A change affects one server: it is added, removed, or promoted from learner to voter."""
         changed = (current.voters ^ target.voters) | (current.learners ^ target.learners)
@@ -117,22 +117,22 @@ class SingleChange(Membership):
 class JointConsensus(Membership):
     """Membership in which any change goes through a phase that needs both majorities."""
 
-    @rule(cites="§6, Figure 11")
+    @rule(cites="Raft paper §6, Figure 11")
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         """With joint consensus, a leader need not commit in its term before starting a change."""
         return True
 
-    @rule(cites="§6, Figure 11")
+    @rule(cites="Raft paper §6, Figure 11")
     def first_step(self, current: Configuration, target: Configuration) -> Configuration:
         """A change begins with the joint configuration of the old and the new voters."""
         return replace(target, outgoing=current.voters)
 
-    @rule(cites="§6, Figure 11")
+    @rule(cites="Raft paper §6, Figure 11")
     def second_step(self, current: Configuration) -> Configuration:
         """After the joint phase, the new configuration decides alone."""
         return replace(current, outgoing=frozenset())
 
-    @rule(cites="§6, Figure 11")
+    @rule(cites="Raft paper §6, Figure 11")
     def may_leave_joint(self, log: Log, commit_index: int) -> bool:
         """The new configuration is appended once the joint one is committed."""
         return self.has_settled(log, commit_index)

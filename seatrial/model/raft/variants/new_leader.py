@@ -24,7 +24,7 @@ NO_OP = Value("no-op")
 class NoOp(Raft):
     """Raft in which a new leader appends a no-op."""
 
-    @rule(cites="§8, dissertation §6.4")
+    @rule(cites="Raft paper §8, Ongaro's dissertation §6.4")
     def entries_on_election(self, term: int) -> tuple[Entry, ...]:
         """A new leader appends a no-op: an entry of its own term without a command."""
         return (Entry(term, NO_OP),)
@@ -39,7 +39,7 @@ class NoOpChange(NoOp, SingleChange):
 class Prompt(Raft):
     """Raft in which a new leader sends its first heartbeats at once."""
 
-    @rule(cites="§5.2, Figure 2 (leaders: upon election)")
+    @rule(cites="Raft paper §5.2, Figure 2 (leaders: upon election)")
     def announced_to(self, leader: ServerId) -> tuple[ServerId, ...]:
         """Upon election, a leader sends a heartbeat to each of the others."""
         return self.followed_up(leader)

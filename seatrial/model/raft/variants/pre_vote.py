@@ -1,4 +1,4 @@
-"""Rules for CheckQuorum and PreVote, as in etcd (dissertation §6.4.1 and §9.6).
+"""Rules for CheckQuorum and PreVote, as in etcd (dissertation §4.2.3, §6.2 and §9.6).
 
 Both protect a leader from disruptive elections. A follower honours the leader's *lease* for the minimum
 election timeout after each message from it. The model has no clock, so the lease is the field
@@ -18,28 +18,28 @@ from seatrial.model.raft.state import Durable, Role, ServerId
 class CheckQuorum(Raft):
     """Raft in which a leader without a quorum steps down, and followers of a leader ignore candidates."""
 
-    @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
+    @rule(cites="Ongaro's dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def leader_remembered(self, leader: ServerId) -> ServerId | None:
         """A server remembers the leader of its term until the lease expires."""
         return leader
 
-    @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
+    @rule(cites="Ongaro's dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def in_lease(self, role: Role, leader: ServerId | None) -> bool:
         """A lease is active on the leader, and on servers that have recently received its heartbeats."""
         return role is Role.LEADER or leader is not None
 
-    @rule(cites="dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
+    @rule(cites="Ongaro's dissertation §4.2.3; etcd-io/raft (Step: a lease, with CheckQuorum)")
     def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         """During a lease, a server ignores requests for votes and pre-votes in a newer term."""
         is_vote_request = isinstance(payload, RequestVote | RequestPreVote)
         return is_vote_request and payload.term > current_term and self.in_lease(role, leader)
 
-    @rule(cites="dissertation §4.2.3; etcd differs: see `EtcdPreVote`")
+    @rule(cites="Ongaro's dissertation §4.2.3; etcd differs: see `EtcdPreVote`")
     def leader_after_timeout(self, leader: ServerId) -> ServerId | None:
         """A server forgets its leader when the lease expires."""
         return None
 
-    @rule(cites="dissertation §6.2, §6.4.1")
+    @rule(cites="Ongaro's dissertation §6.2")
     def leads_on(self, leader: ServerId, heard: frozenset[ServerId]) -> bool:
         """A leader steps down unless a quorum responds to its heartbeats within an election timeout."""
         return self.is_replicated(heard | {leader})
@@ -49,17 +49,17 @@ class CheckQuorum(Raft):
 class PreVote(CheckQuorum):
     """Raft with CheckQuorum, in which a server must win a pre-vote to become a candidate."""
 
-    @rule(cites="dissertation §9.6")
+    @rule(cites="Ongaro's dissertation §9.6")
     def role_to_stand_as(self) -> Role:
         """Before an election, a server becomes a pre-candidate and requests pre-votes."""
         return Role.PRE_CANDIDATE
 
-    @rule(cites="dissertation §9.6")
+    @rule(cites="Ongaro's dissertation §9.6")
     def term_while_asking(self, current_term: int) -> int:
         """A pre-candidate does not increment its term."""
         return current_term
 
-    @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote, MsgPreVoteResp)")
+    @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote, MsgPreVoteResp)")
     def term_told(self, payload: Payload) -> int:
         """A server does not adopt the term proposed in a pre-vote, which may never begin."""
         match payload:
@@ -73,7 +73,7 @@ class PreVote(CheckQuorum):
         """A server responds to stale pre-vote requests, so that the sender learns the newer term."""
         return True
 
-    @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
+    @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
     def grants_pre_vote(self, request: RequestPreVote, candidate: ServerId, durable: Durable) -> bool:
         """A server grants a pre-vote if it could vote for the sender in that term."""
         can_vote = request.term > durable.current_term or (
@@ -81,17 +81,17 @@ class PreVote(CheckQuorum):
         )
         return can_vote and self.log_is_up_to_date(request.last_log_index, request.last_log_term, durable.log)
 
-    @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
+    @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
     def vote_after_pre_vote(self, voted_for: ServerId | None, candidate: ServerId) -> ServerId | None:
         """Granting a pre-vote leaves votedFor unchanged."""
         return voted_for
 
-    @rule(cites="dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
+    @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (Step: MsgPreVote)")
     def term_of_answer(self, asked: int, current_term: int, *, granted: bool) -> int:
         """A pre-vote is granted with the requested term, and refused with the server's own."""
         return asked if granted else current_term
 
-    @rule(cites="dissertation §9.6; etcd-io/raft (stepCandidate); etcd#8288")
+    @rule(cites="Ongaro's dissertation §9.6; etcd-io/raft (stepCandidate); etcd#8288")
     def counts_pre_vote(self, response: PreVoteResponse, role: Role, current_term: int) -> bool:
         """Only a pre-candidate counts pre-votes, including those from its earlier rounds."""
         return role is Role.PRE_CANDIDATE and response.term >= current_term

@@ -18,37 +18,37 @@ from seatrial.model.raft.variants.clients import Sessions
 class ReadIndex(Sessions):
     """Raft in which a leader serves a read after a round of heartbeats, and followers forward reads to it."""
 
-    @rule(cites="§8, dissertation §6.4")
+    @rule(cites="Raft paper §8, Ongaro's dissertation §6.4")
     def bypasses_log(self, command: Command) -> bool:
         """A read is not appended to the log."""
         return command.method == GET
 
-    @rule(cites="dissertation §6.2, §6.4")
+    @rule(cites="Ongaro's dissertation §6.2, §6.4")
     def leader_remembered(self, leader: ServerId) -> ServerId | None:
         """A server remembers the leader of its term, and forwards reads to it."""
         return leader
 
-    @rule(cites="§8; dissertation §6.4, step 1")
+    @rule(cites="Raft paper §8; Ongaro's dissertation §6.4, step 1")
     def knows_commit_index(self, log: Log, commit_index: int, current_term: int) -> bool:
         """A leader serves no read before it has committed an entry of its own term."""
         return term_at(log, commit_index) == current_term
 
-    @rule(cites="dissertation §6.4, step 3; etcd-io/raft (read_only.go: heartbeatCtx)")
+    @rule(cites="Ongaro's dissertation §6.4, step 3; etcd-io/raft (read_only.go: heartbeatCtx)")
     def read_context(self, command: Command, rounds: int) -> str:
         """The heartbeats for a read, even a retried one, carry a number that is new in this term."""
         return str(rounds)
 
-    @rule(cites="§5.1")
+    @rule(cites="Raft paper §5.1")
     def counts_heartbeat(self, response_term: int, current_term: int) -> bool:
         """A leader counts only the heartbeat responses of its own term."""
         return response_term == current_term
 
-    @rule(cites="§8; dissertation §6.4, step 3")
+    @rule(cites="Raft paper §8; Ongaro's dissertation §6.4, step 3")
     def confirms_leader(self, acks: frozenset[ServerId]) -> bool:
         """A leader serves a read once a quorum has answered a heartbeat sent after the read arrived."""
         return self.is_replicated(acks)
 
-    @rule(cites="dissertation §6.4, step 4")
+    @rule(cites="Ongaro's dissertation §6.4, step 4")
     def has_caught_up(self, applied: int, read_index: int) -> bool:
         """A server answers a read once its state machine has reached the read index."""
         return applied >= read_index
@@ -63,22 +63,22 @@ class ReadIndex(Sessions):
 class LeaseReads(ReadIndex):
     """Raft in which a leader serves reads at once while it has a lease. This relies on clocks."""
 
-    @rule(cites="dissertation §6.4.1")
+    @rule(cites="Ongaro's dissertation §6.4.1")
     def clock_drift(self) -> Fraction:
         """Assumption: no clock runs more than 1.1 times as fast as another, even across a pause."""
         return Fraction(11, 10)
 
-    @rule(cites="dissertation §6.4.1, Figure 6.3")
+    @rule(cites="Ongaro's dissertation §6.4.1, Figure 6.3")
     def lease_duration(self) -> Fraction:
         """To allow for drift, a lease lasts 10/11 of an election timeout, from when it is requested."""
         return Fraction(10, 11)
 
-    @rule(cites="dissertation §4.2.3, §6.4.1")
+    @rule(cites="Ongaro's dissertation §4.2.3, §6.4.1")
     def withholds_vote(self, *, has_promised: bool) -> bool:
         """For an election timeout after granting a lease, a server neither votes nor starts an election."""
         return has_promised
 
-    @rule(cites="dissertation §6.4.1, whose bound on elections must also hold across a restart")
+    @rule(cites="Ongaro's dissertation §6.4.1, whose bound on elections must also hold across a restart")
     def promise_survives_crash(self) -> bool:
         """A server that restarts waits an election timeout before it votes, so its promise still holds."""
         return True

@@ -17,7 +17,7 @@ def has_log(s: Any, t: Any) -> Formula:
 # Votes
 
 
-@conjunct(cites="§5.1")
+@conjunct(cites="Raft paper §5.1")
 def terms_are_left_for_good(s: Any) -> Formula:
     """A server that has reached a term has left all earlier terms. Every server has reached term 0."""
     return s.forall(
@@ -29,7 +29,7 @@ def terms_are_left_for_good(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.2")
+@conjunct(cites="Raft paper §5.2")
 def votes_are_of_terms_reached(s: Any) -> Formula:
     """A server has reached every term in which it cast or requested a vote."""
     return s.forall(
@@ -40,13 +40,13 @@ def votes_are_of_terms_reached(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.2")
+@conjunct(cites="Raft paper §5.2")
 def one_vote(s: Any) -> Formula:
     """A server votes for at most one candidate in a term."""
     return s.forall(lambda m, n, o, t: implies(s.voted(m, t, n) & s.voted(m, t, o), n == o))
 
 
-@conjunct(cites="§5.2")
+@conjunct(cites="Raft paper §5.2")
 def leaders_have_a_quorum(s: Any) -> Formula:
     """A server that was elected in a term has reached it, and all members of a quorum voted for it."""
     return s.forall(
@@ -56,7 +56,7 @@ def leaders_have_a_quorum(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.1")
+@conjunct(cites="Raft paper §5.4.1")
 def candidates_told_one_thing(s: Any) -> Formula:
     """All vote requests of a candidate in one term carry the same last log index and term."""
     return s.forall(
@@ -67,7 +67,7 @@ def candidates_told_one_thing(s: Any) -> Formula:
 # Logs
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def logs_begin_alike(s: Any) -> Formula:
     """Every log, including each past leader's, starts with the sentinel entry at index 0."""
     return s.forall(
@@ -75,7 +75,7 @@ def logs_begin_alike(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def logs_have_no_gaps(s: Any) -> Formula:
     """A log's indices are contiguous, and it has no entry beyond its end."""
     return s.forall(
@@ -85,7 +85,7 @@ def logs_have_no_gaps(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def one_entry_at_an_index(s: Any) -> Formula:
     """A log has at most one entry at an index."""
     return s.forall(
@@ -96,7 +96,7 @@ def one_entry_at_an_index(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def logs_are_their_leaders(s: Any) -> Formula:
     """A log with an entry of term u matches the log of u's leader up to that entry."""
     return s.forall(
@@ -107,7 +107,7 @@ def logs_are_their_leaders(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def leaders_logs_are_their_leaders(s: Any) -> Formula:
     """A leader's log matches, up to each entry, that of the entry's creator, and has no later terms."""
     return s.forall(
@@ -118,13 +118,13 @@ def leaders_logs_are_their_leaders(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def no_entry_of_the_future(s: Any) -> Formula:
     """A server has reached the term of each of its entries."""
     return s.forall(lambda n, i, u, x: implies(s.log(n, i, u, x), s.reached(n, u)))
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def leaders_keep_their_log(s: Any) -> Formula:
     """During its term, a leader's log equals the log recorded for that term."""
     return s.forall(
@@ -134,7 +134,7 @@ def leaders_keep_their_log(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def entries_come_from_leaders(s: Any) -> Formula:
     """A log is recorded only for term 0 and for terms with an elected leader."""
     return s.forall(
@@ -145,7 +145,7 @@ def entries_come_from_leaders(s: Any) -> Formula:
 # Commits
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def acknowledged_logs_match(s: Any) -> Formula:
     """A server's log matches the leader's up to the last index it acknowledged in its current term."""
     return s.forall(
@@ -160,7 +160,7 @@ def acknowledged_logs_match(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.1")
+@conjunct(cites="Raft paper §5.4.1")
 def acknowledged_is_kept(s: Any) -> Formula:
     """A server that acknowledged an entry in the entry's term keeps it until a leader lacks it."""
     return s.forall(
@@ -170,7 +170,7 @@ def acknowledged_is_kept(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.1")
+@conjunct(cites="Raft paper §5.4.1")
 def voters_compare_logs(s: Any) -> Formula:
     """Until a leader lacks an entry, servers that acknowledged it vote only for logs at least as recent."""
     return s.forall(
@@ -186,7 +186,7 @@ def voters_compare_logs(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
     """An entry that every later leader had when elected stays in all of their logs."""
     return s.forall(
@@ -196,7 +196,7 @@ def what_is_not_lost_all_leaders_have(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def the_lost_was_not_committed(s: Any) -> Formula:
     """If a later leader lacks an entry, a member of each quorum left its term without acknowledging it."""
     return s.forall(
@@ -207,7 +207,7 @@ def the_lost_was_not_committed(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.2")
+@conjunct(cites="Raft paper §5.4.2")
 def committed_by_counting(s: Any) -> Formula:
     """An entry committed by counting replicas is from the leader's term and acknowledged by a quorum."""
     return s.forall(
@@ -219,7 +219,7 @@ def committed_by_counting(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def the_applied_is_never_replaced(s: Any) -> Formula:
     """The applied prefix of a server's log matches the log of the leader that committed it."""
     return s.forall(

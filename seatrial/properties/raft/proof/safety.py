@@ -8,13 +8,13 @@ from typing import Any
 from seatrial.core.lemma import Formula, conjunct, implies, same
 
 
-@conjunct(cites="§5.2")
+@conjunct(cites="Raft paper §5.2")
 def election_safety(s: Any) -> Formula:
     """At most one leader can be elected in a given term."""
     return s.forall(lambda n, o, t, q, r: implies(s.led(n, t, q) & s.led(o, t, r), n == o))
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def log_matching(s: Any) -> Formula:
     """Logs that have an entry with the same index and term are identical up to that entry."""
     return s.forall(
@@ -25,7 +25,7 @@ def log_matching(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4")
+@conjunct(cites="Raft paper §5.4")
 def leader_completeness(s: Any) -> Formula:
     """An entry committed in a term is in the logs of the leaders of all later terms."""
     return s.forall(
@@ -36,7 +36,7 @@ def leader_completeness(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def state_machine_safety(s: Any) -> Formula:
     """No two servers apply different entries at the same index."""
     return s.forall(
@@ -50,7 +50,7 @@ def state_machine_safety(s: Any) -> Formula:
 CONCLUSIONS = (election_safety, log_matching, leader_completeness, state_machine_safety)
 
 
-@conjunct(cites="§5.3")
+@conjunct(cites="Raft paper §5.3")
 def leader_append_only(before: Any, after: Any) -> Formula:
     """A leader never overwrites or deletes entries in its log; it only appends."""
     return before.forall(
@@ -61,7 +61,7 @@ def leader_append_only(before: Any, after: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def applied_for_good(before: Any, after: Any) -> Formula:
     """A server keeps every entry that it has applied."""
     return before.forall(

@@ -18,13 +18,13 @@ def _on_one_store(pairs: Pairs, operation: Operation) -> tuple[Pairs, str | None
     ) if operation.has_returned and result != operation.result else None
 
 
-@always(Shape.ONE, Clients, cites="§8, dissertation §6.3")
+@always(Shape.ONE, Clients, cites="Raft paper §8, Ongaro's dissertation §6.3")
 def linearizable(clients: Clients) -> PropertyResult:
     """Operations appear to take effect one at a time, each between its call and its return."""
     return explain_nonlinearizable(clients.operations, _EMPTY, _on_one_store)
 
 
-@sometimes(Shape.ONE, Clients, cites="§8")
+@sometimes(Shape.ONE, Clients, cites="Raft paper §8")
 def write_observed(clients: Clients) -> PropertyResult:
     """An operation that began after a write had ended returns its value."""
     writes = {operation.id for operation in clients.operations if operation.method != GET}
@@ -34,7 +34,7 @@ def write_observed(clients: Clients) -> PropertyResult:
     return None
 
 
-@sometimes(Shape.ONE, Replica, cites="§8")
+@sometimes(Shape.ONE, Replica, cites="Raft paper §8")
 def retry_committed(server: Replica) -> PropertyResult:
     """A command is committed twice, because its client retried it."""
     values: list[object] = [entry.value for entry in server.durable.log[: server.machine.applied]]
@@ -44,7 +44,7 @@ def retry_committed(server: Replica) -> PropertyResult:
     return None if repeated is None else say("{} has committed “{}” twice", server.id, repeated)
 
 
-@sometimes(Shape.STEP, Replica, cites="dissertation §6.4")
+@sometimes(Shape.STEP, Replica, cites="Ongaro's dissertation §6.4")
 def follower_serves_read(before: Replica, after: Replica) -> PropertyResult:
     """A server that has never led answers a read, with the index that it got from its leader."""
     has_answered = after.volatile is not None and before.confirmed - after.confirmed
@@ -55,7 +55,7 @@ def follower_serves_read(before: Replica, after: Replica) -> PropertyResult:
     )
 
 
-@sometimes(Shape.STEP, Replica, cites="§8")
+@sometimes(Shape.STEP, Replica, cites="Raft paper §8")
 def deposed_leader_drops_read(before: Replica, after: Replica) -> PropertyResult:
     """A leader learns that it has been replaced before it can confirm a read."""
     is_dropped = before.pending and after.volatile is not None and not after.leads()

@@ -10,7 +10,7 @@ from seatrial.model.raft.variants.snapshots.state import SnapshotServer
 from seatrial.model.raft.variants.snapshots.storage import data_of
 
 
-@always(Shape.ONE, SnapshotServer, cites="§7")
+@always(Shape.ONE, SnapshotServer, cites="Raft paper §7")
 def snapshot_is_committed(server: SnapshotServer) -> PropertyResult:
     """A snapshot contains only committed entries."""
     committed = {(commit.index, commit.entry) for commit in server.history.committed}
@@ -25,7 +25,7 @@ def snapshot_is_committed(server: SnapshotServer) -> PropertyResult:
     return None
 
 
-@always(Shape.ONE, SnapshotServer, cites="§5.3, Figure 13 (InstallSnapshot 7)")
+@always(Shape.ONE, SnapshotServer, cites="Raft paper §5.3, Figure 13 (InstallSnapshot 7)")
 def log_continues_snapshot(server: SnapshotServer) -> PropertyResult:
     """No entry after a snapshot has an older term than the snapshot's last entry."""
     snapshot = server.snapshot
@@ -37,7 +37,7 @@ def log_continues_snapshot(server: SnapshotServer) -> PropertyResult:
     return None
 
 
-@always(Shape.ONE, SnapshotServer, cites="§7")
+@always(Shape.ONE, SnapshotServer, cites="Raft paper §7")
 def snapshot_has_its_configuration(server: SnapshotServer) -> PropertyResult:
     """A snapshot records the latest configuration among the entries that it replaces."""
     configurations = [entry.value for entry in data_of(server) if isinstance(entry.value, Configuration)]
@@ -55,13 +55,13 @@ def is_install(before: SnapshotServer, after: SnapshotServer) -> bool:
     return before.snapshot != after.snapshot and before.running().commit_index != after.running().commit_index
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="§7, Figure 13")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper §7, Figure 13")
 def snapshot_installed(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A follower installs a leader's snapshot."""
     return say("{} installs a {}", after.id, after.snapshot) if is_install(before, after) else None
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="Figure 13 (InstallSnapshot 7)")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper, Figure 13 (InstallSnapshot 7)")
 def snapshot_replaces_conflict(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A snapshot replaces an entry that conflicts with it."""
     for index, (old, new) in enumerate(zip(before.durable.log, data_of(after), strict=False), start=1):
@@ -70,7 +70,7 @@ def snapshot_replaces_conflict(before: SnapshotServer, after: SnapshotServer) ->
     return None
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="Figure 13 (InstallSnapshot 6)")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper, Figure 13 (InstallSnapshot 6)")
 def snapshot_keeps_suffix(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A follower installs a snapshot and keeps the entries that follow it."""
     suffix = after.durable.log[after.snapshot.index :]
@@ -79,7 +79,7 @@ def snapshot_keeps_suffix(before: SnapshotServer, after: SnapshotServer) -> Prop
     return say("{} installs a snapshot and keeps {}", after.id, suffix)
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="§7")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper §7")
 def restart_from_snapshot(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A server restarts from its snapshot."""
     if before.volatile is not None or after.volatile is None or not after.snapshot.index:
@@ -87,7 +87,7 @@ def restart_from_snapshot(before: SnapshotServer, after: SnapshotServer) -> Prop
     return say("{} restarts from a {}", after.id, after.snapshot)
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="§5.4.1, §7")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper §5.4.1, §7")
 def elected_with_snapshot(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A server is elected although its whole log is compacted."""
     if before.leads() or not after.leads() or not 0 < after.snapshot.index == len(after.durable.log):
@@ -95,7 +95,7 @@ def elected_with_snapshot(before: SnapshotServer, after: SnapshotServer) -> Prop
     return say("{} wins term {} with only a {}", after.id, after.durable.current_term, after.snapshot)
 
 
-@sometimes(Shape.STEP, SnapshotServer, cites="Figure 13 (InstallSnapshot 8)")
+@sometimes(Shape.STEP, SnapshotServer, cites="Raft paper, Figure 13 (InstallSnapshot 8)")
 def configuration_installed(before: SnapshotServer, after: SnapshotServer) -> PropertyResult:
     """A follower learns a configuration from a snapshot."""
     configuration = after.snapshot.configuration

@@ -6,7 +6,7 @@ from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.transfer.state import TransferServer
 
 
-@always(Shape.PAIR, TransferServer, cites="dissertation §3.10")
+@always(Shape.PAIR, TransferServer, cites="Ongaro's dissertation §3.10")
 def transferee_is_up_to_date(leader: TransferServer, target: TransferServer) -> PropertyResult:
     """From TimeoutNow until the transfer ends, its target has the leader's whole log.
 
@@ -24,7 +24,7 @@ def transferee_is_up_to_date(leader: TransferServer, target: TransferServer) -> 
     return None
 
 
-@always(Shape.ONE, TransferServer, cites="dissertation §3.10, §4.2.3")
+@always(Shape.ONE, TransferServer, cites="Ongaro's dissertation §3.10, §4.2.3")
 def transfer_needs_no_pre_vote(server: TransferServer) -> PropertyResult:
     """Without faults or delays, leadership passes on directly, and no server has to ask for pre-votes."""
     if server.volatile is None or server.volatile.role is not Role.PRE_CANDIDATE:
@@ -34,7 +34,7 @@ def transfer_needs_no_pre_vote(server: TransferServer) -> PropertyResult:
     )
 
 
-@each_step(TransferServer, cites="dissertation §3.10; canonical/raft#203")
+@each_step(TransferServer, cites="Ongaro's dissertation §3.10; canonical/raft#203")
 def transfer_survives_heartbeats(before: TransferServer, after: TransferServer) -> PropertyResult:
     """Once the target of a transfer campaigns, no message from the old leader makes it a follower again."""
     was_campaigning = before.volatile and before.volatile.role in {Role.PRE_CANDIDATE, Role.CANDIDATE}
@@ -44,7 +44,7 @@ def transfer_survives_heartbeats(before: TransferServer, after: TransferServer) 
     return say("the transfer has failed: {} follows {} again", after.id, leader)
 
 
-@sometimes(Shape.PAIR, TransferServer, cites="dissertation §3.10")
+@sometimes(Shape.PAIR, TransferServer, cites="Ongaro's dissertation §3.10")
 def leadership_transferred(old: TransferServer, new: TransferServer) -> PropertyResult:
     """The target of a transfer is elected, even before the old leader steps down."""
     if not old.timeout_now_sent or old.transferee != new.id or not new.leads():
@@ -54,13 +54,13 @@ def leadership_transferred(old: TransferServer, new: TransferServer) -> Property
     return say("{} handed over to {}, which leads term {}", old.id, new.id, new.durable.current_term)
 
 
-@sometimes(Shape.PAIR, TransferServer, cites="dissertation §3.10 (step 2)")
+@sometimes(Shape.PAIR, TransferServer, cites="Ongaro's dissertation §3.10 (step 2)")
 def transferred_with_entries(old: TransferServer, new: TransferServer) -> PropertyResult:
     """A transfer succeeds although its target first had to receive entries."""
     return leadership_transferred(old, new) if old.durable.log else None
 
 
-@sometimes(Shape.STEP, TransferServer, cites="dissertation §4.2.3")
+@sometimes(Shape.STEP, TransferServer, cites="Ongaro's dissertation §4.2.3")
 def lease_overridden(before: TransferServer, after: TransferServer) -> PropertyResult:
     """A follower votes for another server although its leader's lease has not expired."""
     leader, vote = before.volatile and before.volatile.leader, after.durable.voted_for
@@ -71,7 +71,7 @@ def lease_overridden(before: TransferServer, after: TransferServer) -> PropertyR
     return say("{} votes for {} during the lease of {}", after.id, vote, leader)
 
 
-@sometimes(Shape.STEP, TransferServer, cites="dissertation §3.10")
+@sometimes(Shape.STEP, TransferServer, cites="Ongaro's dissertation §3.10")
 def transfer_aborted(before: TransferServer, after: TransferServer) -> PropertyResult:
     """A leader gives up a transfer and keeps leading."""
     if before.transferee is None or after.transferee is not None or not after.leads():

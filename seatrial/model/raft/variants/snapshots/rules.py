@@ -29,56 +29,56 @@ class Snapshots(Raft):
 
     # Compaction
 
-    @rule(cites="§7")
+    @rule(cites="Raft paper §7")
     def compaction_index(self, log: Log, commit_index: int) -> int:
         """A snapshot covers only committed entries."""
         return min(commit_index, len(log))
 
-    @rule(cites="§7, Figure 12")
+    @rule(cites="Raft paper §7, Figure 12")
     def snapshot_of(self, log: Log, index: int) -> Snapshot:
         """A snapshot records the index and term of its last entry, and the configuration as of that entry."""
         return Snapshot(index, log[index - 1].term, *latest_configuration(log[:index]))
 
-    @rule(cites="§7, Figure 13 (InstallSnapshot 8)")
+    @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 8)")
     def commit_index_with(self, snapshot: Snapshot, commit_index: int) -> int:
         """A server that loads a snapshot, from a leader or after a restart, treats it as committed."""
         return max(commit_index, snapshot.index)
 
     # The leader's side
 
-    @rule(cites="§7")
+    @rule(cites="Raft paper §7")
     def needs_snapshot(self, next_index: int, snapshot: Snapshot) -> bool:
         """A leader sends its snapshot if it has discarded the next entry that a follower needs."""
         return next_index <= snapshot.index
 
-    @rule(cites="§5.3, §7")
+    @rule(cites="Raft paper §5.3, §7")
     def entries_to_send(self, log: Log, next_index: int) -> tuple[Entry, ...]:
         """A leader sends at most one batch of entries, starting at nextIndex, unless it discarded them."""
         return _unless_discarded(super().entries_to_send(log, next_index))
 
     # The follower's side
 
-    @rule(cites="§7; etcd-io/raft (handleAppendEntries: m.Index < committed)")
+    @rule(cites="Raft paper §7; etcd-io/raft (handleAppendEntries: m.Index < committed)")
     def is_settled(self, prev_log_index: int, commit_index: int) -> bool:
         """A follower acknowledges its commit index instead of checking entries that it may have discarded."""
         return prev_log_index < commit_index
 
-    @rule(cites="§7; etcd-io/raft (restore)")
+    @rule(cites="Raft paper §7; etcd-io/raft (restore)")
     def is_stale_snapshot(self, snapshot: Snapshot, commit_index: int) -> bool:
         """A follower ignores a snapshot that does not reach beyond its commit index."""
         return snapshot.index <= commit_index
 
-    @rule(cites="Figure 13 (InstallSnapshot 5); etcd differs: see `EtcdSnapshots`")
+    @rule(cites="Raft paper, Figure 13 (InstallSnapshot 5); etcd differs: see `EtcdSnapshots`")
     def saves_snapshot(self, snapshot: Snapshot, log: Log) -> bool:
         """A follower saves a newer snapshot, even if its log has all the entries that it covers."""
         return True
 
-    @rule(cites="§7, Figure 13 (InstallSnapshot 6 and 7)")
+    @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 6 and 7)")
     def entries_kept(self, snapshot: Snapshot, log: Log) -> Log:
         """A follower keeps the entries after a snapshot if its log has the snapshot's last entry."""
         return log[snapshot.index :] if term_at(log, snapshot.index) == snapshot.term else ()
 
-    @rule(cites="§7, Figure 13 (InstallSnapshot 8)")
+    @rule(cites="Raft paper §7, Figure 13 (InstallSnapshot 8)")
     def snapshot_restored(self, snapshot: Snapshot, log: Log) -> Snapshot:
         """A follower loads a snapshot's configuration in place of those in the entries that it discards."""
         return snapshot
@@ -101,12 +101,12 @@ class UnbatchedSnapshots(Snapshots):
     AppendEntries is complete.
     """
 
-    @rule(cites="§5.3, §7")
+    @rule(cites="Raft paper §5.3, §7")
     def entries_to_send(self, log: Log, next_index: int) -> tuple[Entry, ...]:
         """A leader sends all entries from nextIndex on, unless it discarded them."""
         return _unless_discarded(log[next_index - 1 :])
 
-    @rule(cites="Figure 2 (AppendEntries 5), simplified")
+    @rule(cites="Raft paper, Figure 2 (AppendEntries 5), simplified")
     def follower_commit_index(self, commit_index: int, leader_commit: int, last_new_index: int) -> int:
         """A follower adopts the leader's commit index, because it has just received the rest of the log."""
         return max(commit_index, leader_commit)

@@ -19,7 +19,7 @@ from seatrial.properties.raft.proof.safety import election_safety
 # Configurations
 
 
-@conjunct(cites="dissertation §4.1; Ongaro, raft-dev, July 2015")
+@conjunct(cites="Ongaro's dissertation §4.1; Ongaro, raft-dev, July 2015")
 def changes_rest_on_a_commit(s: Any) -> Formula:
     """A leader commits an entry of its term (the base entry) before it creates a configuration."""
     return s.forall(
@@ -32,19 +32,19 @@ def changes_rest_on_a_commit(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def each_rests_on_something(s: Any) -> Formula:
     """Every configuration that has quorums has a base entry."""
     return s.forall(lambda t, i, q: implies(s.quorum(t, i, q), s.exists(lambda k: s.based(t, i, k))))
 
 
-@conjunct(cites="§5.2")
+@conjunct(cites="Raft paper §5.2")
 def quorums_of_one_meet(s: Any) -> Formula:
     """Any two quorums of one configuration intersect."""
     return s.forall(lambda t, i, q, r: implies(s.quorum(t, i, q) & s.quorum(t, i, r), intersect(s, q, r)))
 
 
-@conjunct(cites="dissertation §4.1; the lemma single-change-keeps-intersection")
+@conjunct(cites="Ongaro's dissertation §4.1; the lemma single-change-keeps-intersection")
 def quorums_of_neighbours_meet(s: Any) -> Formula:
     """Every quorum of a configuration intersects every quorum of its predecessor."""
     return s.forall(
@@ -54,7 +54,7 @@ def quorums_of_neighbours_meet(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def leaders_replace_what_is_there(s: Any) -> Formula:
     """A configuration follows its predecessor. The creator of each uses it or a later one of its term."""
     return s.forall(
@@ -72,7 +72,7 @@ def leaders_replace_what_is_there(s: Any) -> Formula:
 # The configuration of an entry
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def configurations_come_before(s: Any) -> Formula:
     """An entry's configuration is no later than the entry, and its creator uses no earlier one."""
     return s.forall(
@@ -83,7 +83,7 @@ def configurations_come_before(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def configurations_follow_each_other(s: Any) -> Formula:
     """If two entries of a log have different configurations, the later one was created between them."""
     return s.forall(
@@ -94,7 +94,7 @@ def configurations_follow_each_other(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def one_is_skipped_at_most(s: Any) -> Formula:
     """Entries from a configuration's base entry onwards are under it, its predecessor or a later one."""
     return s.forall(
@@ -108,7 +108,7 @@ def one_is_skipped_at_most(s: Any) -> Formula:
 # The configuration of a leader
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def leaders_use_one(s: Any) -> Formula:
     """A leader uses one configuration, of its term or an earlier one, and has the entry that holds it."""
     return s.forall(
@@ -124,7 +124,7 @@ def leaders_use_one(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def leaders_use_the_latest(s: Any) -> Formula:
     """A leader uses the latest configuration in its log."""
     return s.forall(
@@ -135,7 +135,7 @@ def leaders_use_the_latest(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def leaders_skip_one_at_most(s: Any) -> Formula:
     """A leader with a configuration's base entry uses it, its predecessor or a later configuration."""
     return s.forall(
@@ -146,7 +146,7 @@ def leaders_skip_one_at_most(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def elected_by_one(s: Any) -> Formula:
     """A leader is elected under one configuration of an earlier term, and uses it or one it created."""
     return s.forall(
@@ -160,7 +160,7 @@ def elected_by_one(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def elected_by_a_quorum(s: Any) -> Formula:
     """A leader's voters form a quorum of the configuration under which it was elected."""
     return s.forall(
@@ -168,7 +168,7 @@ def elected_by_a_quorum(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def elected_by_the_latest(s: Any) -> Formula:
     """A leader is elected under the latest configuration in its log at the time."""
     return s.forall(
@@ -179,7 +179,7 @@ def elected_by_the_latest(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def elections_skip_one_at_most(s: Any) -> Formula:
     """A server with a configuration's base entry is elected under it, its predecessor or a later one."""
     return s.forall(
@@ -190,7 +190,7 @@ def elections_skip_one_at_most(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.1")
+@conjunct(cites="Raft paper §5.4.1")
 def candidates_end_before(s: Any) -> Formula:
     """A candidate's last log term is earlier than the term of the election."""
     return s.forall(lambda n, t, i, u: implies(s.asked(n, t, i, u), u < t))
@@ -199,13 +199,13 @@ def candidates_end_before(s: Any) -> Formula:
 # Commits
 
 
-@conjunct(cites="§5.4.2")
+@conjunct(cites="Raft paper §5.4.2")
 def committed_in_its_term(s: Any) -> Formula:
     """An entry committed by counting replicas is from the leader's term and in its log."""
     return s.forall(lambda t, i: implies(s.counted(t, i), s.exists(lambda x: s.book(t, i, t, x))))
 
 
-@conjunct(cites="§5.4.2, dissertation §4.1")
+@conjunct(cites="Raft paper §5.4.2, Ongaro's dissertation §4.1")
 def counted_by_a_quorum(s: Any) -> Formula:
     """A committed entry was acknowledged by a quorum of the leader's configuration."""
     return s.forall(
@@ -219,7 +219,7 @@ def counted_by_a_quorum(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def counted_by_the_latest(s: Any) -> Formula:
     """A commit uses a configuration no older than the entry's, which elected the leader or is its own."""
     return s.forall(
@@ -231,7 +231,7 @@ def counted_by_the_latest(s: Any) -> Formula:
     )
 
 
-@conjunct(cites="§5.4.3")
+@conjunct(cites="Raft paper §5.4.3")
 def the_committed_is_not_lost(s: Any) -> Formula:
     """No leader is elected without an entry that was committed in an earlier term."""
     return s.forall(lambda t, i, x: implies(s.counted(t, i) & s.book(t, i, t, x), ~s.lost(t, i, t, x)))

@@ -59,13 +59,13 @@ def intersect(s: Any, q: Any, r: Any) -> Formula:
     return s.exists(lambda n: s.member(n, q) & s.member(n, r))
 
 
-@conjunct(cites="§5.2; the lemma majorities-intersect")
+@conjunct(cites="Raft paper §5.2; the lemma majorities-intersect")
 def quorums_meet(s: Any) -> Formula:
     """Any two quorums of the same member set intersect."""
     return s.forall(lambda g, q, r: implies(s.elects(q, g) & s.elects(r, g), intersect(s, q, r)))
 
 
-@conjunct(cites="dissertation §4.1")
+@conjunct(cites="Ongaro's dissertation §4.1")
 def one_configuration(s: Any) -> Formula:
     """Each entry is under at most one configuration, and the sentinel is under the initial one."""
     return s.under(s.nothing, s.zero, s.start) & s.forall(
