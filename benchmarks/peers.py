@@ -19,6 +19,7 @@ import sys
 from argparse import ArgumentParser
 from collections.abc import Iterator
 from datetime import UTC, datetime
+from importlib.metadata import version
 from pathlib import Path
 
 from attrs import evolve
@@ -124,7 +125,8 @@ def measure(jobs: list[Job], turns: int, selection: str) -> Runs:
 
 def report(runs: Runs, spaces: list[Space], shapes: list[Shape]) -> dict[str, list[str]]:
     """Return the lines of each measured group, by its marker in docs/benchmarks.md."""
-    heading = f"Measured on {datetime.now(UTC):%d %B %Y}, {os.cpu_count()} processors:"
+    today = f"{datetime.now(UTC):%d %B %Y}"
+    heading = f"Measured with seatrial {version('seatrial')} on {today}, {os.cpu_count()} processors:"
     blocks = {}
     if spaces:
         blocks["peers"] = [heading, "", *tables.table(runs, spaces)]

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from operator import attrgetter
 from pathlib import Path
 from statistics import median
 
@@ -67,7 +68,10 @@ class Comparison:
     space: str
     states: int
     seconds: dict[str, float]
-    """Wall-clock time by tool."""
+    """Time by tool."""
+    version: str
+    """The release of seatrial that was measured."""
+    is_cpu_time: bool = False
 
     @property
     def speedup(self) -> float:
@@ -75,39 +79,69 @@ class Comparison:
         return self.seconds["TLC"] / self.seconds["seatrial"]
 
 
-def published(text: str) -> list[Comparison]:
-    """Read the comparisons with TLC from a page that contains the output of `table`."""
+def _block(page: str, marker: str) -> tuple[str, str]:
+    """Return the seatrial version and the text of a page's block of measurements."""
+    pattern = rf"<!-- {marker} -->\nMeasured with seatrial ([\w.]+)(.*)<!-- end of {marker} -->"
+    block = re.search(pattern, page, re.DOTALL)
+    if block is None:
+        raise SystemExit(f"The block <!-- {marker} --> must begin with 'Measured with seatrial VERSION'.")
+    return block[1], block[2]
+
+
+def published(page: str, marker: str) -> list[Comparison]:
+    """Read the comparisons with TLC from a block that contains the output of `table`."""
+    version, text = _block(page, marker)
     comparisons: list[Comparison] = []
     row = r"^\| (?:`(.+)`: ([\d,]+) states, [\d,]+ transitions)? \| ([^|]+) \| ([\d.]+) \| [\d.]+ to "
     for space, states, tool, seconds in re.findall(row, text, re.MULTILINE):
         if space:
-            comparisons.append(Comparison(space, int(states.replace(",", "")), {}))
+            comparisons.append(Comparison(space, int(states.replace(",", "")), {}, version))
         comparisons[-1].seconds[tool] = float(seconds)
     return [comparison for comparison in comparisons if "TLC" in comparison.seconds]
+
+
+def ports(page: str) -> list[Comparison]:
+    """Read the ports that both tools finished. Their table is written by hand."""
+    version, text = _block(page, "ports")
+    rows = re.findall(r"^\| `(\w+)` \| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \|", text, re.MULTILINE)
+    return [
+        Comparison(
+            name,
+            int(states.replace(",", "")),
+            {"seatrial": float(own), "TLC": float(tlc)},
+            version,
+            is_cpu_time=True,
+        )
+        for name, states, own, tlc in rows
+    ]
 
 
 def describe_speedup(comparison: Comparison) -> str:
     """Say how much faster or slower than TLC seatrial is, and on which model."""
     speedup = comparison.speedup
     factor, direction = (speedup, "faster") if speedup >= 1 else (1 / speedup, "slower")
-    return f"**{factor:.{0 if factor >= 10 else 1}f} times {direction}** (`{comparison.space}`)"
+    clock = ", in CPU time" if comparison.is_cpu_time else ""
+    return f"**{factor:.{0 if factor >= 10 else 1}f} times {direction}** (`{comparison.space}`{clock})"
 
 
-def summary(comparisons: list[Comparison]) -> Iterator[str]:
-    """Yield a short table of the large spaces and the shapes, then the best and the worst ratio to TLC."""
+def summary(page: str) -> Iterator[str]:
+    """Summarize the benchmarks page: a short table, then the ratios to TLC for each kind of model."""
     tools = "TLC", "Stateright", "seatrial"
-    titles = {str(shape.space): f"{shape.title}: " for shape in SHAPES}
-    yield f"| wall-clock seconds, including start-up | {' | '.join(tools)} |"
-    yield "|---|---|---|---|"
-    for comparison in comparisons:
+    built_in, shapes = published(page, "peers"), published(page, "shapes")
+    titles = {str(shape.space): f"{shape.title}, in Python" for shape in SHAPES}
+    yield f"| wall-clock seconds, including start-up | {' | '.join(tools)} | release |"
+    yield "|---|---|---|---|---|"
+    for comparison in (*(large for large in built_in if large.states > 1_000_000), *shapes):
         space, seconds = comparison.space, comparison.seconds
-        if space in titles or comparison.states > 1_000_000:
-            cells = (f"{seconds[tool]:.1f}" if tool in seconds else "" for tool in tools)
-            yield f"| {titles.get(space, '')}`{space}`, {comparison.states:,} states | {' | '.join(cells)} |"
-    ranked = sorted(comparisons, key=lambda comparison: comparison.speedup)
+        name = f"{titles.get(space, 'Built-in')}: `{space}`, {comparison.states:,} states"
+        cells = (f"{seconds[tool]:.1f}" if tool in seconds else "" for tool in tools)
+        yield f"| {name} | {' | '.join(cells)} | {comparison.version} |"
+    worst, *_, best = sorted((*shapes, *ports(page)), key=attrgetter("speedup"))
+    fastest = max(built_in, key=attrgetter("speedup"))
     yield ""
-    yield f"Compared with TLC, seatrial is at best {describe_speedup(ranked[-1])}"
-    yield f"and at worst {describe_speedup(ranked[0])}."
+    yield f"Compared with TLC, Python models range from {describe_speedup(best)}"
+    yield f"to {describe_speedup(worst)}. The best figure, for built-in models only and from release"
+    yield f"{fastest.version}, is {describe_speedup(fastest)}."
 
 
 def write(page: Path, marker: str, lines: Iterable[str]) -> None:
@@ -128,4 +162,4 @@ def publish(root: Path, blocks: dict[str, list[str]]) -> None:
     page = root / "docs" / "benchmarks.md"
     for marker, lines in blocks.items():
         write(page, marker, lines)
-    write(root / "README.md", "peers", summary(published(page.read_text(encoding="utf-8"))))
+    write(root / "README.md", "peers", summary(page.read_text(encoding="utf-8")))

@@ -21,9 +21,12 @@ from seatrial.core.plural import plural
 
 MAX_TRACES = 200
 
+SAMPLE = Path(__file__).with_name("sample.json")
+
 
 @click.command()
 @click.argument("dumps", nargs=-1, metavar="[FILE]...")
+@click.option("--sample", is_flag=True, help="Audit the bundled sample cluster instead of a FILE.")
 @click.option("--etcd-members", metavar="FILE", help="The output of etcdctl member list.")
 @click.option("--lose", multiple=True, metavar="NODES", help="Lose NODE,NODE or zone=NAME, all at once.")
 @click.option(
@@ -58,6 +61,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     form: str | None,
     output: Path | None,
     *,
+    sample: bool,
     out_of_service: bool,
     is_complete: bool,
 ) -> int:
@@ -80,9 +84,14 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     """  # noqa: D301  # \b stops Click from rewrapping
     from seatrial.audit.api import audit_cluster  # noqa: PLC0415  # slow to import
 
+    if sample and dumps:
+        raise WrongUsage(f"--sample replaces FILE, but {dumps[0]} is given too; remove one of them")
+    if sample:
+        dumps = (str(SAMPLE),)
     if not dumps and sys.stdin.isatty():
         raise WrongUsage(
-            f"no dump is given; run {DUMP_COMMAND} > cluster.json, then seatrial audit cluster.json"
+            f"no dump is given; run {DUMP_COMMAND} > cluster.json, then seatrial audit cluster.json, "
+            "or try seatrial audit --sample"
         )
     inputs = [Path(name) for name in (*dumps, etcd_members) if name]
     if output and output.exists() and any(path.exists() and output.samefile(path) for path in inputs):

@@ -256,7 +256,7 @@ def _lookup(name: str, *catalogues: ModuleType) -> Mapping[str, Scenario]:
 @cache
 def examples() -> Mapping[str, str]:
     """Return the ``module:scenario`` reference of each example, by name."""
-    modules = [info.name for info in iter_modules(import_module(EXAMPLES).__path__)]
+    modules = [info.name for info in iter_modules(import_module(EXAMPLES).__path__) if not info.ispkg]
     return {module.replace("_", "-"): f"{EXAMPLES}.{module}:{module}" for module in modules}
 
 
