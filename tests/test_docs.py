@@ -1,4 +1,4 @@
-"""The pages say what the code says, and show what the commands print. ``make docs`` writes them anew."""
+"""The documentation matches the code and the output of commands. ``make docs`` regenerates it."""
 
 import os
 import re
@@ -24,22 +24,27 @@ PAGES = sorted(
     page for page in ROOT.rglob("*.md") if page.relative_to(ROOT).parts[0] not in {".venv", "build"}
 )
 
-each_page = pytest.mark.parametrize(
-    "page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix()
-)
+
+def in_its_tier(page: Path) -> object:
+    """Mark a page as slow if it runs commands, except for one quick example."""
+    runs_commands = "\n$ seatrial " in page.read_text(encoding="utf-8")
+    is_slow = runs_commands and page != ROOT / "docs" / "article" / "README.md"
+    return pytest.param(
+        page, id=page.relative_to(ROOT).as_posix(), marks=[pytest.mark.slow] if is_slow else []
+    )
 
 
-@each_page
+@pytest.mark.parametrize("page", [in_its_tier(page) for page in generate.PAGES])
 def test_a_page_is_current(page: Path) -> None:
-    """What commands print and tables say is what the page shows; else: ``make docs``."""
+    """Command output and generated tables are up to date. If not, run ``make docs``."""
     for file, text in generate.regenerate(page).items():
         assert text == file.read_text(encoding="utf-8"), file
 
 
 @pytest.mark.deep
-@each_page
+@pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
 def test_what_takes_long_is_current(page: Path) -> None:
-    """The same of long commands and of walks at random; else: ``python docs/generate.py --all``."""
+    """The same for long commands and simulations. If not, run ``python docs/generate.py --all``."""
     for file, text in generate.regenerate(page, slow=True).items():
         assert text == file.read_text(encoding="utf-8"), file
 
@@ -80,14 +85,14 @@ def test_a_page_of_the_site_leads_within_the_site(sources: str | None) -> None:
 
 
 def test_the_public_names() -> None:
-    """The page on the names has what `seatrial` and `seatrial.core` offer, and no more."""
+    """The API reference lists exactly the public names of `seatrial` and `seatrial.core`."""
     for module, groups in ((seatrial, GROUPS), (core, CONTRACT)):
         assert sorted(name for names in groups.values() for name in names) == sorted(module.__all__)
         assert all(hasattr(module, name) for name in module.__all__)
 
 
 def test_importing_is_cheap() -> None:
-    """Who writes a model waits for no engine: to import `seatrial` loads none of the large libraries."""
+    """Importing `seatrial` loads none of the large libraries."""
     large = {"hypothesis", "numba", "numpy", "rich", "scipy", "z3"}
     script = f"import seatrial, sys; print(sorted({large} & sys.modules.keys()))"
     environment = {**os.environ, "PYTHONPATH": str(ROOT)}

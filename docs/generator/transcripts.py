@@ -31,7 +31,7 @@ SLOW = (
     "seatrial simulate raft --mutant commit-old-term-by-count",
     "seatrial table topology",
 )
-"""Commands too slow for ``make test``. ``make deep`` checks them."""
+"""Commands too slow for ``make test-all``. ``make deep`` checks them."""
 
 CONSOLE = re.compile(r"(?<=^```console\n).*?(?=^```$)", re.DOTALL | re.MULTILINE)
 COMMAND = re.compile(r"^\$ (seatrial .*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)

@@ -76,7 +76,7 @@ class TableEncoder:
 
         `initial_ids` are the ids of the initial local states, `message_number` returns the id of a message,
         and `bounds` gives each bound's bit in a mask.
-        `forwards_events` is whether each reaction ends with the event that it passes to the next part.
+        `passes` is whether each reaction ends with the event that it passes to the next part.
         """
         case, texts, network = self._case, self._texts, self._case.system.network
         names = {process.id: process.name for process in self._processes}
