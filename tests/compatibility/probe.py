@@ -25,10 +25,14 @@ ANY = "*"
 """Stands for a value that is not pinned: its key must exist."""
 
 UNPINNED = re.compile(
-    r".*(seconds|per_second|memory|probability|version)|sentence|cites|statement|reason|correct|finding|found"
-    r"|counterexample|before|after|assumptions|departures|asked|bounds|wrong|told|first"
+    r".*(seconds|per_second|memory|probability|version)|version of seatrial|source code|sentence|cites"
+    r"|statement|reason|correct|finding|found|counterexample|before|after|assumptions|departures|asked|bounds"
+    r"|wrong|told|first"
 )
 """Keys of wording, of measurements, and of examples that an engine is free to choose."""
+
+PARTS = ("api", "commands", "deep")
+"""What can be observed, from the cheapest to the most expensive."""
 
 SAMPLED = {"steps", "as_said", "under_condition", "as_corrected"}
 """Keys of long lists whose first item stands for the rest."""
@@ -125,47 +129,61 @@ def describe_signature(function):
     }
 
 
-def describe_object(value):
-    """Return a signature and, for a class, its members. Those of the standard library vary with Python."""
+def describe_object(value, recorded):
+    """Return a signature and, for a class, its members. Those of the standard library vary with Python.
+
+    While recording, `recorded` collects the classes, so that a subclass does not repeat their members.
+    """
     if not inspect.isclass(value):
         return describe_signature(value) if inspect.isfunction(inspect.unwrap(value)) else {}
     ours = [base for base in value.__mro__ if base.__module__ not in sys.stdlib_module_names]
-    names = sorted({name for base in ours for name in vars(base) if not name.startswith("_")})
+    bases = [base for base in ours if base is value or base not in (recorded or ())]
+    if recorded is not None:
+        recorded.update(ours)
+    names = sorted({name for base in bases for name in vars(base) if not name.startswith("_")})
     members = {name: describe_signature(getattr(value, name, None)) for name in names}
     return members | (describe_signature(value) if len(ours) == len(value.__mro__) - 1 else {})
 
 
-def describe_import(name, *, recording):
+def describe_import(name, recorded):
     try:
         value = resolve_name(name)
     except (ImportError, AttributeError) as error:
         return str(error)
     if not inspect.ismodule(value):
-        return describe_object(value)
+        return describe_object(value, recorded)
     names = getattr(value, "__all__", None) or [
         key
         for key, item in vars(value).items()
         if not key.startswith("_")
         # Later releases may re-export a name from elsewhere.
-        and (not recording or (callable(item) and getattr(item, "__module__", None) == name))
+        and (recorded is None or (callable(item) and getattr(item, "__module__", None) == name))
     ]
-    return {key: describe_object(getattr(value, key)) for key in names}
+    return {key: describe_object(getattr(value, key), recorded) for key in names}
 
 
 def read_lines(path):
     return [line for line in path.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
 
 
-def observe(release, *, deep, recording):
+def part_of(case):
+    """Return the one of `PARTS` that a key of the results belongs to."""
+    if case == "options" or case.startswith("import "):
+        return "api"
+    return "deep" if case.endswith("# deep") else "commands"
+
+
+def observe(release, *, until, recording):
     """Return the results by command, or by import."""
     cli = resolve_name("checker.cli" if release.name == "f8a2c34" else "seatrial.checker.cli.main")
     results = {"options": describe_command(cli.seatrial)}
+    recorded = set() if recording else None
     for name in read_lines(release / "imports.txt"):
-        results[f"import {name}"] = describe_import(name, recording=recording)
+        results[f"import {name}"] = describe_import(name, recorded)
     with TemporaryDirectory() as directory, chdir(directory):
         shutil.copytree(release / "programs", directory, dirs_exist_ok=True)
         for line in read_lines(release / "commands.txt"):
-            if deep or not line.endswith("# deep"):
+            if PARTS.index(part_of(line)) <= PARTS.index(until):
                 results[line] = run_command(cli.main, shlex.split(line, comments=True))
     return results
 
@@ -174,10 +192,10 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("release", type=Path, help="a release's directory in tests/compatibility")
     parser.add_argument("--output", type=Path, help="write here, instead of recording expected.json")
-    parser.add_argument("--quick", action="store_true", help="skip the deep commands")
+    parser.add_argument("--until", choices=PARTS, default=PARTS[-1], help="skip the later parts")
     arguments = parser.parse_args()
     os.environ.pop("PYTEST_ADDOPTS", None)
-    observed = observe(arguments.release.resolve(), deep=not arguments.quick, recording=not arguments.output)
+    observed = observe(arguments.release.resolve(), until=arguments.until, recording=not arguments.output)
     lines = ",\n".join(f"{json.dumps(key)}: {json.dumps(value)}" for key, value in observed.items())
     (arguments.output or arguments.release / "expected.json").write_text(
         f"{{\n{lines}\n}}\n", encoding="utf-8"

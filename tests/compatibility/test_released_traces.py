@@ -1,28 +1,36 @@
 """Traces written by earlier releases open, replay and can be cited under the same id.
 
 ``traces/RELEASE.jsonl`` holds the traces that a release shipped. ``traces/RELEASE-walks.jsonl`` holds random
-runs that it recorded of its scenarios, which cover more kinds of action. Never regenerate these files.
+runs that it recorded of its scenarios, which cover more kinds of action. For 2a64200, the first file has
+only the new traces, and ``2a64200-programs.jsonl`` has those of its programs. Never regenerate these files.
 """
 
 import json
+import sys
 from pathlib import Path
 
 import pytest
 from seatrial import replay
 from seatrial.checker.trace.citation import make_citation
-from seatrial.checker.trace.file import read
+from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.library import find_trace
 from seatrial.core.modules import load_module
+
+PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
+
+QUICK_SAMPLE = 25
+"""One in this many traces of each file is in the quick tier."""
 
 
 def stored(suffix, releases=("f8a2c34", "34ba862")):
     for release in releases:
         file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
-        for trace in map(json.loads, file.read_text(encoding="utf-8").splitlines()):
-            yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}")
+        for index, trace in enumerate(map(json.loads, file.read_text(encoding="utf-8").splitlines())):
+            marks = [pytest.mark.slow] if index % QUICK_SAMPLE else []
+            yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}", marks=marks)
 
 
-@pytest.mark.parametrize("trace", list(stored("")))
+@pytest.mark.parametrize("trace", list(stored("", ["f8a2c34", "34ba862", "2a64200"])))
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
@@ -33,6 +41,22 @@ def test_a_shipped_trace_can_be_cited(trace):
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
+
+
+@pytest.mark.parametrize("trace", list(stored("-programs", ["2a64200"])))
+def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
+    module = trace["scenario"].partition(":")[0]
+    monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
+    del sys.modules[module]
+    load_module(str(PROGRAMS / f"{module}.py"), module)
+    assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
+
+
+def test_an_audit_report_opens():
+    file = PROGRAMS.with_name("audit-report.json")
+    report = json.loads(file.read_text(encoding="utf-8"))
+    assert (1, 3) == (report["format_version"], report["trace"]["format_version"])
+    assert report["trace"]["id"] == replay(file).trace.id == make_citation(load(file), file).id
 
 
 def test_a_trace_with_numbered_messages_replays_without_merging():
