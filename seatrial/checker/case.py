@@ -11,7 +11,6 @@ from attrs import evolve, frozen
 from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.mutation.monitor import RuleMonitor, build_system
-from seatrial.checker.search.checkpoint import RELEASED_STATES, Checkpoint
 from seatrial.core.catalogue import (
     find_listed,
     find_mutant,
@@ -74,22 +73,9 @@ class Case:
         )
         return evolve(self, checked=tuple(checked))
 
-    def resuming(self, checkpoint: Checkpoint | None) -> "Case":
-        """Return the case with the states that a checkpoint was started with."""
-        if checkpoint is None or not checkpoint.has_released_states:
-            return self
-        scenario = self.scenario.with_released_states()
-        if scenario is self.scenario:
-            return self
-        checkpoint.options[RELEASED_STATES] = True
-        if self.coverage is not None and scenario.protocol is not None:
-            system, coverage = build_with_coverage(
-                scenario, self.parameters, scenario.protocol, counts=self.coverage.counts
-            )
-            return evolve(self, scenario=scenario, system=system, coverage=coverage)
-        mutant = None if self.mutant is None else find_mutant(scenario, self.mutant)[0]
-        system, rule_monitor = build_system(scenario, self.parameters, mutant)
-        return evolve(self, scenario=scenario, system=system, rule_monitor=rule_monitor)
+    def resuming(self, _checkpoint: object) -> "Case":
+        """Return the case itself: a resumed search uses the current model."""
+        return self
 
     def checking_determinism(self) -> AbstractContextManager[None]:
         """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""

@@ -1,7 +1,7 @@
 """The links between processes. The engines' network is unordered, so local states keep the order in `links_`.
 
 If links are ordered, or a property reads the messages in flight, each sender records its own. That adds no
-states beyond the order itself. Traces and checkpoints of release 0.1 have sequence numbers instead.
+states beyond the order itself. Traces of release 0.1 have sequence numbers instead.
 """
 
 from collections import Counter

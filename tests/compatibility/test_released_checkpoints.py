@@ -1,4 +1,4 @@
-"""Checkpoints survive upgrades and edits that keep the model's behaviour; others are refused and kept."""
+"""Checkpoints survive upgrades and edits that keep the model's behaviour. Other edits are refused."""
 
 import pickle
 import sys
@@ -24,6 +24,9 @@ COMMANDS = {
     "simulation": "simulate tickets:office --runs 80 --late 0 --strategy kinds",
     "zoo": "zoo --scenario kubernetes-topology --all",
 }
+
+FORMAT_1_ONLY = {"mutant", "finished", "cluster"}
+"""Release 2a64200 has no such checkpoint, or one that needs a cluster to continue."""
 
 RENAMING = {"Dispenser": "Machine", "issued": "count", "Client": "Customer", "No two": "Never do two"}
 
@@ -58,8 +61,9 @@ def current(tmp_path, run):
     return tmp_path / "run"
 
 
+@pytest.mark.slow_except("process")
 @pytest.mark.parametrize("name", COMMANDS)
-def test_released_checkpoint_resumes(name, tmp_path, run):
+def test_format_1_resumes(name, tmp_path, run):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
     path, expected = copy_released_checkpoint(name, tmp_path), outcome(run(COMMANDS[name]))
     assert "0.1.0" == run("status", path).json["run"]["version of seatrial"]
@@ -70,20 +74,38 @@ def test_released_checkpoint_resumes(name, tmp_path, run):
     assert not (path / "data-2").exists()
 
 
+@pytest.mark.slow_except("process")
+@pytest.mark.parametrize("name", [name for name in COMMANDS if name not in FORMAT_1_ONLY])
+def test_format_2_resumes(name, tmp_path, run):
+    """The report is that of an uninterrupted run, and no result is set aside."""
+    path = copy_released_checkpoint(f"2a64200/{name}", tmp_path)
+    assert "0.2.0" == run("status", path).json["run"]["version of seatrial"]
+    assert outcome(run(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
+    assert not list(path.glob("superseded-*"))
+
+
+def test_status_has_the_keys_of_format_1(tmp_path, run, current):
+    released = run("status", copy_released_checkpoint("process", tmp_path)).json
+    assert released["run"].keys() <= run("status", current).json["run"].keys()
+
+
+@pytest.mark.slow
 def test_released_simulation_keeps_its_strategy(tmp_path, run):
     """The command line that started it still resumes it, although the default strategy has changed."""
     path, command = copy_released_checkpoint("simulation", tmp_path), "simulate tickets:office --runs 80"
     assert outcome(run(command, "--strategy", "kinds")) == outcome(run(command, "--resume", path))
 
 
-@pytest.mark.parametrize("name", ["process", "simulation", "current"])
+@pytest.mark.slow_except("transition-process", "property-process")
+@pytest.mark.parametrize("name", ["process", "simulation"])
 @pytest.mark.parametrize("change", CHANGES)
-def test_changed_behaviour_is_refused(name, change, tmp_path, run, request):
+def test_changed_behaviour_is_refused(name, change, tmp_path, run, edit):
     """The error says what changed, and the directory stays as it was."""
-    path = request.getfixturevalue(name) if name == "current" else copy_released_checkpoint(name, tmp_path)
+    path, command = tmp_path / "run", COMMANDS[name]
+    run(command, {"process": "--max-states=300", "simulation": "--runs=50"}[name], "--checkpoint", path)
     before, (edits, why) = contents(path), CHANGES[change]
-    request.getfixturevalue("edit")(edits)
-    assert_usage_error(run(COMMANDS.get(name, CHECK), "--resume", path), "behaviour has changed", why)
+    edit(edits)
+    assert_usage_error(run(command, "--resume", path), "behaviour has changed", why)
     assert before == contents(path)
 
 
@@ -98,7 +120,7 @@ def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     progress, rows, expand = checkpoint.read_header(current)["told"], [], Expansion._expand
     edit(RENAMING)
     expected = outcome(run(CHECK))
-    monkeypatch.setattr(checkpoint, "version", lambda: "9.9")
+    monkeypatch.setattr(checkpoint, "seatrial_digest", lambda: "another")
     monkeypatch.setattr(Expansion, "_expand", lambda *args: rows.append(args[-1] - args[-2]) or expand(*args))
     assert 20 == run(CHECK, "--resume", current, "--max-states", 500).code
     assert expected == outcome(run(CHECK, "--resume", current))
@@ -113,6 +135,7 @@ def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     ],
     ids=["reordered messages", "an action that is never enabled"],
 )
+@pytest.mark.slow
 def test_another_representation_is_rebuilt(edits, current, run, edit):
     """Different tables with the same behaviour are accepted."""
     edit(edits)
@@ -120,6 +143,7 @@ def test_another_representation_is_rebuilt(edits, current, run, edit):
     assert 1 == checkpoint.read_header(current)["generation"]
 
 
+@pytest.mark.slow
 def test_added_liveness_property_sees_all_states(current, run, edit):
     """The stored search dropped the rows that the graph needs."""
     added = (
@@ -129,6 +153,7 @@ def test_added_liveness_property_sees_all_states(current, run, edit):
     assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
 
 
+@pytest.mark.slow
 def test_rebuild_can_be_resumed(tmp_path, run):
     """A limit stops a rebuild without losing its progress or the original."""
     path = copy_released_checkpoint("finished", tmp_path)
@@ -145,6 +170,7 @@ def test_newer_format_is_refused(current, run):
     assert_usage_error(run(CHECK, "--resume", current), "Upgrade seatrial")
 
 
+@pytest.mark.slow
 def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     """A control that other source code searched is not trusted."""
     path = tmp_path / "run"
@@ -162,6 +188,7 @@ def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     "data",
     [b"cos\nmkdir\n(Vmarker\ntR.", b"cplanted\nthing\n)R.", b"\x82\x01.", b"(", pickle.dumps(([1], {}))],
 )
+@pytest.mark.slow
 def test_zoo_pickle_runs_nothing(data, tmp_path, run, monkeypatch):
     """No function is called and no module imported."""
     monkeypatch.chdir(tmp_path)

@@ -104,21 +104,24 @@ class _Walker:
         return stored == (self.source, len(self.kinds), self.reached.keys())
 
     def _compare_with_baseline(self) -> None:
-        """Raise WrongUsage if the stored runs now go differently; accept them once all are repeated."""
+        """End a rebuild once the stored runs are repeated, or go differently. That may raise WrongUsage."""
         stored, checkpoint, runs = self.baseline, self.checkpoint, self.runs
         if stored is None or checkpoint is None:
             return
         if self.violation is not None:
-            raise checkpoint.refuse(f"run {runs:,}, which had passed, now violates a property")
-        if runs < stored["runs"]:
+            checkpoint.handle_difference(f"run {runs:,}, which had passed, now violates a property")
+        elif runs < stored["runs"]:
             return
-        if [*filter(None, stored["kinds"])] != [*filter(None, self.kinds)]:
-            raise checkpoint.refuse(f"its transitions or bounds give other steps in the first {runs:,} runs")
-        if (stored["reached"], {*stored["asked"]}) != (self.reached, self.evaluated):
-            raise checkpoint.refuse(f"its properties give other answers in the first {runs:,} runs")
+        elif [*filter(None, stored["kinds"])] != [*filter(None, self.kinds)]:
+            checkpoint.handle_difference(
+                f"its transitions or bounds give other steps in the first {runs:,} runs"
+            )
+        elif (stored["reached"], {*stored["asked"]}) != (self.reached, self.evaluated):
+            checkpoint.handle_difference(f"its properties give other answers in the first {runs:,} runs")
         self.baseline = None
         checkpoint.finish_rebuild()
-        self._save_checkpoint(checkpoint)
+        if not self.has_failed:  # a resumed simulation must find the failure again
+            self._save_checkpoint(checkpoint)
 
     def _save_checkpoint(self, checkpoint: Checkpoint) -> None:
         """Save the number of completed runs and their statistics."""

@@ -1,7 +1,7 @@
 """Save finished mutation tests as JSON, so that ``seatrial zoo`` can resume.
 
 If the source code is unchanged, stored results are reused. Otherwise each test is repeated and compared with
-its stored counts, and nothing is written until all agree.
+its stored counts, and nothing is written until all agree or `Checkpoint.handle_difference` sets them aside.
 """
 
 from collections.abc import Sequence
@@ -99,12 +99,15 @@ class ZooCheckpoint:
         return MutationResult(entry, Report(case, details.result, details.trace), fallback)
 
     def add(self, result: MutationResult) -> None:
-        """Store a result. Raises WrongUsage if the checkpoint has a different outcome for this test."""
+        """Store a result. Raises WrongUsage if an edit of the model has changed the stored outcome."""
         name, report, fallback = result.entry.name, result.report, result.simulation
         search, control = _counts(report.result), None if result.control is None else _counts(result.control)
-        if stored := self._pending.pop(name, None):
-            self._compare(f"the search for {name}", stored["search"], search)
-            self._compare(f"the control of {name}", stored["control"], control)
+        if (stored := self._pending.pop(name, None)) and (
+            reason := _describe_difference(f"the search for {name}", stored["search"], search)
+            or _describe_difference(f"the control of {name}", stored["control"], control)
+        ):
+            self._checkpoint.handle_difference(reason)
+            self._pending.clear()
         fallback_fields = None
         if fallback is not None:
             fallback_fields = (
@@ -122,18 +125,12 @@ class ZooCheckpoint:
             progress = {"done": len(self._finished), "of": self._total}
             self._checkpoint.write({"source": self._source, "hunts": self._finished}, progress)
 
-    def _compare(self, subject: str, stored: SearchCounts | None, found: SearchCounts | None) -> None:
-        if (
-            stored is None
-            or found is None
-            or Verdict.INCOMPLETE.value in {stored["verdict"], found["verdict"]}
-        ):
-            return  # where a limit ends a search depends on the machine
-        was, now = map(
-            "{verdict} ({states:,} states, {transitions:,} transitions)".format_map, (stored, found)
-        )
-        if was != now:
-            raise self._checkpoint.refuse(f"{subject} gave {was}, and now gives {now}")
+
+def _describe_difference(subject: str, stored: SearchCounts | None, found: SearchCounts | None) -> str | None:
+    if stored is None or found is None or Verdict.INCOMPLETE.value in {stored["verdict"], found["verdict"]}:
+        return None  # where a limit ends a search depends on the machine
+    was, now = map("{verdict} ({states:,} states, {transitions:,} transitions)".format_map, (stored, found))
+    return None if was == now else f"{subject} gave {was}, and now gives {now}"
 
 
 def _counts(result: Result) -> SearchCounts:

@@ -6,6 +6,7 @@ verify that the model still behaves the same.
 
 The data files of a search belong to a *generation*. Generation 0 is the directory itself. A search that must
 be rebuilt writes the next one, ``data-1`` and so on, which replaces the previous one once it is verified.
+If an upgrade of seatrial has changed the results, generation N is kept as the checkpoint ``superseded-N``.
 """
 
 import json
@@ -25,6 +26,7 @@ from time import monotonic
 from typing import Any
 
 from seatrial.checker.search.records import Header, InvalidRecordError, parse
+from seatrial.checker.search.source import seatrial_digest, source_digest
 from seatrial.core.atomic import write_atomically
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -42,8 +44,8 @@ SOFT_LOCK = "lock.soft"
 VERSION = "version of seatrial"
 """The key under which the version is stored among the options."""
 
-RELEASED_STATES = "states as in release 0.1"
-"""An option that is stored once a checkpoint of that release is resumed, if the model's states differ."""
+SOURCE = "source code"
+"""Likewise for the `source_digest`, which only ``seatrial status`` reads."""
 
 DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|numbers|(rows|node|data)-[0-9]+")
 """The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
@@ -148,8 +150,9 @@ class Checkpoint(CheckpointPart):
         self.progress: Mapping[str, Json] = {}
         """The stored progress at the time the directory was opened."""
         self.options = dict(options)
-        self.has_released_states = False
-        self._version = self._written_by = version()
+        self._is_from_other_seatrial = False
+        self._written_by = version()
+        self._origin = {VERSION: self._written_by, SOURCE: source_digest(options.values())}
         self._min_interval, self._due = min_interval, monotonic() + min_interval
         self._generation, self._is_rebuilding, self._is_cleaned_up = 0, False, False
         try:
@@ -186,7 +189,7 @@ class Checkpoint(CheckpointPart):
             header["told"],
             header.get("format", 1),
         )
-        self.has_released_states = self.format == 1 or RELEASED_STATES in header["of"]
+        self._is_from_other_seatrial = header.get("seatrial") != seatrial_digest()
         self._written_by = str(header["of"].get(VERSION))
         self._select(header.get("generation", 0))
 
@@ -223,16 +226,16 @@ class Checkpoint(CheckpointPart):
         super().write(resume_point, progress)
         header = {
             "format": FORMAT,
+            "seatrial": seatrial_digest(),
             "generation": self._generation,
-            "of": {VERSION: self._version, **self.options},
+            "of": {**self._origin, **self.options},
             "told": {**progress},
             "mark": resume_point,
         }
         with self.writing():
             _write_header(self.path if self._is_rebuilding else self.root, header)
             if not self._is_rebuilding and not self._is_cleaned_up:
-                self._is_cleaned_up = True
-                self._delete_other_generations()
+                self._clean_up()
         self._due = monotonic() + max(self._min_interval, INTERVAL_FACTOR * (monotonic() - started))
 
     def record_verdict(self, verdict: str) -> None:
@@ -245,12 +248,12 @@ class Checkpoint(CheckpointPart):
     # Resuming after the code has changed
 
     def announce_repeat(self, seconds: float) -> None:
-        """Warn that `seconds` of stored work will be repeated."""
-        if seconds >= WARN_AFTER_SECONDS:
+        """Warn that `seconds` of stored work will be repeated, if that is long or due to an upgrade."""
+        if seconds >= WARN_AFTER_SECONDS or self._is_from_other_seatrial:
             getLogger("seatrial").warning(
                 "%s was written by different code: repeating its work once (about %.0f s) to verify it",
                 self.root,
-                seconds,
+                max(seconds, 1),
             )
 
     def begin_rebuild(self) -> None:
@@ -274,24 +277,64 @@ class Checkpoint(CheckpointPart):
         """Let the next `write` replace the original checkpoint."""
         self._is_rebuilding = False
 
-    def refuse(self, reason: str) -> WrongUsage:
-        """Discard any rebuild, and return the error for a model whose behaviour has changed."""
+    def handle_difference(self, reason: str) -> None:
+        """Respond to stored results that the current code does not reproduce.
+
+        If another seatrial wrote them, the cause may be a correction. They are set aside with a warning, and
+        the directory continues with the rebuild so far, or else empty.
+
+        Raises WrongUsage otherwise, since the model has changed. Any rebuild is discarded.
+        """
+        if not self._is_from_other_seatrial:
+            raise self._refuse(reason)
+        if not self._is_rebuilding:
+            self.begin_rebuild()
+            self.restart_rebuild()
+        kept = self._superseded(self._generation - 1)
+        with self.writing():
+            # The old header is copied first, and its files are moved last: a kill at any point loses nothing.
+            kept.mkdir(exist_ok=True)
+            write_atomically(kept / HEADER_FILE, (self.root / HEADER_FILE).read_bytes(), durable=True)
+        self.finish_rebuild()
+        self._is_from_other_seatrial = False
+        rebuilt = read_header(self.path) if self.resume_point else {"mark": None, "told": {}}
+        self.write(rebuilt["mark"], rebuilt["told"])
+        getLogger("seatrial").warning(
+            "%s",
+            printable(
+                f"{self.root} was written by a different seatrial ({self._written_by}), and its results no "
+                f"longer apply: {reason}. Starting again with the current model. "
+                f"The old checkpoint is kept in {kept}."
+            ),
+        )
+
+    def _refuse(self, reason: str) -> WrongUsage:
         if self._is_rebuilding:
             shutil.rmtree(self.path, ignore_errors=True)
         return WrongUsage(
             printable(
                 f"cannot resume {self.root}: the model's behaviour has changed: {reason}. The directory is "
-                f"unchanged. Resume it with the original model and seatrial {self._written_by}, or start "
-                "again with --checkpoint and a new directory."
+                "unchanged. Resume it with the original model, or start again with --checkpoint and a new "
+                "directory."
             )
         )
 
-    def _delete_other_generations(self) -> None:
+    def _superseded(self, generation: int) -> Path:
+        """Return the directory that keeps a generation. It exists only after `handle_difference`."""
+        return self.root / f"superseded-{generation}"
+
+    def _clean_up(self) -> None:
+        """Delete the data files of other generations, or move them if they are to be kept."""
+        self._is_cleaned_up = True
         if self._generation:
             (self.path / HEADER_FILE).unlink(missing_ok=True)
         for entry in [*self.root.iterdir()]:
-            is_other = entry != self.path if self._generation else entry.name.startswith("data-")
-            if is_other and DATA_FILE.fullmatch(entry.name):
+            generation = int(match[1]) if (match := re.fullmatch("data-([0-9]+)", entry.name)) else 0
+            if generation == self._generation or not DATA_FILE.fullmatch(entry.name):
+                continue
+            if (kept := self._superseded(generation)).is_dir():
+                entry.replace(kept / entry.name)
+            else:
                 _delete(entry)
 
 
@@ -363,7 +406,9 @@ def _checked_files(directory: Path) -> list[Path]:
     while pending:
         for entry in pending.pop().iterdir():
             name = entry.name.casefold()  # as on macOS and Windows
-            if name in {HEADER_FILE, f"{HEADER_FILE}.new", LOCK, SOFT_LOCK} or DATA_FILE.fullmatch(name):
+            if name.startswith("superseded-"):  # files are moved into it, but none is opened there
+                _refuse_link(entry)
+            elif name in {HEADER_FILE, f"{HEADER_FILE}.new", LOCK, SOFT_LOCK} or DATA_FILE.fullmatch(name):
                 with suppress(FileNotFoundError):  # deleted by a run that holds the lock
                     _refuse_link(entry)
                 pending += [entry] if entry.is_dir() else []

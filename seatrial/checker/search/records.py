@@ -28,9 +28,13 @@ class Status(TypedDict, total=False):
 
 
 class Header(TypedDict):
-    """The file without its checksum: options (``of``), progress (``told``) and resume point (``mark``)."""
+    """The file without its checksum: options (``of``), progress (``told``) and resume point (``mark``).
+
+    ``seatrial`` is the `source.seatrial_digest` of the code that wrote it.
+    """
 
     format: NotRequired[Count]
+    seatrial: NotRequired[str]
     generation: NotRequired[Count]
     of: dict[str, Json]
     told: Status

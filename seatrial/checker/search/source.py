@@ -1,32 +1,41 @@
-"""Hash the source code, so that ``simulate`` and ``zoo`` can trust a checkpoint written by the same code.
+"""Hash source code, to tell whether a checkpoint was written by the same code.
 
-These commands do not store their calls to the model, so they can only verify a checkpoint by repeating its
-work. A different digest triggers that verification; it never rejects a checkpoint by itself.
+``simulate`` and ``zoo`` do not store their calls to the model, so they can only verify a checkpoint by
+repeating its work. A different digest triggers that verification; it never rejects a checkpoint by itself.
 """
 
 import re
 import sys
 from collections.abc import Iterable
 from contextlib import suppress
+from functools import cache
 from hashlib import blake2b
 from pathlib import Path
 from sysconfig import get_paths
 
 COMMENT_LINE = re.compile(rb"^ *(#.*)?\r?\n", re.MULTILINE)
+PACKAGE = Path(__file__).parents[2]
+
+
+@cache
+def seatrial_digest() -> str:
+    """Digest the code of seatrial that can affect a result. Commits with one version number can differ."""
+    digest = blake2b(digest_size=16)
+    for file in sorted(PACKAGE.rglob("*.py")):
+        if not {"cli", "locale", "render"} & {*file.relative_to(PACKAGE).parts}:
+            digest.update(COMMENT_LINE.sub(b"", file.read_bytes()))
+    return digest.hexdigest()
 
 
 def source_digest(names: Iterable[object]) -> str:
     """Digest seatrial, the user's loaded modules, and installed packages in `names` (``package:model``)."""
-    package, digest = Path(__file__).parents[2], blake2b(digest_size=16)
-    for file in sorted(package.rglob("*.py")):
-        if not {"cli", "locale", "render"} & {*file.relative_to(package).parts}:
-            digest.update(COMMENT_LINE.sub(b"", file.read_bytes()))
+    digest = blake2b(seatrial_digest().encode(), digest_size=16)
     libraries = tuple(get_paths()[name] for name in ("stdlib", "purelib", "platlib"))
     named = {re.split("[.:]", name)[0] for name in names if isinstance(name, str) and ":" in name}
     for name, module in sorted(sys.modules.items()):
         path = getattr(module, "__dict__", {}).get("__file__") or ""
         is_user_module = not path.startswith(libraries) or name.partition(".")[0] in named
-        if is_user_module and path.endswith(".py") and not Path(path).is_relative_to(package):
+        if is_user_module and path.endswith(".py") and not Path(path).is_relative_to(PACKAGE):
             with suppress(OSError):
                 digest.update(Path(path).read_bytes())
     return digest.hexdigest()

@@ -1,4 +1,4 @@
-"""Open the traces and checkpoints that earlier releases recorded before the controllers were corrected."""
+"""Open the traces that earlier releases recorded before the controllers were corrected."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
@@ -14,12 +14,6 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.store.objects import Role
 
-RELEASED_MODEL = (
-    "This search resumes a checkpoint of release 0.1 with that release's Kubernetes controllers. "
-    "Run it without --resume to check the corrected ones."
-)
-
-
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 
 
@@ -30,12 +24,10 @@ class ClusterScenario(Scenario):
     Attributes:
         spec: Returns the cluster for some parameter values.
         is_corrected: Whether the cluster has a component that behaved differently in release 0.1.
-        is_resumed: Whether it continues a checkpoint of that release.
     """
 
     spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
     is_corrected: bool = field(default=True, eq=False, kw_only=True)
-    is_resumed: bool = field(default=False, eq=False, kw_only=True)
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
         spec = self.spec(values)
@@ -43,10 +35,7 @@ class ClusterScenario(Scenario):
         return evolve(self, is_corrected=differs and not spec.as_released)
 
     def with_released_states(self) -> Scenario:
-        return evolve(self, build=self._build_released, is_resumed=True) if self.is_corrected else self
-
-    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        return (RELEASED_MODEL,) if self.is_resumed else ()
+        return evolve(self, build=self._build_released) if self.is_corrected else self
 
     def for_trace(self, actions: Sequence[Json]) -> Scenario:
         """Use the released controllers only for a trace that the current ones cannot produce.

@@ -6,7 +6,7 @@ argument. Its cost does not grow with the number of states, and it does not depe
 
 Tables can also differ because the same behaviour is represented differently, and format 1 recorded too little
 to compare them. The search is then *rebuilt*: it starts again in a new generation of the directory and trusts
-nothing stored. Its `Baseline` only decides whether to refuse the checkpoint or to replace it.
+nothing stored. Its `Baseline` only finds out whether the results differ; see `Checkpoint.handle_difference`.
 """
 
 from collections.abc import Iterable
@@ -32,7 +32,7 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
 
     Return None if it must start again. While it is being rebuilt, the search has a `baseline`.
 
-    Raises WrongUsage if the checkpoint is damaged or the properties give different answers.
+    Raises WrongUsage if the checkpoint is damaged, or an edit has changed the answers of the properties.
     """
     store = search.store
     assert isinstance(store, DiskStore)
@@ -43,18 +43,21 @@ def resume(search: "Exploration") -> tuple[Level, Level, int] | None:
         _, depth, *_ = record["counts"]
         if len(store.saved["levels"]) < 2 or len(store.predecessors.starts) < depth + 2:
             raise checkpoint.damaged("a level is missing")
+        reason = None
         if checkpoint.format == FORMAT and _replay(search, store, record["digest"]):
-            if reason := _describe_violations(search) or _describe_property_changes(search, record):
-                raise checkpoint.refuse(reason)
-            if search.tables.hasher.aliases and _has_same_names(search, record):
-                raise checkpoint.refuse(OTHER_VALUES)
-            return _restore(search, store, record)
-        if search.baseline is None:
+            reason = _describe_violations(search) or _describe_property_changes(search, record)
+            if not reason and search.tables.hasher.aliases and _has_same_names(search, record):
+                reason = OTHER_VALUES
+            if not reason:
+                return _restore(search, store, record)
+        if search.baseline is not None:  # the record is that of an unfinished rebuild
+            checkpoint.restart_rebuild()
+        elif reason:
+            checkpoint.handle_difference(reason)
+        else:
             search.baseline = Baseline(search, store, checkpoint)
             checkpoint.announce_repeat(record["seconds"])
             checkpoint.begin_rebuild()
-        else:
-            checkpoint.restart_rebuild()
         store.load()
         search.reset()
     return None
@@ -108,10 +111,14 @@ def _restore(search: "Exploration", store: DiskStore, record: Any) -> tuple[Leve
 
 
 class Baseline:
-    """The counts of a stored search, which its rebuild must reproduce."""
+    """The counts of a stored search, with which its rebuild is compared.
+
+    Its methods pass a difference to `Checkpoint.handle_difference`, which may raise WrongUsage.
+    """
 
     def __init__(self, search: "Exploration", store: DiskStore, checkpoint: Checkpoint) -> None:
         self._search, self._store, self._checkpoint = search, store, checkpoint
+        self._difference: str | None = None
         self._record, self._parents = store.saved["search"], store.parents
         self._checksum = store.saved["logs"].get("prints", (0, 0))
         self._sizes = [size for size in checkpoint.progress.get("levels", ()) if size]
@@ -127,23 +134,27 @@ class Baseline:
             raise checkpoint.damaged("its levels do not match")
 
     def check_properties(self) -> None:
-        """Raise WrongUsage if a property is violated: no checkpoint is written after a violation."""
+        """Treat a violation as a difference: no checkpoint is written after one."""
         if reason := _describe_violations(self._search):
-            raise self._checkpoint.refuse(reason)
+            self._checkpoint.handle_difference(reason)
 
     def is_reached(self, level: Level, done: int) -> bool:
-        """Return whether the rebuild has caught up. Raises WrongUsage if the level has another size."""
+        """Return whether the rebuild has caught up, or has a level of another size."""
         depth = self._search.depth + (level.size == 0)
         if depth <= self.depth and level.size != self._sizes[depth]:
-            raise self._checkpoint.refuse(
+            self._difference = (
                 f"its transitions or bounds give {level.size:,} states at depth {depth}, "
                 f"not {self._sizes[depth]:,}"
             )
-        return (depth, done) >= (self.depth, self.done)
+        return self._difference is not None or (depth, done) >= (self.depth, self.done)
 
     def finish(self) -> None:
-        """Accept the rebuild, which must have no pending states. Raises WrongUsage if the totals differ."""
-        self.check_properties()
+        """End the comparison. The rebuild must have no pending states."""
+        if reason := self._difference or _describe_violations(self._search) or self._compare_totals():
+            self._checkpoint.handle_difference(reason)
+        self._checkpoint.finish_rebuild()
+
+    def _compare_totals(self) -> str | None:
         search, states = self._search, sum(self._sizes)
         reason = _describe_property_changes(search, self._record)
         if (search.states, search.transitions) != (states, self._transitions):
@@ -157,11 +168,10 @@ class Baseline:
             if count == stored_count and total != stored_total:
                 reason = OTHER_VALUES
         # Renaming a message can reorder a level. Its first rows are then other states, with other totals.
-        if reason and (
-            not self.done or self._parents.has_same_prefix(self._store.parents, self._complete_states() - 1)
-        ):
-            raise self._checkpoint.refuse(reason)
-        self._checkpoint.finish_rebuild()
+        if reason and self.done:
+            is_same_order = self._parents.has_same_prefix(self._store.parents, self._complete_states() - 1)
+            return reason if is_same_order else None
+        return reason
 
     def _complete_states(self) -> int:
         return int(sum(self._sizes[: self.depth + 1]))

@@ -1,0 +1,138 @@
+"""If an upgrade changes the stored results, resuming starts again and keeps the old checkpoint."""
+
+import sys
+from pathlib import Path
+
+import pytest
+from checkpoint_tools import RELEASED, copy_released_checkpoint, edit_header, load_tickets, outcome
+from console import assert_usage_error, run_in_process
+from seatrial.checker.search import checkpoint
+
+slow = pytest.mark.slow
+
+CORRECTED = [
+    ("gap-finished", "check gap:gap", 12),
+    ("2a64200/gap", "check gap:gap", 12),
+    ("2a64200/registers", "check registers:registers", 12),
+    pytest.param("2a64200/registers-simulation", "simulate registers:registers --runs 5", 12, marks=slow),
+    pytest.param("ordered", "check ordered_words:words", 0, marks=slow),
+    pytest.param("all-silent", "check kubernetes-all-silent", 0, marks=slow),
+    pytest.param("2a64200/all-silent", "check kubernetes-all-silent", 0, marks=slow),
+    pytest.param("surplus", "check kubernetes-surplus", 0, marks=slow),
+]
+
+CHECK = "check tickets:office"
+SIMULATE = "simulate tickets:office --runs 80 --late 0 --strategy kinds"
+
+# An edit of the model stands for a correction in a later release: a checkpoint cannot tell them apart.
+STEP = {"< 3": "< 1"}
+PROPERTY = {"not set(a.tickets) & set(b.tickets)": "a.tickets + b.tickets != [1]"}
+WITNESS = {"return a.tickets and b.tickets": "return False"}
+VALUES = {"receive(self.issued)": "receive(self.issued + 10)"}
+
+
+@pytest.fixture
+def run(capsys, monkeypatch):
+    """Run a command, with a JSON report."""
+    monkeypatch.syspath_prepend(RELEASED)
+    monkeypatch.syspath_prepend(Path(__file__).parent)
+    yield lambda command, *more: run_in_process(capsys, *command.split(), *more, "--format", "json")
+    for module in ("gap", "registers", "ordered_words"):
+        sys.modules.pop(module, None)
+
+
+def stored(directory):
+    """Return the header and the data files of a checkpoint, without an unfinished rebuild."""
+    generation = checkpoint.read_header(directory).get("generation")
+    data = directory / f"data-{generation}" if generation else directory
+    files = {directory / checkpoint.HEADER_FILE, *filter(Path.is_file, data.iterdir())}
+    return {file.relative_to(directory): file.read_bytes() for file in files if file.name != "lock"}
+
+
+def assert_starts_again(run, command, path):
+    """Resume twice, and return the exit code."""
+    before, expected = stored(path), outcome(run(command))
+    first = run(command, "--resume", path)
+    assert expected == outcome(first)
+    (kept,) = path.glob("superseded-*")
+    assert f"The old checkpoint is kept in {kept}" in " ".join(first.err.split())
+    assert expected == outcome(run(command, "--resume", path))
+    assert [kept] == list(path.glob("superseded-*"))
+    assert before == stored(kept)
+    return expected[0]
+
+
+@pytest.mark.parametrize(("name", "command", "code"), CORRECTED)
+def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run):
+    path = copy_released_checkpoint(name, tmp_path)
+    assert code == assert_starts_again(run, command, path)
+    assert ("violated" if code else "holds") == run("status", path).json["verdict"]
+
+
+@pytest.mark.parametrize("name", ["gap", "2a64200/gap-rebuilding"])
+def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, run):
+    """The stored part is the same in both releases, and the violation lies beyond it."""
+    resumed = run("check gap:gap --resume", copy_released_checkpoint(name, tmp_path))
+    assert (12, outcome(run("check gap:gap"))) == (resumed.code, outcome(resumed))
+    assert "repeating its work" in " ".join(resumed.err.split())
+
+
+@slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        "process",
+        "finished",
+        "cluster",
+        "simulation",
+        "2a64200/process",
+        "2a64200/cluster",
+        "2a64200/simulation",
+    ],
+)
+@pytest.mark.parametrize("edits", [STEP, PROPERTY, WITNESS], ids=["step", "property", "witness"])
+def test_any_difference_starts_again(name, edits, tmp_path, run, monkeypatch):
+    load_tickets(tmp_path, monkeypatch, edits)
+    command = SIMULATE if "simulation" in name else CHECK
+    assert_starts_again(run, command, copy_released_checkpoint(name, tmp_path))
+
+
+@slow
+@pytest.mark.parametrize(
+    "edits", [STEP, PROPERTY, WITNESS, VALUES], ids=["step", "property", "witness", "values"]
+)
+def test_finished_search_of_this_release(edits, tmp_path, run, monkeypatch):
+    """The next release treats today's checkpoints in the same way. The new results are protected again."""
+    load_tickets(tmp_path, monkeypatch)
+    assert 0 == run(CHECK, "--checkpoint", tmp_path / "run").code
+    load_tickets(tmp_path, monkeypatch, edits)
+    monkeypatch.setattr(checkpoint, "seatrial_digest", lambda: "the next release")
+    if assert_starts_again(run, CHECK, tmp_path / "run") != 12:
+        load_tickets(tmp_path, monkeypatch)
+        assert_usage_error(run(CHECK, "--resume", tmp_path / "run"), "behaviour has changed")
+
+
+@slow
+def test_zoo_starts_again(tmp_path, run):
+    path = copy_released_checkpoint("2a64200/zoo", tmp_path)
+    edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
+    assert 0 == assert_starts_again(run, "zoo --scenario kubernetes-topology --all", path)
+
+
+def test_a_kill_before_the_files_are_moved_loses_nothing(tmp_path, run, monkeypatch):
+    path = copy_released_checkpoint("gap-finished", tmp_path)
+    before = stored(path)
+    with monkeypatch.context() as patch:
+        patch.setattr(checkpoint.Checkpoint, "_clean_up", lambda _: None)
+        run("check gap:gap --resume", path)
+    assert (path / "prints").exists()
+    assert 20 == run("check gap:gap --max-states 1 --resume", path).code
+    assert before == stored(path / "superseded-0")
+
+
+def test_old_checkpoint_is_not_moved_through_a_link(tmp_path, run):
+    path, outside = copy_released_checkpoint("gap-finished", tmp_path), tmp_path / "outside"
+    outside.mkdir()
+    (path / "superseded-0").symlink_to(outside)
+    assert_usage_error(run("check gap:gap --resume", path), "is a link")
+    assert not list(outside.iterdir())
