@@ -1,8 +1,10 @@
 """Keep the released names of modules, classes and functions importable after they are moved or renamed.
 
-``aliases.json`` is the only table. ``modules`` maps each old module to its successor. ``names`` maps old
-names to new ones for each current module, with ``module:name`` for a name that has moved elsewhere.
-For renamed attributes and keyword arguments, see `seatrial.core.renamed`.
+In ``aliases.json``, ``modules`` maps each old module to its successor. ``names`` maps old names to new ones
+for each current module, with ``module:name`` for a name that has moved elsewhere.
+
+Renamed attributes and keyword arguments are listed at their definitions, with `seatrial.core.renamed`. The
+top-level packages of the first release have their own table, in ``compat/seatrial_compat/aliases.py``.
 """
 
 import json

@@ -10,7 +10,8 @@ F = TypeVar("F", bound=Callable[..., Any])
 def renamed(**names: str) -> Callable[[F], F]:
     """Decorate a function or class so that it accepts old names, given as ``old="new"``.
 
-    A subclass of a decorated class may override a method under either name.
+    A subclass of a decorated class may override a method under either name. Unless the class is an attrs
+    record, a method may also be assigned under either name, to an instance or to a class.
     """
 
     def decorate(target: Any) -> Any:
@@ -22,6 +23,8 @@ def renamed(**names: str) -> Callable[[F], F]:
             _add_aliases(cls, names)
 
         _add_aliases(target, names)
+        if "__attrs_attrs__" not in vars(target):  # records are frozen, and are read too often for this
+            _follow_assignments(target, names)
         target.__init_subclass__ = classmethod(init_subclass)  # type: ignore[assignment, method-assign]
         return target
 
@@ -32,7 +35,7 @@ def _add_aliases(cls: Any, names: Mapping[str, str]) -> None:
     if "__attrs_attrs__" in vars(cls):
         cls.__init__ = _accept_keywords(cls.__init__, names)
     for old, new in names.items():
-        nearest = next(vars(base) for base in cls.__mro__ if old in vars(base) or new in vars(base))
+        nearest = _nearest(cls, old, new)
         if old not in nearest:
             # Share the descriptor instead of forwarding: an override under the old name may call super().
             setattr(cls, old, nearest[new])
@@ -40,6 +43,32 @@ def _add_aliases(cls: Any, names: Mapping[str, str]) -> None:
             setattr(cls, new, nearest[old])
         elif nearest[old] is not nearest[new]:
             raise TypeError(f"{cls.__name__}.{old} is now called {new}; rename your own {new} to keep both")
+    cls._original_aliases = {old: vars(cls)[old] for old in names if old in vars(cls)}
+
+
+def _follow_assignments(cls: Any, names: Mapping[str, str]) -> None:
+    """Make each new name resolve to a method that was assigned to the old one after the class was created."""
+    old_names = {new: old for old, new in names.items()}
+
+    def get_attribute(self: Any, name: str) -> Any:
+        get = super(cls, self).__getattribute__
+        old = old_names.get(name)
+        return get(old if old and _is_assigned(self, old, name) and callable(get(old)) else name)
+
+    cls.__getattribute__ = get_attribute
+
+
+def _is_assigned(instance: object, old: str, new: str) -> bool:
+    """Return whether an assignment to the old name takes precedence over the new name."""
+    if old in vars(instance) or new in vars(instance):
+        return new not in vars(instance)
+    nearest = _nearest(type(instance), old, new)
+    return old in nearest and nearest[old] is not nearest.get("_original_aliases", {}).get(old)
+
+
+def _nearest(cls: type, old: str, new: str) -> Mapping[str, Any]:
+    """Return the namespace of the first class in the method resolution order that has either name."""
+    return next(vars(base) for base in cls.__mro__ if old in vars(base) or new in vars(base))
 
 
 def _accept_keywords(function: Callable[..., Any], names: Mapping[str, str]) -> Callable[..., Any]:

@@ -2,11 +2,15 @@
 
 import pickle
 from importlib import import_module
+from unittest import mock
 
 import pytest
 from attrs import evolve
-from seatrial import check, core
+from console import run_in_process
+from seatrial import CheckFailed, check, core
 from seatrial.aliases import MODULES, NAMES
+from seatrial.examples.lease_lock import Trusting, lease_lock
+from seatrial.properties.raft.description import RaftDescription
 
 
 @pytest.mark.parametrize("old", [name for name in MODULES if "ray" not in name])
@@ -42,6 +46,61 @@ def test_hook_overridden_under_its_old_name():
             return super().refusal(process, local, event) or "not now"
 
     assert Old().disabled_reason("p", None, None) == "not now"
+
+
+HOOKS = {
+    "look": "projection",
+    "plainly": "delivery",
+    "account": "explain_violation",
+    "refusal": "disabled_reason",
+    "fate": "message_status",
+}
+
+
+@pytest.mark.parametrize(("old", "new"), HOOKS.items())
+@pytest.mark.parametrize("base", [core.Description, RaftDescription])
+@pytest.mark.parametrize("target", ["instance", "class", "base"])
+def test_hook_assigned_under_its_old_name(old, new, base, target):
+    description = object.__new__(type("Mine", (base,), {}))
+    original = getattr(description, new)
+    owner = {"instance": description, "class": type(description), "base": base}[target]
+    with mock.patch.object(owner, old, return_value="assigned"):
+        assert "assigned" == getattr(description, new)()
+    assert original == getattr(description, new)
+
+
+def test_hook_of_an_instance_explains_a_violation(monkeypatch):
+    description = core.Description()
+    description.account = lambda *_: "The store trusts an old lease."
+    monkeypatch.setattr(lease_lock, "description", description)
+    with pytest.raises(CheckFailed, match="The store trusts an old lease"):
+        check(lease_lock, mutant=Trusting)
+
+
+def test_hook_of_an_instance_can_wrap_an_override():
+    class New(core.Description):
+        def disabled_reason(self, process, local, event):
+            return super().disabled_reason(process, local, event) or "not now"
+
+    description = New()
+    inner = description.refusal
+    description.refusal = lambda *arguments: inner(*arguments).upper()
+    assert "NOT NOW" == description.disabled_reason("p", None, None)
+
+
+def test_data_under_an_old_name_is_no_hook():
+    description = core.Description()
+    description.account = "savings"
+    assert ("savings", None) == (description.account, description.explain_violation("p", [], []))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("strategy", ["failures", "kinds"])
+def test_simulation_reports_the_default_weights(strategy, capsys):
+    """The text mentions them only if they were used."""
+    command = "simulate", "raft", "--runs", 1, "--steps", 5, "--strategy", strategy
+    assert {"time-out": 0.1} == run_in_process(capsys, *command, "--format", "json").json["every_other_run"]
+    assert (strategy == "kinds") == ("other run" in " ".join(run_in_process(capsys, *command).out.split()))
 
 
 def test_old_members_of_a_report():

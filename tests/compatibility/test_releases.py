@@ -7,12 +7,11 @@ import subprocess
 import sys
 import tomllib
 from fnmatch import fnmatchcase
-from functools import cache
 from pathlib import Path
 
 import pytest
 
-from probe import ANY, read_lines
+from probe import ANY, PARTS, part_of, read_lines
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -20,6 +19,7 @@ EXPECTED = {
     path.parent.name: json.loads(path.read_text(encoding="utf-8"))
     for path in sorted(HERE.glob("*/expected.json"))
 }
+FIRST_RELEASE = "f8a2c34"
 SUPERSEDED = tomllib.loads((HERE / "superseded.toml").read_text(encoding="utf-8"))
 
 
@@ -70,35 +70,30 @@ def aliases(tmp_path_factory):
     return site
 
 
-@pytest.fixture(scope="module")
-def observe(aliases, tmp_path_factory):
-    """Return a function that probes a release once, and returns its results and its error output."""
-
-    @cache
-    def run(release, *options):
-        output = tmp_path_factory.mktemp(release) / "observed.json"
-        command = HERE / "probe.py", HERE / release, "--output", output, *options
-        done = python(*command, aliases=aliases if release == "f8a2c34" else None)
-        return json.loads(output.read_text(encoding="utf-8")) if done.returncode == 0 else {}, done.stderr
-
-    return run
+def probes():
+    for release in EXPECTED:
+        for part in PARTS:
+            is_quick = part == "api" and release != FIRST_RELEASE  # which needs the wheel
+            marks = [] if is_quick else [pytest.mark.deep if part == "deep" else pytest.mark.slow]
+            yield pytest.param(release, part, marks=marks)
 
 
-@pytest.mark.parametrize(
-    ("release", "case"),
-    [
-        pytest.param(release, case, marks=[pytest.mark.deep] if case.endswith("# deep") else [])
-        for release, cases in EXPECTED.items()
-        for case in cases
-    ],
-)
-def test_result_is_as_released(observe, release, case):
+@pytest.mark.parametrize(("release", "part"), list(probes()))
+def test_results_are_as_released(release, part, tmp_path, request):
     """Nothing differs, except where two releases contradict each other."""
-    results, errors = observe(release) if case.endswith("# deep") else observe(release, "--quick")
-    sys.stderr.write(errors)
-    found = differences(EXPECTED[release][case], results[case], f"{case}: ")
-    patterns = SUPERSEDED.get(release, ())
-    unexpected = [line for line in found if not any(fnmatchcase(line, pattern) for pattern in patterns)]
+    output = tmp_path / "observed.json"
+    site = request.getfixturevalue("aliases") if release == FIRST_RELEASE else None
+    done = python(HERE / "probe.py", HERE / release, "--output", output, "--until", part, aliases=site)
+    sys.stderr.write(done.stderr)
+    assert done.returncode == 0
+    results, patterns = json.loads(output.read_text(encoding="utf-8")), SUPERSEDED.get(release, ())
+    unexpected = [
+        line
+        for case, expected in EXPECTED[release].items()
+        if part_of(case) == part
+        for line in differences(expected, results[case], f"{case}: ")
+        if not any(fnmatchcase(line, pattern) for pattern in patterns)
+    ]
     assert not unexpected, "\n".join(unexpected)
 
 
@@ -110,6 +105,12 @@ def test_recording_is_complete(release):
     assert list(recorded) == ["options", *imports, *read_lines(HERE / release / "commands.txt")]
     assert all(isinstance(result, dict) for result in recorded.values())
     assert {result["exit"] for case, result in recorded.items() if case.startswith("pytest")} == {0}
+
+
+def test_no_json_key_is_superseded():
+    """Only members of classes may be missing."""
+    patterns = [pattern for patterns in SUPERSEDED.values() for pattern in patterns]
+    assert all(pattern.startswith("import ") for pattern in patterns if pattern.endswith("is missing"))
 
 
 def test_differences_are_found():
@@ -125,6 +126,7 @@ def test_differences_are_found():
     ]
 
 
+@pytest.mark.slow
 def test_every_alias_resolves_in_a_checkout(aliases):
     """The links at the top of the checkout do not shadow the aliases, so each class exists once."""
     program = """
@@ -137,12 +139,14 @@ print(resolve_name("model.raft.rules:Raft") is resolve_name("seatrial.model.raft
     assert done.stdout == "True\n", done.stderr
 
 
+@pytest.mark.slow
 def test_python_m_checker(aliases):
     """The old name of the command runs today's."""
     done = python("-m", "checker", "--help", aliases=aliases)
     assert done.stdout.startswith("Usage: seatrial"), done.stderr
 
 
+@pytest.mark.slow
 def test_users_module_wins(aliases, tmp_path):
     """A user's own package called model stays theirs, and start-up loads nothing of seatrial."""
     (tmp_path / "model").mkdir()
@@ -153,6 +157,7 @@ def test_users_module_wins(aliases, tmp_path):
     assert python("-c", "import model.world", aliases=aliases, cwd=tmp_path).stdout == "False\n"
 
 
+@pytest.mark.slow
 def test_old_reader_imports_nothing_for_a_data_file(aliases, tmp_path):
     """Only a generated test, whose source contains the trace, has the trace's modules imported."""
     shutil.copy(HERE / "f8a2c34" / "programs" / "test_generated_lasso.py", tmp_path)

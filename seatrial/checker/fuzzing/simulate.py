@@ -17,7 +17,6 @@ from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
     Plan,
     Simulation,
-    Strategy,
     check_has_liveness,
     check_weights,
     default_weights,
@@ -102,9 +101,11 @@ class SimulationReport:
 
     @property
     def default_weights(self) -> Mapping[str, float]:
-        """The default weights applied in every second run, for action kinds without an explicit weight."""
-        may_hang = self.simulation.stopped_by and not self.simulation.runs
-        if may_hang or self.plan.strategy is Strategy.FAILURES:
+        """The weights of every second plain random walk, for action kinds without an explicit weight.
+
+        They are reported for every strategy, although `Strategy.FAILURES` makes no such walks.
+        """
+        if self.simulation.stopped_by and not self.simulation.runs:  # the model may hang
             return {}
         weights = default_weights(self.case.system)
         return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
@@ -223,7 +224,6 @@ def simulate(
         case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        case = case.resuming(checkpoint)
         simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
         missing: tuple[str, ...] = ()

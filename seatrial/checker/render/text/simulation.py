@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
+from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
@@ -88,7 +89,8 @@ def _runs(report: SimulationReport) -> Iterator[str]:
 def _describe_sampling(report: SimulationReport) -> str:
     """Describe the strategy, seed and weights used to choose actions."""
     text = f"strategy {report.plan.strategy.value}, seed {report.plan.seed}"
-    for when, weights in (("weights", report.plan.weights), ("in every other run", report.default_weights)):
+    alternate = {} if report.plan.strategy is Strategy.FAILURES else report.default_weights
+    for when, weights in (("weights", report.plan.weights), ("in every other run", alternate)):
         if weights:
             text += f"; {when}: {', '.join(f'{kind} {factor:g}' for kind, factor in weights.items())}"
     return text
