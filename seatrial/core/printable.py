@@ -29,11 +29,11 @@ def printable_json(value: object, indent: int | None = None) -> str:
     return UNPRINTABLE.sub(lambda match: json.dumps(match[0])[1:-1], text)
 
 
-def display_json(value: object) -> str:
+def display_json(value: object, separators: tuple[str, str] = (",", ":")) -> str:
     """Serialize data for a page's script to display. Its strings are read back in `printable` form."""
 
     def escape(match: re.Match[str]) -> str:
         character = json.loads(f'"{match[0]}"')
         return json.dumps(printable(character))[1:-1]
 
-    return _IN_JSON.sub(escape, json.dumps(value, ensure_ascii=False, separators=(",", ":")))
+    return _IN_JSON.sub(escape, json.dumps(value, ensure_ascii=False, separators=separators))

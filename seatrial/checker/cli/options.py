@@ -114,7 +114,10 @@ class Output(click.ParamType[Path]):
     def check(self, path: Path, option: str) -> Path:
         """Return the path given for an option. Raises WrongUsage if it cannot be written."""
         parent = path.absolute().parent
-        is_device = path.exists() and not path.is_file() and not path.is_dir()
+        try:
+            is_device = path.exists() and not path.is_file() and not path.is_dir()
+        except OSError as error:  # its directory cannot be searched, or its name is too long
+            raise WrongUsage(f"invalid {option}: {path} ({str(error.strerror).lower()})") from None
         problem = None
         if path.exists() and path.is_dir() is not self.is_directory:
             problem = "it is not a directory" if self.is_directory else "it is a directory; give a file name"

@@ -113,7 +113,7 @@ def _is_suspect(name: str, item: object, *, is_used: bool) -> bool:
 
 def _are_checked(items: list[object], case: Case) -> bool:
     """Return whether every item is one of the scenario's own properties, or its name or function."""
-    properties = (*case.checked, *case.liveness)
+    properties: list[Property | LivenessProperty] = [*case.checked, *case.liveness]
     definitions = getattr(getattr(case.scenario, "source", None), "definitions", ())
     functions = [
         function for definition in definitions for function in (definition.function, definition.after)

@@ -53,7 +53,9 @@ class _Handler(BaseHTTPRequestHandler):
             return
         try:
             with self.server.lock:
-                response = display_json(self.server.respond(json.loads(self.rfile.read(int(size)))))
+                response = display_json(
+                    self.server.respond(json.loads(self.rfile.read(int(size)))), (", ", ": ")
+                )
         except WrongUsage as error:
             self._send(HTTPStatus.CONFLICT, "text/plain", str(error))
         except (LookupError, TypeError, ValueError):

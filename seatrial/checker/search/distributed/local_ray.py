@@ -12,10 +12,12 @@ from pathlib import Path
 from secrets import token_hex
 from tempfile import mkdtemp
 
+from seatrial.core.platform import WINDOWS
+
 LOOPBACK = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
 """Selects the loopback address, on Linux too. Ray reads it on import."""
 
-HOME = "USERPROFILE" if os.name == "nt" else "HOME"
+HOME = "USERPROFILE" if WINDOWS else "HOME"
 
 _TOKEN = token_hex(32)
 """Ray's authentication token. It is constant because Ray reads it once per process."""
