@@ -109,6 +109,7 @@ def played(events, specification=Register):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("specification", [Register, Queue])
 def test_a_search_stops_at_the_first_prefix_that_is_not_linearizable(specification):
     random = Random(1)  # noqa: S311  # not used for security

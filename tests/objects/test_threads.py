@@ -175,6 +175,7 @@ for i in range(3):
     x = i"""
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::SyntaxWarning")
 @settings(max_examples=25)
 @given(blocks(depth=1))

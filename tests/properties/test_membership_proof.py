@@ -23,6 +23,7 @@ from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as P
 ZOO = Path(__file__).parents[2] / "traces" / "zoo"
 
 
+@pytest.mark.slow
 def test_initiation_and_commit_before_change() -> None:
     """The invariant holds initially, and every step preserves `changes-rest-on-a-commit`."""
     state = SymbolicState(PROOF)

@@ -54,6 +54,7 @@ def test_proved(seed: int) -> None:
 # Non-vacuity and minimality
 
 
+@pytest.mark.slow
 def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
     changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
@@ -175,6 +176,7 @@ def test_etcd_rules_refine_the_proof() -> None:
 # Mutants
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "step", "condition", "broken_conjunct"),
     [
@@ -191,6 +193,7 @@ def test_mutant_trace_diverges_from_the_proof(
     assert broken_conjunct == (result.counterexample and result.counterexample.conjunct.name)
 
 
+@pytest.mark.slow
 def test_safe_mutant_refines_the_proof() -> None:
     """A mutant that does not affect safety takes only steps of the proof, within the bounds."""
     result = analyze_mutant(PROOF, "match-index-regress")

@@ -76,6 +76,7 @@ def run(capsys, monkeypatch, tmp_path_factory):
     return result_of
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.parametrize("backend", ["python", pytest.param("numba", marks=pytest.mark.deep)])
 def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
@@ -90,6 +91,7 @@ def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch
     assert backend == dispatch.backends().remaining[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "expand_macro_steps")]
 )

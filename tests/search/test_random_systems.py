@@ -140,6 +140,7 @@ def brute_force_status(graph: Graph, prop: LivenessProperty) -> str:
     return naive_liveness_status(simple, prop.when.value, goal, trigger, weak, strong)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds", [range(12, 25), pytest.param([*range(12), *range(25, 1000)], marks=pytest.mark.deep)]
 )
@@ -211,6 +212,7 @@ INJECTED_BUGS: dict[str, Any] = {
 """Buggy replacements, keyed by the import path to patch."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("target", INJECTED_BUGS)
 def test_injected_bug_is_detected(target: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(target, INJECTED_BUGS[target])

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from console import assert_usage_error, start_subprocess
+from narratives import zoo_trace
 from trace_files import VOTE_TWICE_TRACE, edited_trace, write
 
 from seatrial import check, replay
@@ -163,17 +164,23 @@ def test_encodings_of_a_trace(run, encoding):
 def test_legacy_code_pages(run, encoding):
     usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
     assert ">= 0" in usage.decode(encoding)
-    arguments = ("show", VOTE_TWICE_TRACE["id"], "--format", "html")
+    arguments = ("show", zoo_trace("write-on-one-disk").id, "--format", "html")  # needs no proof
     page = start_subprocess(*arguments, PYTHONIOENCODING=encoding).communicate()[0]
+    assert not page.isascii()
     assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
-@pytest.mark.slow_except("replay", "cite")
-@pytest.mark.parametrize("command", ["show", "replay", "cite", "prove raft --trace"])
+@pytest.mark.parametrize("command", ["show", "replay", "cite"])
 def test_an_id_is_accepted_in_place_of_a_path(run, command):
-    by_file = run(*command.split(), write(Path("t.json"), VOTE_TWICE_TRACE))
+    by_file = run(command, write(Path("t.json"), VOTE_TWICE_TRACE))
     assert by_file.out
-    assert by_file == run(*command.split(), VOTE_TWICE_TRACE["id"].lower())
+    assert by_file == run(command, VOTE_TWICE_TRACE["id"].lower())
+
+
+@pytest.mark.slow
+def test_prove_accepts_an_id(run):
+    result = run("prove", "raft", "--trace", VOTE_TWICE_TRACE["id"].lower())
+    assert "n1 voted for nobody else in term 1" in " ".join(result.out.split())
 
 
 def test_ids_of_fuzzed_and_unknown_traces(run):
