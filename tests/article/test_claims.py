@@ -8,10 +8,12 @@ from pathlib import Path
 from runpy import run_path
 
 import pytest
+from attrs import asdict
 from page_languages import FUNCTION_WORDS
 
 from seatrial.article.claim import Claim, Count, Search
 from seatrial.article.claims import CLAIMS
+from seatrial.article.commands.claims import caption_of
 from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, ClaimVerdict, EvidenceResult, exit_code
 from seatrial.article.evidence import counts, messages
 from seatrial.article.render.formatter import Formatter
@@ -210,3 +212,11 @@ def test_generated_pages_are_current(results: dict[str, ClaimResult]) -> None:
     assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md"]
     for file, page in pages.items():
         assert page == file.read_text(encoding="utf-8"), file
+
+
+@pytest.mark.slow
+def test_gallery_captions_are_current(results: dict[str, ClaimResult]) -> None:
+    """The gallery must not show sentences that a claim no longer makes. ``make traces`` updates them."""
+    stored = json.loads((ROOT / "seatrial" / "traces" / "captions.json").read_text(encoding="utf-8"))
+    current = {name: asdict(caption_of(result)) for name, result in results.items() if result.trace}
+    assert current == {Path(path).stem: caption for path, caption in stored.items()}

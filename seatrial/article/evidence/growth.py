@@ -72,7 +72,11 @@ def _is_next_change(leader: Server, target: Configuration, plan: Sequence[Config
 def _build(values: Values, protocol: type[Membership] | None = None) -> System:
     """Build the group. To keep the search small, it completes one RPC at a time."""
     servers = servers_of(MembershipBounds(servers=values["servers"], members=1))
-    changes, fails, starts = values["changes"], servers_in_mask(servers, values["fails"]), values["starts"]
+    changes, fails, starts = (
+        int(values["changes"]),
+        servers_in_mask(servers, values["fails"]),
+        values["starts"],
+    )
     plan = tuple(_plan(servers, values["members"], learners=values["learners"]))[:changes]
     bounds = MembershipBounds(
         servers=len(servers),

@@ -7,7 +7,7 @@ from seatrial.checker.case import Case
 from seatrial.model.kubernetes.actions.events import Restore
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Bind, Create, Delete, Taint, Update
+from seatrial.model.kubernetes.control_plane.requests import Ask, Bind, Create, Delete, Taint, Update
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.objects import Lease, Node, Pod
 from seatrial.model.kubernetes.store.state import Store
@@ -126,13 +126,15 @@ REMOVAL = _change(
 # Pods and nodes
 
 
+def _request_in(step: Transition) -> object:
+    """Return the client request that a step handles, if any."""
+    message = step.action.message
+    return message.payload.request if message is not None and isinstance(message.payload, Ask) else None
+
+
 def _request(name: str, test: Callable[[object], bool]) -> Subject:
     """Return a kind of request that an apiserver admits."""
-    return _action(
-        name,
-        "admit",
-        matches=lambda step: step.action.message is not None and test(step.action.message.payload.request),
-    )
+    return _action(name, "admit", matches=lambda step: test(_request_in(step)))
 
 
 def _pods(states: Locals) -> list[Pod]:
@@ -156,7 +158,7 @@ def _is_node_controller(step: Transition) -> bool:
     return (
         message is not None
         and message.source.startswith("nodelifecycle")
-        and isinstance(message.payload.request, Taint | Delete)
+        and isinstance(_request_in(step), Taint | Delete)
     )
 
 

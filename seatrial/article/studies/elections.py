@@ -184,7 +184,7 @@ def _ratio(name: str, total: str) -> Callable[[Row], str]:
 
 STUDY = Study(
     name="election",
-    description="Time without a leader after the leader crashes (§9.3, Figure 16).",
+    description="Time without a leader after the leader crashes (Raft paper §9.3, Figure 16).",
     defaults={
         "servers": 5,
         "timeouts": tuple((low * MS, high * MS) for low, high in PAPER_TIMEOUTS),

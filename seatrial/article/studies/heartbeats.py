@@ -1,4 +1,4 @@
-"""How often a follower starts an election although the leader is alive (§5.2).
+"""How often a follower starts an election although the leader is alive (Raft paper §5.2).
 
 Every message takes the same time here, so only timers and losses are random, and each measured share can be
 compared with an exact probability.
@@ -175,7 +175,7 @@ def summary(experiment: Experiment, trials: Sequence[bool]) -> Row:
 
 STUDY = Study(
     name="heartbeats",
-    description="How often a follower starts an election although the leader is alive (§5.2).",
+    description="How often a follower starts an election although the leader is alive (Raft paper §5.2).",
     defaults={
         "servers": 5,
         "timeouts": ((150 * MS, 300 * MS),),

@@ -62,7 +62,7 @@ def summary(experiment: Experiment, latencies: Sequence[int]) -> Row:
 
 STUDY = Study(
     name="writes",
-    description="How long a write takes to commit, measured on the model (§5.3).",
+    description="How long a write takes to commit, measured on the model (Raft paper §5.3).",
     defaults={"servers": (3, 4, 5, 6, 7), "answer": (0, 20 * MS)},
     assumptions=("A follower's response arrives 0 to 20 ms after the write is sent, uniformly distributed.",),
     notes=("measured: the mean of the trials and its standard error, in ms.",),

@@ -1,4 +1,4 @@
-"""The controllers of release 0.1.0, on which its traces and checkpoints open. See `Spec.as_released`.
+"""The controllers of release 0.1.0, on which its traces open. See `Spec.as_released`.
 
 They know no zones, treat the two taints as one, and do not wait for deletions. Never correct them.
 """
