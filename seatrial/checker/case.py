@@ -73,10 +73,6 @@ class Case:
         )
         return evolve(self, checked=tuple(checked))
 
-    def resuming(self, _checkpoint: object) -> "Case":
-        """Return the case itself: a resumed search uses the current model."""
-        return self
-
     def checking_determinism(self) -> AbstractContextManager[None]:
         """Return a context manager that raises WrongUsage on exit if the mutated rule is not pure."""
         return nullcontext() if self.rule_monitor is None else self.rule_monitor.checking_determinism()

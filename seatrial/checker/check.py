@@ -108,7 +108,6 @@ def check(  # noqa: C901  # the phases of a check, in order
         case.checking_determinism(),
         nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
     ):
-        case = case.resuming(checkpoint)
         result = search_case(
             case.without_secondary(), limits, evolve(engine, checkpoint=checkpoint), on_progress
         )

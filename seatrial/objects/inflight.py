@@ -29,7 +29,7 @@ def messages_of(states: Iterable[State]) -> MessageList:
     for state in states:
         if not state.system_.records_messages:
             raise WrongUsage(
-                "a trace or checkpoint with numbered messages cannot be used with a property of both "
+                "a trace with numbered messages cannot be used with a property of both "
                 "messages and processes; remove the property, or check the model again"
             )
         messages += in_flight(state.place_, state.links_)

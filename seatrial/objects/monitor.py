@@ -182,9 +182,7 @@ class Monitor:
             identity = code, code.co_filename, code.co_qualname
             if identity in self._discovered and not external.find_functions(code):
                 return  # recompiled in every call, as by eval()
-            functions = external.find_functions(code) or [
-                value for value in gc.get_referrers(code) if type(value) is FunctionType
-            ]
+            functions = external.find_functions(code) or _functions_of(frame)
             external.add(tuple(functions), "")
             external.codes[id(code)] = code
             if identity not in self._discovered and original_code(code) is code and not is_generated(code):
@@ -262,3 +260,19 @@ def _restore_profiler(profiler: Any) -> None:
         sys.setprofile(profiler)
     elif hasattr(profiler, "enable"):  # cProfile on Python 3.11
         profiler.enable()
+
+
+def _functions_of(frame: FrameType) -> list[Any]:
+    """Return the functions that have the code of a frame.
+
+    Scanning the heap takes long in a large process, so it is avoided for the usual case: the generated
+    constructor of a named tuple, which is the only function with its code.
+    """
+    code = frame.f_code
+    if code.co_varnames[:1] == ("_cls",) and "_tuple_new" in frame.f_globals:
+        cls = frame.f_locals["_cls"]
+        for base in cls.__mro__ if isinstance(cls, type) else ():
+            function = getattr(vars(base).get("__new__"), "__func__", None)
+            if type(function) is FunctionType and function.__code__ is code:
+                return [function]
+    return [value for value in gc.get_referrers(code) if type(value) is FunctionType]

@@ -85,11 +85,19 @@ class Scenario:
             raise WrongUsage("@scenario takes no arguments; put it on a function that returns a System")
         self.make = make
         self.name = property_name(make)
-        self.functions: list[Any] = []  # properties and triggers
         self.definitions: list[PropertyDefinition] = []
         self.enables: Mapping[str, Collection[str]] = {}
         self.never: Collection[str] = ()
         self.description: Description = ObjectDescription()
+
+    @property
+    def statements(self) -> list[PropertyDefinition]:
+        """An alias of `definitions`, from release 0.1."""
+        return self.definitions
+
+    @statements.setter
+    def statements(self, definitions: list[PropertyDefinition]) -> None:
+        self.definitions = definitions
 
     @renamed(says="function")
     def always(self, function: F = _OMITTED) -> F:
@@ -138,7 +146,6 @@ class Scenario:
         for value in given:
             if not callable(value):
                 raise WrongUsage(f"a property or trigger of {self.name} is {value!r}; pass a function")
-            self.functions.append(value)
         name = property_name(function)
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
@@ -170,7 +177,7 @@ class Scenario:
         SCOPE.set(scope.derive() if scope else Scope())
         if scope is None:
             clear_caches()
-            for function in self.functions:
+            for function in _functions_of(self):
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
@@ -246,6 +253,12 @@ def _locating(make: Callable[..., System]) -> Iterator[None]:
         raise WrongUsage(f"{error}{defined_at(make)}") from None
 
 
+def _functions_of(source: Scenario) -> list[PropertyFunction]:
+    """Return the functions of a scenario's properties and triggers."""
+    pairs = ((definition.function, definition.after) for definition in source.definitions)
+    return [function for pair in pairs for function in pair if function is not None]
+
+
 def _is_written_by_user(method: Any) -> bool:
     """Return whether a class attribute is a method that neither Python nor a library has generated."""
     function = unwrap(method) if isfunction(method) else None
@@ -306,7 +319,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         is_ordered=system.ordered,
         classes={name: type(process) for name, process in system.participants.items()},
         impossible_kinds=impossible_kinds,
-        expects_messages=cache(partial(expects_messages, system, [source.make, *source.functions])),
+        expects_messages=cache(partial(expects_messages, system, [source.make, *_functions_of(source)])),
     )
 
 

@@ -7,7 +7,7 @@ from unittest import mock
 import pytest
 from attrs import evolve
 from console import run_in_process
-from seatrial import CheckFailed, check, core
+from seatrial import CheckFailed, check, core, scenario
 from seatrial.aliases import MODULES, NAMES
 from seatrial.examples.lease_lock import Trusting, lease_lock
 from seatrial.properties.raft.description import RaftDescription
@@ -108,3 +108,9 @@ def test_old_members_of_a_report():
     assert report.standing()["election-safety"] == "violated"
     assert report.result.violation.finding == report.trace.finding
     assert report.tally.otherwise > 0
+
+
+def test_properties_shared_under_the_old_name():
+    copy = scenario(lease_lock.make)
+    copy.statements = lease_lock.statements
+    assert check(copy, mutant=Trusting, violates="no-stale-write").verdict == "violated"

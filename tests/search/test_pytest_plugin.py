@@ -173,3 +173,9 @@ def test_own():
     assert not {"numpy", "z3", "seatrial.checker.fuzzing.fuzz"} & sys.modules.keys()
 """
     run(tmp_path, files, *arguments)
+
+
+@pytest.mark.slow
+def test_a_test_can_read_the_time(tmp_path):
+    files = {"test_own.py": "def test_own(request):\n    assert request.config.getoption('fuzz_time') == 60"}
+    assert "1 passed" in run(tmp_path, files, "--fuzz-time", "1m")

@@ -78,6 +78,11 @@ def _duration(text: str) -> float:
     raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
 
 
+def pytest_collection_finish(session: pytest.Session) -> None:
+    """Answer ``config.getoption("fuzz_time")``, now that no conftest can claim that name any more."""
+    vars(session.config.option).setdefault("fuzz_time", session.config.getoption(OPTION))
+
+
 def _is_fuzz_test(item: pytest.Item) -> bool:
     fuzz, cls = sys.modules.get("seatrial.checker.fuzzing.fuzz"), getattr(item, "cls", None)
     is_fuzz_class = fuzz is not None and cls is not None and issubclass(cls, fuzz.Fuzz)
