@@ -60,6 +60,15 @@ def test_every_recorded_case_has_a_prediction(tmp_path, cluster):
     assert {"before", *PREDICTIONS[cluster]} == {entry["case"] for entry in observations(tmp_path, cluster)}
 
 
+@pytest.mark.slow_except(
+    "harbor-lose north-1",
+    "harbor-fence north-1",
+    "quarry-drain upper-2",
+    "quarry-drain upper-1 upper-2",
+    "quarry-lose lower-1",
+    "tundra-lose moss-1 moss-2 moss-3",
+    "tundra-lose moss-1 moss-2 moss-3 moss-4",
+)
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/cluster.json"), cluster, name)
@@ -76,6 +85,13 @@ def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, na
     assert {"exhausted"} == {answer.method for answer in case.workloads.values()}
 
 
+@pytest.mark.slow_except(
+    "harbor-lose cp1 north-1 north-2",
+    "harbor-lose north-1",
+    "quarry-drain upper-2",
+    "quarry-lose lower-1",
+    "tundra-lose moss-1 moss-2 moss-3 moss-4",
+)
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_incomplete_dump_still_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/short.yaml"), cluster, name, max_states=1)
@@ -109,6 +125,7 @@ def test_blocked_drain_names_every_pod_that_really_stayed(tmp_path):
     assert {"double", "percent", "pinned", "sick", "single"} == blocked
 
 
+@pytest.mark.slow
 def test_two_drains_that_each_complete_block_in_turn():
     results = [
         audit_cluster(HARBOR, drain=nodes).cases[0].drain
@@ -132,6 +149,7 @@ def test_damaged_cluster_is_judged_against_its_present_level(tmp_path, cluster):
     assert any("Already short" in note for note in report.as_json()["notes"])
 
 
+@pytest.mark.slow
 def test_damaged_harbor_has_no_voter_to_spare(tmp_path):
     dump = recorded(tmp_path, "harbor/after-first-case.json")
     report = audit_cluster(dump, etcd_members=DATA / "harbor" / "members.json")

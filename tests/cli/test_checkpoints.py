@@ -88,6 +88,7 @@ def test_resumes_after_many_kills(tmp_path: Path, run: Run, *, is_upgrade: bool)
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
+@pytest.mark.slow_except('args1-started with mutant none, not "vote-twice"')
 @pytest.mark.parametrize(
     ("args", "message"),
     [
@@ -104,6 +105,7 @@ def test_resume_rejects_different_options(
     assert_usage_error(run(*SMALL, *args, "--resume", checkpoint), message)
 
 
+@pytest.mark.slow
 def test_resume_rejects_changed_model(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Raft, "vote_quorum", lambda *_: 1)
     assert_usage_error(run(*SMALL, "--resume", checkpoint), "the model's behaviour has changed")
@@ -134,6 +136,7 @@ def _change_a_count(path: Path) -> None:
     path.write_text(re.sub(r'"transitions": \d', '"transitions": 90', path.read_text()))
 
 
+@pytest.mark.slow_except("prints-_flip_bit-is damaged: prints has the wrong checksum")
 @pytest.mark.parametrize(
     ("name", "damage", "message"),
     [

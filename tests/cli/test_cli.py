@@ -71,6 +71,7 @@ def write_module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[s
 # Listing and help
 
 
+@pytest.mark.slow
 def test_list_prints_one_line_per_item(run: Run) -> None:
     listing = run("list", "--format", "json").json
     *sections, _hint = run("list").out.split("\n\n")
@@ -89,7 +90,7 @@ def test_list_verbose(run: Run) -> None:
     for line in (
         "  raft-election",
         "      Three servers elect a leader, with any number of messages in flight.",
-        "      At most one leader can be elected in a given term. (Figure 3, §5.2)",
+        "      At most one leader can be elected in a given term. (Raft paper, Figure 3, §5.2)",
         "      by default: servers 3, terms 1, entries 0,",
         "  leader-elected",
         "  vote-twice",
@@ -160,7 +161,7 @@ def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
 
 def test_version(run: Run) -> None:
     assert re.fullmatch(
-        r"seatrial, version (0\.2\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (0\.3\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 
@@ -284,6 +285,7 @@ def test_report_order_is_verdict_counterexample_statistics(run: Run) -> None:
     assert sorted(positions) == positions
 
 
+@pytest.mark.slow
 def test_kubernetes_defaults_to_an_ha_cluster(run: Run) -> None:
     result = run("check", "kubernetes", "--format", "json")
     assert 0 == result.code, result.err
@@ -519,6 +521,7 @@ def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
 needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="requires /dev/full")
 
 
+@pytest.mark.slow_except("prove majorities-intersect-0-majorities-intersect", "list raft-2-Scenarios")
 @needs_full_disk
 @pytest.mark.parametrize(
     ("args", "code", "expected"),
@@ -572,6 +575,7 @@ def test_output_option_is_consistent_across_commands(run: Run) -> None:
         assert expected in output, command
 
 
+@pytest.mark.slow_except("list raft", "prove majorities-intersect")
 @pytest.mark.parametrize(
     "args", ["list raft", "prove majorities-intersect", "cite {}", "replay {}", "show {}"]
 )
@@ -1067,6 +1071,7 @@ def test_prove_raft_by_induction(run: Run) -> None:
     assert proof["questions"] > 200
 
 
+@pytest.mark.slow_except("--trace-value1-The proof allows all 12 steps of this run.")
 @pytest.mark.parametrize(
     ("option", "value", "message"),
     [
@@ -1182,6 +1187,7 @@ def test_subprocess() -> None:
     assert '"verdict": "violated"' in result.out
 
 
+@pytest.mark.slow
 def test_broken_pipe_keeps_exit_code() -> None:
     process = start_subprocess("check", "dining:scenario", "--mutant", "dining:Grabs", *REFERENCE)
     assert process.stdout is not None

@@ -28,6 +28,12 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
     return partial(run_in_process, capsys)
 
 
+@pytest.mark.slow_except(
+    "-leave-what-failed",
+    "--format markdown-leave-what-failed",
+    "--format svg-write-on-one-disk",
+    "--summary-write-on-one-disk",
+)
 @pytest.mark.parametrize(
     "name", ["candidate-ignores-same-term-append", "leave-what-failed", "write-on-one-disk"]
 )
@@ -43,6 +49,7 @@ def test_trace_is_in_chinese(run: Run, name: str, options: str) -> None:
     assert [] == ENGLISH_WORD.findall(re.sub(r"(?s)(?<=[。」]) ?[（(].*?[)）]", "", text))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "code", "verdict"),
     [
@@ -58,6 +65,7 @@ def test_report_is_in_chinese(run: Run, options: str, code: int, verdict: str) -
     assert [] == ENGLISH_WORD.findall(result.out[result.out.index("參數") :])
 
 
+@pytest.mark.slow_except("json")
 @pytest.mark.parametrize("form", ["json", "itf", "shiviz", "dot", "mermaid", "pytest"])
 def test_machine_formats_do_not_change(run: Run, form: str) -> None:
     command = ("show", "ST-2PAWDJDPDQ", "--format", form)

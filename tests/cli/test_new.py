@@ -35,6 +35,7 @@ def test_every_example_can_be_copied(capsys: Capsys, example: str) -> None:
     assert f"from {name} import MUTANTS, {name}\n" in Path(f"test_{name}.py").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_example_mutant_is_found_by_name(capsys: Capsys) -> None:
     """The name works in the CLI and the API, and the trace replays without --import."""
     result = run_in_process(capsys, "check", "lease-lock", "--mutant", "trusting", "-o", "trace.json")
@@ -84,6 +85,7 @@ def test_invalid_name_is_rejected_without_writing(capsys: Capsys, name: str, lik
     assert [] == list(Path().iterdir())
 
 
+@pytest.mark.slow
 def test_examples_appear_in_help_and_list(capsys: Capsys) -> None:
     help_text, listing = run_in_process(capsys, "new", "--help").out, run_in_process(capsys, "list").out
     for name in examples():

@@ -41,6 +41,7 @@ def assert_harmless(capsys, path, message):
     assert before == contents(path.parent)
 
 
+@pytest.mark.slow_except("keys1-../outside-not a valid checkpoint", "keys6-value6-invalid shape")
 @pytest.mark.parametrize(
     ("keys", "value", "message"),
     [

@@ -129,6 +129,7 @@ def test_single_mutant_report(run: Run) -> None:
         assert expected in result.out
 
 
+@pytest.mark.slow
 def test_liveness_mutant_report(run: Run) -> None:
     """The counterexample is a lasso, which is not necessarily the shortest."""
     result = run("zoo", "candidate-ignores-same-term-append", "--format", "json")

@@ -7,6 +7,9 @@ from seatrial.core.catalogue import scenarios
 from seatrial.core.errors import WrongUsage
 
 
+@pytest.mark.slow_except(
+    "ongaro-{'servers': 2, 'restarts': 0}-()", "raft-{'requests': 0}-()", "raft-return-{'cuts': 0}-()"
+)
 @pytest.mark.parametrize(
     ("name", "parameters", "missing"),
     [

@@ -127,6 +127,13 @@ def test_exit_codes(command, name, code, capsys):
     assert "test_failures.py" in "".join(capsys.readouterr())
 
 
+@pytest.mark.slow_except(
+    "False-0-add-compiled",
+    "False-0-send-compiled",
+    "False-1-rest-reference",
+    "True-0-rest-compiled",
+    "True-1-add-compiled",
+)
 @engines
 @pytest.mark.parametrize("event", ["add", "rest", "send"])
 @pytest.mark.parametrize("limit", [0, 1])

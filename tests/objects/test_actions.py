@@ -141,6 +141,7 @@ def positional(function):
     return lambda self, *args: function(self, *args)  # noqa: PLW0108  # the wrapper under test
 
 
+@pytest.mark.slow_except("1-opaque")
 @pytest.mark.parametrize("decorator", [opaque, transparent, positional])
 @pytest.mark.parametrize("order", [1, -1])
 def test_decorated_actions(decorator, order):
@@ -186,6 +187,7 @@ class Partial(Disk):
     write = partialmethod(Disk.write, 1, torn=True)
 
 
+@pytest.mark.slow_except("Disk-4")
 @pytest.mark.parametrize(
     ("cls", "values"), [(Disk, 4), (Forwarding, 4), (Unannotated, 2), (Wider, 3), (Partial, 1)]
 )
@@ -195,6 +197,7 @@ def test_signatures(cls, values):
     assert ("holds", 1 + values) == (report.verdict, report.result.states)
 
 
+@pytest.mark.slow_except("bool | None-3")
 @pytest.mark.parametrize(
     ("hint", "values"),
     [
@@ -268,6 +271,7 @@ def test_no_op_choice_satisfies_fairness(may_idle, code):
     assert code == check_on_both_engines(eventually_done(p=Trier, memory=Memory, flipper=Flipper)).exit_code
 
 
+@pytest.mark.slow_except("timeout-0")
 @pytest.mark.parametrize(("decorator", "code"), [(will, 0), (timeout, 0), (may, 13)])
 def test_fairness_of_an_inherited_thread(decorator, code):
     """The subclass's decorator applies to every step of the thread."""
@@ -310,6 +314,7 @@ def callers(fault=0):
     return System(callers=[Caller(), Caller()], **{FAULTS[fault]: 1})
 
 
+@pytest.mark.slow_except("crashes")
 @pytest.mark.parametrize("fault", FAULTS)
 def test_faults_are_not_progress(fault):
     """The deadlock is as short as without faults, and replays."""
@@ -331,6 +336,7 @@ def test_a_limit_is_not_a_deadlock():
     assert "holds" == check_on_both_engines(example, limits=Limits(deadlock=True)).verdict
 
 
+@pytest.mark.slow_except("Worker-0-crashes")
 @pytest.mark.parametrize("fault", ["crashes", "cuts", "partitions"])
 @pytest.mark.parametrize(("cls", "code"), [(Worker, 0), (Lazy, 13)])
 def test_exhausted_fault_budget_does_not_affect_liveness(fault, cls, code):

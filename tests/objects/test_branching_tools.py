@@ -56,12 +56,14 @@ def test_engines_and_workers_agree(report, model, code):
     assert expected == summary(*report("check", *model, "--workers", 2))
 
 
+@pytest.mark.slow
 def test_symmetry_stands_for_the_same_states(report):
     (_, full), (code, reduced) = (report("check", REGISTER, *TWO, *more) for more in ((), ("--symmetry",)))
     assert (0, full["states"]) == (code, reduced["stands_for"])
     assert reduced["states"] < 0.6 * full["states"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["Stale", "Forgetful"])
 def test_symmetry_finds_a_shortest_trace_that_replays(report, mutant):
     command = ("check", *mutated(mutant), *TWO)

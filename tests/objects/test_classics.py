@@ -166,6 +166,7 @@ def test_fuzzing_passes(name: str) -> None:
     fuzz(name)
 
 
+@pytest.mark.slow
 def test_fuzzing_finds_a_stale_read() -> None:
     with pytest.raises(CheckFailed, match="no order of the operations explains their results"):
         fuzz("single_copy", parameters={"servers": 2})

@@ -42,7 +42,7 @@ def test_every_example_is_listed() -> None:
 
 def marks_of(name: str) -> list[pytest.MarkDecorator]:
     """Return the tier of an example at its default size. Python models are slower than built-in ones."""
-    return marks_for(EXAMPLES[name][2], quick=4_000)
+    return marks_for(EXAMPLES[name][2], quick=500)
 
 
 @pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in EXAMPLES])

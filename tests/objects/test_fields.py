@@ -133,6 +133,7 @@ class Voter(Process):
         self.votes[other] = 1
 
 
+@pytest.mark.slow
 def test_symmetry_with_processes_as_dict_keys() -> None:
     """Symmetry reduction applies even though dicts are ordered."""
     scenario = Scenario(lambda: System(voters=[Voter(), Voter(), Voter()], limits={"messages": 2}))

@@ -87,6 +87,7 @@ def test_step_properties_do_not_see_the_start():
         assert "holds" == search(countdown(1, 2), each_step=function).verdict
 
 
+@pytest.mark.slow_except("eventually")
 @pytest.mark.parametrize("kind", ["eventually", "always_eventually", "eventually_always"])
 def test_liveness_holds_from_each_initial_state(kind):
     goal = {kind: lambda clock: clock.n == 0}

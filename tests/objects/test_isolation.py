@@ -92,6 +92,7 @@ def test_a_shared_field_is_reassigned_in_one_model_only():
     assert 3 == check(scenario(lambda: System(table=Table(), p=Keeper()))).result.states
 
 
+@pytest.mark.slow
 def test_a_subclass_inherits_the_special_methods_of_a_mutant():
     @dataclass
     class Node(Process):

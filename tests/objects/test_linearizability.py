@@ -77,6 +77,7 @@ def is_linearizable(events, specification):
     return any(is_legal(order) for subset in subsets for order in permutations([*returned, *subset]))
 
 
+@pytest.mark.slow_except("Register")
 @pytest.mark.parametrize("specification", [Register, Queue])
 def test_random_histories_agree_with_brute_force(specification):
     random, verdicts = Random(0), Counter()  # noqa: S311  # not used for security
@@ -120,6 +121,7 @@ def test_a_search_stops_at_the_first_prefix_that_is_not_linearizable(specificati
         assert next(lengths, None) == (violation and len(violation.actions)), events
 
 
+@pytest.mark.slow
 def test_the_timeline_shows_finished_pending_and_abandoned_operations():
     events = [
         ("call", "x", "write", 1),
@@ -142,6 +144,7 @@ def test_the_message_names_the_operation_that_cannot_be_explained():
     assert message.endswith("x saw take() → 1, but at first it raises IndexError: pop from empty list")
 
 
+@pytest.mark.slow
 def test_a_specification_can_block_with_require():
     class Lock:
         is_held = False

@@ -50,6 +50,7 @@ def verdict(kind, function, make=service, **options):
     return check(model, engine=Engine(REFERENCE)).verdict
 
 
+@pytest.mark.slow_except("Counting")
 @pytest.mark.parametrize("hint", [Counting, Process, Client | Server, "Server | None", Annotated[Server, 1]])
 def test_annotation(hint):
     assert "holds" == verdict("always", annotate(lambda p: p.count <= 2, p=hint))
@@ -63,6 +64,7 @@ def test_collection(hint):
     assert "holds" == verdict("sometimes", annotate(lambda ps: sum(p.count for p in ps) == 4, ps=hint))
 
 
+@pytest.mark.slow_except("always-<lambda>-violated0", "always-<lambda>-holds2", "always-<lambda>-holds5")
 @pytest.mark.parametrize(
     ("kind", "function", "expected"),
     [

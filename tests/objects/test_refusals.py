@@ -279,6 +279,7 @@ def failure_message(monkeypatch: pytest.MonkeyPatch, changes: Changes, error=Ass
     return re.sub(r"(line|with) [\d,]*\d", r"\1 N", " ".join(str(excinfo.value).split()))
 
 
+@pytest.mark.slow_except("unknown message")
 @pytest.mark.parametrize(("changes", "steps", "expected"), EXCEPTIONS.values(), ids=EXCEPTIONS)
 def test_exception_in_a_method_is_a_violation(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, steps: int, expected: str
@@ -305,6 +306,7 @@ def test_unsupported_usage_is_rejected(
     assert expected == failure_message(monkeypatch, changes, WrongUsage)
 
 
+@pytest.mark.slow_except("action never enabled")
 @pytest.mark.parametrize(("changes", "expected"), INCONCLUSIVE.values(), ids=INCONCLUSIVE)
 def test_inconclusive_search_names_the_cause(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, expected: str

@@ -61,6 +61,7 @@ def test_one_message_is_paired_with_each_process():
     assert "account1.coins is 0, in flight: receive(1) from account1 to account2" in text_of(report)
 
 
+@pytest.mark.slow
 def test_a_message_and_a_process_as_a_witness():
     def crossing(message: InFlight, account1):
         return message.destination == account1 and account1.coins == 1

@@ -114,6 +114,7 @@ def race(data, iterate, change):
     return final_logs(thread=Reader(), writer=Writer(), memory=Memory(data))
 
 
+@pytest.mark.slow_except("data0-<lambda>-<lambda>", "data4-<lambda>-<lambda>")
 @pytest.mark.parametrize(
     ("data", "iterate", "change"),
     [
@@ -161,6 +162,7 @@ def test_a_reference_to_a_reassigned_field_is_rejected():
         check(scenario(lambda: System(table=Table(), thread=Thread())))
 
 
+@pytest.mark.slow_except("True")
 @pytest.mark.parametrize("is_atomic", [True, False])
 def test_a_lock_made_of_helpers(is_atomic):
     class Lock(Shared):

@@ -19,6 +19,7 @@ from seatrial.objects.scenario import Scenario
 from seatrial.objects.values import Unset
 
 
+@pytest.mark.slow_except("threaded0-explicit0")
 @pytest.mark.parametrize(
     ("threaded", "explicit"), [(peterson.peterson, threads.flags), (ticket_lock.ticket_lock, threads.tickets)]
 )
@@ -30,6 +31,7 @@ def test_counts_match_a_hand_written_state_machine(threaded: Any, explicit: Any)
     assert counts == (expected.states, expected.transitions)
 
 
+@pytest.mark.slow
 def test_trace_describes_thread_steps() -> None:
     """A trace shows each step's first line, the label or number of the yield, and changed variables."""
     with pytest.raises(AssertionError) as excinfo:

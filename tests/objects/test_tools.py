@@ -48,6 +48,7 @@ def test_fuzzing_kills_a_mutant(tmp_path: Path) -> None:
     assert 1 == len(list(tmp_path.iterdir()))
 
 
+@pytest.mark.slow
 def test_simulate(capsys: pytest.CaptureFixture[str]) -> None:
     """Random walks find no violation in the correct model, and find one in a mutant."""
     result = run_in_process(capsys, "simulate", LOCK, "--runs", 200)
@@ -133,6 +134,7 @@ class Endless(Client):
             self.token = token
 
 
+@pytest.mark.slow
 def test_infinite_loop_is_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     """It is reported with its line, because the search's time limit cannot interrupt a step."""
     monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 0.1)
@@ -164,6 +166,7 @@ def trace_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
     result = run_in_process(capsys, "replay", trace_path, "--import", "seatrial.examples.lease_lock")
     assert (12, True) == (result.code, "still there after 11 steps" in result.out)
@@ -202,6 +205,7 @@ def test_show(
     assert (0, True) == (result.code, expected in result.out)
 
 
+@pytest.mark.slow
 def test_engines_and_symmetry(capsys: pytest.CaptureFixture[str]) -> None:
     """The engines agree, and the states left by symmetry reduction represent the full count."""
     plain = run_in_process(capsys, "check", LOCK, "--format", "json").json
@@ -212,6 +216,7 @@ def test_engines_and_symmetry(capsys: pytest.CaptureFixture[str]) -> None:
     assert 1704 == symmetric["states"]
 
 
+@pytest.mark.slow_except("work queue")
 @pytest.mark.parametrize(
     ("scenario", "property_name", "parameters"),
     [
@@ -229,6 +234,7 @@ def test_list_members_are_symmetric(scenario: Any, property_name: str, parameter
     assert plain.verdict == symmetric.verdict
 
 
+@pytest.mark.slow
 def test_symmetry_preserves_counterexample_length() -> None:
     """The coordinator prepares (1), both participants vote and are counted (4), one commits (1), the
     coordinator restarts (1), and the other aborts (1).

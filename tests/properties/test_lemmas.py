@@ -38,6 +38,16 @@ def failing() -> set[str]:
 # Outcomes
 
 
+@pytest.mark.slow_except(
+    "majorities-intersect",
+    "halves-intersect",
+    "even-member-adds-nothing",
+    "even-group-survives-one-loss",
+    "even-member-lowers-availability",
+    "joint-majority-meets-both",
+    "three-stacked-bear-a-death",
+    "as-many-of-each-cost-twice",
+)
 @each_lemma
 def test_outcome(lemma: Lemma) -> None:
     """Every lemma is proved, except those that exist to show a counterexample."""
@@ -134,6 +144,7 @@ def test_every_lemma_depends_on_the_model(monkeypatch: pytest.MonkeyPatch) -> No
 # Assumptions of the encoding
 
 
+@pytest.mark.slow_except("1", "7", "13", "19", "26", "32", "38", "44")
 @pytest.mark.parametrize("members", range(1, 51))
 def test_symbolic_agrees_with_concrete(members: int) -> None:
     n, count = symbolic_int("N"), symbolic_int("count")

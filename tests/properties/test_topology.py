@@ -40,6 +40,7 @@ SEARCHED = [
 """Small enough to search every failure set. For larger ones, the table searches one set per class."""
 
 
+@pytest.mark.slow_except("stacked, 1", "external, 1 + 1")
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_can_run_iff_topology_is_manageable(topology: Topology) -> None:
     for dead in failure_sets(topology):
@@ -166,6 +167,7 @@ def test_unknown_or_repeated_dead_host_is_rejected(value: str, capsys: pytest.Ca
     )
 
 
+@pytest.mark.slow
 def test_dead_hosts_in_json(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """A report has the host names and its trace has a bit mask. Replay accepts both."""
     args = ("check", "kubernetes-topology", "--format", "json", "--dead")

@@ -53,6 +53,7 @@ def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
     ]
 
 
+@pytest.mark.slow_except("changes0-No leader was ever elected.")
 @pytest.mark.parametrize(
     ("changes", "message"),
     [
@@ -96,6 +97,7 @@ def test_driver_without_initial_state(toy: Callable[..., list[str]]) -> None:
         check(f"raft@{shlex.join(command)}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "message"),
     [
@@ -128,6 +130,7 @@ def test_malformed_response(toy: Callable[..., list[str]], before: str, after: s
         assert "; the request was {" in str(error.value)
 
 
+@pytest.mark.slow
 def test_nonconformity_exits_12(toy: Callable[..., list[str]]) -> None:
     command = shlex.join(toy(('node["vote"] != sender', "True")))
     assert CliRunner().invoke(driver, ["check", command], standalone_mode=False).return_value == 12

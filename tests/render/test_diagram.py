@@ -264,6 +264,7 @@ def assert_actors_marked(run: DiagramRun, drawing: Drawing) -> None:
 # Single runs
 
 
+@pytest.mark.slow_except("vote-twice", "remove-without-kubelet")
 @pytest.mark.parametrize(
     "name", ["vote-twice", "ack-before-fsync", "remove-without-kubelet", "duplicate-votes-counted"]
 )

@@ -736,6 +736,16 @@ STALE_TRACES = {
 """For each case: a trace, the length to truncate it to, and the outcome of the truncated run."""
 
 
+@pytest.mark.slow_except(
+    "violation-markdown",
+    "violation-dot",
+    "deadlock-markdown",
+    "deadlock-dot",
+    "witness-markdown",
+    "witness-dot",
+    "lasso-text",
+    "lasso-shiviz",
+)
 @pytest.mark.parametrize("format_name", ["text", *TRACE_FORMATS])
 @pytest.mark.parametrize("name", STALE_TRACES)
 def test_stale_trace_is_not_presented_as_a_violation(

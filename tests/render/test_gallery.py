@@ -248,6 +248,7 @@ def test_the_answer_is_where_the_correct_protocol_diverges(name: str, step: int)
     assert answers.index("right") + 1 == step
 
 
+@pytest.mark.slow_except("figure-7")
 @pytest.mark.parametrize("name", PAPER_LOGS)
 def test_labelled_steps_match_raft_paper_figures(name: str) -> None:
     (lesson,) = (lesson for lesson in COURSE if lesson.name == name)

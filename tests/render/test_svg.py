@@ -296,6 +296,7 @@ def test_suffix_selects_the_format_of_a_summary(run: Run, tmp_path: Path) -> Non
     assert_usage_error(run("show", VOTE_TWICE, "--summary", "-o", tmp_path / "a.json"), "as json")
 
 
+@pytest.mark.slow
 def test_file_name_implies_the_format(run: Run, tmp_path: Path) -> None:
     path = tmp_path / "figure.SVG"
     assert 0 == run("check", "lease-lock", "-o", path).code

@@ -107,6 +107,7 @@ def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart,
     assert (expected, 1) == (actual, len(warnings))
 
 
+@pytest.mark.slow
 def test_llvm_cannot_be_imported(tmp_path, run):
     (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
     args = [*COMMANDS["violated"].split(), "--format", "json"]
@@ -115,6 +116,7 @@ def test_llvm_cannot_be_imported(tmp_path, run):
     assert result.err.count("seatrial: ") == result.err.count("cannot load the shared library") == 1
 
 
+@pytest.mark.slow
 def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
     restart()
     monkeypatch.setattr(platform, "WINDOWS", True)

@@ -115,6 +115,7 @@ def test_runaway_code_is_incomplete(capsys, monkeypatch, command, phase, misbeha
     assert before == (sys.getprofile(), gc.isenabled())
 
 
+@pytest.mark.slow_except("loading", "method")
 @pytest.mark.parametrize("phase", PHASES)
 def test_assertion_api(phase):
     """`seatrial.check` fails with the incomplete report."""
@@ -236,6 +237,7 @@ def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     assert "it does not end" in trace.finding
 
 
+@pytest.mark.slow
 def test_simulation_uses_its_whole_time_limit():
     """Random runs resume after the macro-step searches, and the report names the original limit."""
 

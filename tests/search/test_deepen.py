@@ -180,6 +180,7 @@ def run(
     return partial(run_in_process, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
 
 
+@pytest.mark.slow
 def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> None:
     """The default bounds are too small to expose this bug."""
     result = run()

@@ -217,6 +217,7 @@ print(table.sum(), "numba" in sys.modules)
 """
 
 
+@pytest.mark.slow
 def test_cached_code_runs_without_numba() -> None:
     results = [
         subprocess.run([sys.executable, "-c", FILL_A_SET], capture_output=True, check=True) for _ in "12"

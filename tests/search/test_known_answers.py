@@ -115,6 +115,7 @@ def test_two_phase_commit_with_six_resource_managers() -> None:
     assert compiled.search(two_phase_commit(6), CONSISTENCY).states == 50_816
 
 
+@pytest.mark.slow_except("3")
 @pytest.mark.parametrize("count", [3, 5, pytest.param(6, marks=pytest.mark.deep)])
 def test_two_phase_commit_with_symmetry(count: int) -> None:
     result = compiled.search(two_phase_commit(count), CONSISTENCY, symmetric=True)

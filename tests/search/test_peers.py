@@ -80,11 +80,11 @@ def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
     tables.publish(tmp_path, peers.report(shape_runs(), [], list(SHAPES)))
 
     assert page.read_text(encoding="utf-8").startswith(built_in)
-    best = max(tables.published(built_in), key=lambda comparison: comparison.speedup)
+    best = max(tables.published(built_in, "peers"), key=lambda comparison: comparison.speedup)
     summary = readme.read_text(encoding="utf-8")
-    assert f"at best **{best.speedup:.0f} times faster** (`{best.space}`)" in summary
-    assert f"at worst **4.0 times slower** (`{SHAPES[0].space}`)" in summary
-    assert f"| One large process: `{SHAPES[0].space}`, 10,000 states | 2.0 |  | 8.0 |" in summary
+    assert f"is **{best.speedup:.0f} times faster** (`{best.space}`)" in summary
+    assert "to **12 times slower** (`kv_store`, in CPU time)" in summary, "the ports count too"
+    assert f"| One large process, in Python: `{SHAPES[0].space}`, 10,000 states | 2.0 |  | 8.0 |" in summary
 
 
 @pytest.mark.parametrize("counts", [(11, 20), (10, 21)], ids=["states", "transitions"])

@@ -154,6 +154,7 @@ def test_all_engines_agree(seeds: Sequence[int]) -> None:
     assert totals["too large"] < len(seeds) / 4
 
 
+@pytest.mark.slow_except("1", "6")
 @pytest.mark.parametrize("seed", [0, 1, *range(3, 10)])  # 2 has too many states
 def test_forbidden_state_is_found_at_its_depth(seed: int) -> None:
     system = make_case(f"random_systems:seed_{seed}", {}).system

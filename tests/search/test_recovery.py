@@ -96,6 +96,7 @@ def test_one_repair_can_enable_another(repairs):
     assert (None, False) == check_recovery(execution, [done], Random(0), 10)  # noqa: S311  # not for secrets
 
 
+@pytest.mark.slow
 def test_a_resumed_simulation_makes_the_same_runs(tmp_path, capsys):
     def run(*arguments):
         with pytest.raises(SystemExit, match="20"):

@@ -159,6 +159,7 @@ def all_at_two(clocks: tuple[Count, ...]) -> str | None:
     return "all show two" if all(clock.number == 2 for clock in clocks) else None
 
 
+@pytest.mark.slow_except("failures")
 @default_and_plain
 def test_late_witness_is_counted_in_later_runs(strategy: Strategy) -> None:
     """The witness is first reached long after all local steps have been memoized."""
@@ -216,6 +217,7 @@ def test_seed_determines_the_runs(strategy: Strategy) -> None:
     assert first.kinds != other.kinds
 
 
+@pytest.mark.slow
 def test_uniform_strategy_draws_actions_equally_often() -> None:
     case = make_case("raft", {"terms": 1, "entries": 0, "requests": 0, "in-flight": None})
     plan = Plan(runs=3000, steps=1, strategy=Strategy.UNIFORM)

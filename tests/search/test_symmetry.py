@@ -86,6 +86,7 @@ def test_symmetry_counts_orbits() -> None:
     assert count_orbits(system) == compiled.search(system, properties, symmetric=True).states
 
 
+@pytest.mark.slow_except("quorum-half", "truncate-without-conflict")
 @pytest.mark.parametrize("mutation", MUTATIONS)
 def test_symmetry_preserves_trace_length(mutation: MutationTest) -> None:
     system, properties = build_from_catalogue("raft", mutation.mutant.name)

@@ -108,6 +108,7 @@ def lasso() -> Any:
     return json.loads((TRACES / "zoo" / "learner-refuses-vote.json").read_text(encoding="utf-8"))
 
 
+@pytest.mark.slow
 def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
     """Safety violations, witnesses, liveness violations and deadlocks are each worded differently."""
     for trace, message in (

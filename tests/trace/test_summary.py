@@ -244,6 +244,7 @@ def test_initial_choice_stays_and_noise_goes(ticks: int) -> None:
     assert (1, True) == (summary.kept[0], summary.is_minimal)
 
 
+@pytest.mark.slow
 def test_audit_trace(run, tmp_path: Path) -> None:
     """The model of an audit trace has only the actions of that trace."""
     cluster = Path(__file__).parents[2] / "examples" / "cluster.json"

@@ -175,6 +175,7 @@ def call_statistics(name: str, engine: Engine) -> RuleCalls:
     return statistics
 
 
+@pytest.mark.slow_except("vote-not-persisted")
 @pytest.mark.parametrize("mutant", ["match-index-regress", "vote-not-persisted"])
 def test_statistics_agree_between_engines(mutant: str) -> None:
     first, *others = (

@@ -76,6 +76,7 @@ def histories_in(pairs: tuple[HandlerInput, ...]) -> Iterator[History]:
     yield from dict.fromkeys(server.history for server, _ in pairs)
 
 
+@pytest.mark.slow
 def test_searches_cover_many_inputs_and_histories() -> None:
     assert len(reachable_inputs()) > 2000
     assert len(list(histories_in(reachable_inputs()))) > 10

@@ -107,6 +107,7 @@ def test_normalization_preserves_transitions(name: str, seed: int) -> None:
         ]
 
 
+@pytest.mark.slow_except("0-raft")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_safety_properties(name: str, seed: int) -> None:
