@@ -296,7 +296,7 @@ class ExternalState:
         self.codes[id(code)] = code
         if is_internal(namespace.get("__name__")):
             return
-        values = (namespace.get(name) for name in code.co_names)
+        values = (namespace[name] for name in code.co_names if name in namespace)
         aliases = [value.__name__ for value in values if type(value) in _NATIVE_FUNCTIONS]
         self.may_bypass_attributes |= not _RAW_ACCESS.isdisjoint([*code.co_names, *aliases])
 

@@ -33,7 +33,7 @@ def are_memo_entries(entries: Sequence[object]) -> bool:
 
 def _consist_of(values: Iterable[object], types: set[type]) -> bool:
     return all(
-        _consist_of(value, types)  # type: ignore[arg-type]  # a tuple
+        _consist_of(value, types)
         if type(value) is tuple
         else type(value) in types or type(value).__mro__[1:2] == (Enum,)
         for value in values
@@ -50,12 +50,12 @@ def is_memo_of(function: FunctionType, table: object) -> bool:
     positional = code.co_varnames[: code.co_argcount]
     variables |= zip(reversed(positional), reversed(function.__defaults__ or ()), strict=False)
     variables |= function.__kwdefaults__ or {}
-    name = next((name for name, value in variables.items() if value is table), None)
-    if name is None or type(table) is not dict or file != code.co_filename:
+    name = next((name for name, value in variables.items() if value is table), "")
+    if not name or type(table) is not dict or file != code.co_filename:
         return False
     module = ast.parse(_source(file))
     for parent, definition in _definitions(module):
-        if min(node.lineno for node in (definition, *definition.decorator_list)) == code.co_firstlineno:
+        if (definition.decorator_list or [definition])[0].lineno == code.co_firstlineno:
             owner = definition if name in code.co_varnames else parent if name in code.co_freevars else module
             return (
                 _is_private(name, definition, owner, module)

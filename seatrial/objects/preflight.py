@@ -86,7 +86,7 @@ def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Bo
     pending, seen, scanned = [function], dict[int, object](), 0
     while pending or scanned < len(found):
         pending += [value for body in found[scanned:] for value in body.variables.values()]
-        scanned, functions = len(found), []
+        scanned, functions = len(found), list[object]()
         for value in _held_by(pending, seen):
             if type(value) is str:
                 strings.add(value)

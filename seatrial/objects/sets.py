@@ -107,7 +107,7 @@ class StateSet(set[Any], metaclass=StandIn):
     """A set in the state. A snapshot does not record its order, so any order is possible."""
 
     __slots__ = ()  # like a set, it has no __dict__
-    __class__ = property(lambda _: set)  # type: ignore[assignment]  # as libraries see it
+    __class__ = property(lambda _: set)  # as libraries see it
 
     def __iter__(self) -> Iterator[Any]:
         if _has_native_order(self):
@@ -132,7 +132,7 @@ class FrozenStateSet(frozenset[Any], metaclass=StandIn):
     """A frozenset in the state."""
 
     __slots__ = ()
-    __class__ = property(lambda _: frozenset)  # type: ignore[assignment]
+    __class__ = property(lambda _: frozenset)
     __iter__ = StateSet.__iter__
     __reduce__ = StateSet.__reduce__
 

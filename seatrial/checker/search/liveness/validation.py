@@ -204,10 +204,10 @@ def _describe_since(number: int, unmet: Sequence[GoalResult], loop: int, trigger
             since = say("in the beginning {what}, and the goal is never reached", what=trigger)
         return joined("; ", (since, _describe_loop(unmet[loop:])))
     if trigger in {None, missing}:
-        since = (
+        template = (
             "from step {n} on and for ever, {what}" if number else "from the beginning and for ever, {what}"
         )
-        return say(since, n=number, what=missing)
+        return say(template, n=number, what=missing)
     prefix = "after step {n} {what}, " if number else "in the beginning {what}, "
     return say(prefix + "and from then on and for ever, {again}", n=number, what=trigger, again=missing)
 
