@@ -55,7 +55,7 @@ def is_memo_of(function: FunctionType, table: object) -> bool:
         return False
     module = ast.parse(_source(file))
     for parent, definition in _definitions(module):
-        if (definition.decorator_list or [definition])[0].lineno == code.co_firstlineno:
+        if code.co_firstlineno in {definition.lineno, *(node.lineno for node in definition.decorator_list)}:
             owner = definition if name in code.co_varnames else parent if name in code.co_freevars else module
             return (
                 _is_private(name, definition, owner, module)
