@@ -1,5 +1,6 @@
 """Each test is in one tier, and the command line selects the tiers that a developer expects."""
 
+import os
 import subprocess
 import sys
 from pathlib import Path
@@ -34,6 +35,7 @@ def collect(directory, suite, *arguments):
     return subprocess.run(
         [sys.executable, "-m", "pytest", *options, "-p", "tiers", "--collect-only", "-q", *arguments],
         cwd=directory,
+        env=os.environ | {"PYTEST_ADDOPTS": ""},
         capture_output=True,
         text=True,
         check=False,
