@@ -104,7 +104,9 @@ def _stack_problem(code: CodeType) -> str | None:
         if offset in depths:
             continue
         depths[offset], op = depth, ops[indexes[offset]]
-        if op.opcode in dis.hasjrel:
+        if (
+            op.opcode in dis.hasjrel and op.opname != "END_ASYNC_FOR"
+        ):  # in 3.14 it has a target, but never jumps
             pending.append((op.argval, depth + dis.stack_effect(op.opcode, op.arg, jump=True)))
         if op.opname not in _ENDS and op.opname not in _ALWAYS_JUMPS:
             following = len(code.co_code) if op is ops[-1] else ops[indexes[offset] + 1].offset

@@ -34,7 +34,7 @@ from typing import Any
 
 from seatrial.objects.instrument import instrument, instrument_class
 from seatrial.objects.layout import layout_of
-from seatrial.objects.memo_dicts import are_memo_entries, is_memo_of
+from seatrial.objects.memo_dicts import are_memo_entries, is_memo_of, may_rebind
 from seatrial.objects.origin import (
     is_internal,
     is_process,
@@ -82,7 +82,7 @@ class ExternalState:
         # By the namespace's id and the name: the namespace, the name, its saved value and its label.
         self._bindings: dict[tuple[int, str], tuple[Any, str, Any, str]] = {}
         self._containers: list[tuple[Any, list[Any], str]] = []  # container, saved contents, label
-        self._memos: set[int] = set()  # the ids of dicts that memoize a function
+        self._memos: dict[int, int] = {}  # by the id of a dict that memoizes: the size of `codes` then
         self._cache_misses: dict[Any, int] = {}
         self._public: list[tuple[Any, set[str], str]] = []  # namespace, initial names, label prefix
         self._owners: dict[int, type] = {}  # the class of an instance, by the id of its __dict__
@@ -172,13 +172,33 @@ class ExternalState:
         )
         if not (is_extended and are_memo_entries(contents[len(saved) :])):
             return False
-        if id(container) not in self._memos:
+        if self._memos.get(id(container)) != len(self.codes):  # code that is new may change its inputs
             functions = (value for value in self.objects.values() if type(value) is FunctionType)
             owner = next((function for function in functions if is_memo_of(function, container)), None)
-            if owner is None or _may_affect_step(owner):
+            reach = ExternalState()
+            reach.add(owner, "")
+            if owner is None or not reach._is_constant(container, self.codes.values()):
                 return False
-            self._memos.add(id(container))
+            self._memos[id(container)] = len(self.codes)
         return True
+
+    def _is_constant(self, memo: object, model: Iterable[CodeType]) -> bool:
+        """Return whether a memoized function reaches nothing that a step could change, even for a moment.
+
+        It must not choose or send either, which a second call would not do again.
+        """
+        functions = [value for value in self.objects.values() if type(value) is FunctionType]
+        names = {*self._names, *(function.__name__ for function in functions)}
+        fixed = {id(memo), *(id(vars(function)) for function in functions)}
+        mutable = (value for value, _, _ in self._containers if id(value) not in fixed)
+        return (
+            names.isdisjoint({"choose", "remote", "import_module", "__import__"})
+            and not self._probes
+            and all(type(value) is CellType for value in mutable)
+            and not may_rebind(
+                model, {*self._names, *chain(*(code.co_freevars for code in self.codes.values()))}
+            )
+        )
 
     def _compile_test(self) -> Callable[[], bool]:
         containers = [container for container, _, _ in self._containers]
@@ -366,15 +386,6 @@ class ExternalState:
         if is_user_class(kind):
             self._probe(partial(type, value), label)
         self._watch(value, label)
-
-
-def _may_affect_step(function: FunctionType) -> bool:
-    """Return whether a function may choose or send, which a memoized call would not do again."""
-    reach = ExternalState()
-    reach.add(function, "")
-    functions = (value for value in reach.objects.values() if type(value) is FunctionType)
-    names = {*reach._names, *(value.__name__ for value in functions)}  # noqa: SLF001  # the class above
-    return not names.isdisjoint({"choose", "remote", "import_module", "__import__"})
 
 
 def _cached_values(wrapper: Any) -> list[Any]:

@@ -3,14 +3,17 @@
 from collections import deque
 from collections.abc import Callable, Hashable
 from copy import deepcopy
+from functools import update_wrapper
 from types import FunctionType
 from typing import Any
 
 from seatrial.core.annotations import signature
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.linearizability import Operation, OperationId, explain_nonlinearizable
+from seatrial.objects.attempt import current
 from seatrial.objects.fields import class_attribute, user_bases
 from seatrial.objects.process import Shared, StepDisabled
+from seatrial.objects.reason import Reason
 from seatrial.objects.scope import per_check
 from seatrial.objects.sets import UnorderedDict, members
 from seatrial.objects.snapshot import Freezer, Thawer
@@ -94,13 +97,22 @@ def operations_of(history: History) -> list[Operation]:
     return operations
 
 
-class _Failure(str):
-    """The reason that a history is not linearizable. It is false, so results combine as booleans do."""
+class _Check:
+    """The function that `linearizable` returns. Unlike a function, it is not true."""
 
-    __slots__ = ()
+    def __init__(self, check: Callable[[History], bool | str]) -> None:
+        update_wrapper(self, check)
+        self._check = check
+
+    def __call__(self, history: History) -> bool | str:
+        return self._check(history)
 
     def __bool__(self) -> bool:
-        return False
+        if current.attempt is None or current.attempt.is_setup:
+            return True
+        raise ModelError(
+            "linearizable(…) is used as a condition; call it on a history: linearizable(…)(history)"
+        )
 
 
 def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool | str]:
@@ -140,7 +152,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
     def check(history: History) -> bool | str:
         """Operations appear to take effect one at a time, each between its call and its return."""
         reason = _explain(operations_of(history), _with_own_defaults(specification()))
-        return True if reason is None else _Failure(reason)
+        return True if reason is None else Reason(reason)
 
     def operation_returns(history: History) -> bool:
         """An operation returns."""
@@ -148,7 +160,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
 
     check.__name__ = "linearizable"
     vars(check)["witness_"] = operation_returns  # read by `Scenario.always`
-    return check
+    return _Check(check)
 
 
 def _with_own_defaults(instance: Any) -> Any:

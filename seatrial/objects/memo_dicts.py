@@ -9,19 +9,20 @@ import ast
 import re
 import sys
 import tokenize
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from enum import Enum
 from pathlib import Path
-from types import FunctionType
+from types import CodeType, FunctionType
 
-from seatrial.objects.origin import is_user_module
+from seatrial.objects.origin import instructions_of, is_user_module
 
 _KEYS = {int, str, bytes, type(None)}
 """Equal keys of these types cannot be told apart, unlike 1, 1.0 and True."""
 
 _VALUES = {*_KEYS, bool, float, complex}
 _REFLECTION = {"globals", "locals", "vars", "eval", "exec", "__globals__", "__closure__", "__defaults__"}
+_REBINDERS = {"setattr", "patch", "globals", "exec"}
 
 Scope = ast.Module | ast.FunctionDef
 
@@ -62,6 +63,20 @@ def is_memo_of(function: FunctionType, table: object) -> bool:
                 and (owner is not module or not _is_mentioned_elsewhere(name, file))
                 and _memoizes(definition, name, code.co_freevars if owner is not parent else ())
             )
+    return False
+
+
+def may_rebind(codes: Iterable[CodeType], names: Container[str]) -> bool:
+    """Return whether some code may assign one of these globals, enclosing variables or attributes."""
+    for code in codes:
+        for op in instructions_of(code):
+            is_store = op.opname.startswith(("STORE_", "DELETE_")) and op.opname.endswith(("GLOBAL", "ATTR"))
+            if (
+                is_store or (op.opname == "STORE_DEREF" and op.argval in code.co_freevars)
+            ) and op.argval in names:
+                return True
+        if not _REBINDERS.isdisjoint(code.co_names):
+            return True
     return False
 
 

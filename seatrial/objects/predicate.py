@@ -29,6 +29,7 @@ from seatrial.objects.read_cache import (
     describe_step,
     whole_fields,
 )
+from seatrial.objects.reason import under_both_readings
 from seatrial.objects.results import Interpreter
 from seatrial.objects.snapshot import Freezer
 from seatrial.objects.system import State, System
@@ -219,6 +220,10 @@ class Predicate:
             raise WrongUsage(located(self._name, self._function, error)) from error
 
     def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> _Result:
+        once = partial(self._call_once, call, binding, objects)
+        return once() if self._when is PropertyKind.SOMETIMES else under_both_readings(once)
+
+    def _call_once(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> _Result:
         args, kwargs = binding.fill(objects)
         try:
             result = call(self._callable, *args, **kwargs)

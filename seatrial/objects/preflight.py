@@ -5,8 +5,11 @@ import gc
 import inspect
 import sys
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
 from functools import partial
+from importlib.util import find_spec
 from operator import attrgetter
+from pathlib import Path
 from textwrap import dedent
 from types import MethodType, ModuleType, SimpleNamespace
 from typing import Any
@@ -14,8 +17,9 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.core.errors import ModelError, suggest_name
+from seatrial.objects.binding import IN_FLIGHT
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name, reachable
-from seatrial.objects.origin import is_process, is_user_class
+from seatrial.objects.origin import is_process, is_user_class, is_user_module
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
 
@@ -33,6 +37,8 @@ class Preflight:
         ops = [op for body in self._reachable for op in body.instructions]
         self.attributes = {op.argval for op in ops if isinstance(op.argval, str)} | strings
         """The names and strings in the code and its data, among them the attributes that it reads."""
+        if any(_imports_mention(body, IN_FLIGHT) for body in self._reachable):
+            self.attributes.add(IN_FLIGHT)
         self.assigned = [op.argval for op in ops if op.opname == "STORE_ATTR"]
         """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
         if {"setattr", "__setattr__", "__getattribute__"}.intersection(map(loaded_name, ops)):
@@ -100,6 +106,25 @@ def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Bo
             if body not in found:
                 found.append(body)
     return found, strings
+
+
+def _imports_mention(body: Body, word: str) -> bool:
+    """Return whether some code imports a user's module that has a word, without running that module."""
+    for index, op in enumerate(body.instructions):
+        if op.opname != "IMPORT_NAME":
+            continue
+        level, members = (other.argval for other in body.instructions[index - 2 : index])
+        module = "." * level + op.argval
+        for name in (module, *(f"{module.removesuffix('.')}.{member}" for member in members or ())):
+            with suppress(ImportError, ValueError, OSError):
+                spec = find_spec(name, body.function.__globals__.get("__package__"))
+                origin = spec and spec.has_location and spec.origin
+                is_own = origin and is_user_module({"__name__": name, "__file__": origin})
+                if is_own and word.encode() in Path(str(origin)).read_bytes():
+                    return True
+                if name == module and not (is_own and spec and spec.submodule_search_locations):
+                    break  # its members are not modules
+    return False
 
 
 def _held_by(pending: list[Any], seen: dict[int, object]) -> Iterator[object]:

@@ -13,6 +13,7 @@ from inspect import isawaitable, isroutine
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.bytecode import ATTRIBUTE_LOADS, Body, loaded_name
+from seatrial.objects.reason import Reason
 
 _COMPARISONS = {"COMPARE_OP", "CONTAINS_OP", "IS_OP", "UNARY_NOT"}
 _PREDICATES = {"all", "any", "bool", "isinstance", "isdisjoint", "issubset", "issuperset", "startswith"}
@@ -49,8 +50,8 @@ class Interpreter:
                 f"it returned a {type(result).__name__}, which is always true; call a method with (), and "
                 "pass an iterator to all() or any()"
             )
-        if isinstance(result, str) and result != "":  # the failure of `linearizable` is a false string
-            return bool(result) and self._is_condition and not self._text_is_failure
+        if isinstance(result, str) and result != "":  # a `Reason` is false
+            return self._is_condition and not isinstance(result, Reason) and not self._text_is_failure
         if self._is_condition and (result is not None or self._returns != {_Value.NONE}):
             return bool(result)
         if type(result).__module__ == "numpy" and type(result).__name__ in {"bool", "bool_"}:

@@ -41,7 +41,7 @@ from seatrial.objects.start import Unstarted
 from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
 from seatrial.objects.timeline import timelines
-from seatrial.objects.vacuity import expects_messages, kinds_without_arguments
+from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 
 F = TypeVar("F", bound=PropertyFunction)
 
@@ -319,6 +319,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         is_ordered=system.ordered,
         classes={name: type(process) for name, process in system.participants.items()},
         impossible_kinds=impossible_kinds,
+        peerless_kinds=kinds_without_peers(system),
         expects_messages=cache(partial(expects_messages, system, [source.make, *_functions_of(source)])),
     )
 
@@ -333,11 +334,12 @@ class _Compiled(CoreScenario):
     classes: Mapping[str, type] = field(factory=dict, eq=False)
     """The class of each process, by name."""
     impossible_kinds: tuple[str, ...] = field(default=(), eq=False)
+    peerless_kinds: Collection[str] = field(default=(), eq=False)
     expects_messages: Callable[[], bool] = field(default=bool, eq=False)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         unexpected = () if self.expects_messages() else ("deliver",)
-        return super().not_required(values).union(self.impossible_kinds, unexpected)
+        return super().not_required(values).union(self.impossible_kinds, self.peerless_kinds, unexpected)
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:  # noqa: ARG002  # compiled for them
         return [

@@ -4,6 +4,7 @@ Any public method can handle a message, so only the code that mentions it tells 
 estimates decide between "holds" and "vacuous"; they never change what is explored.
 """
 
+from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable
 from inspect import unwrap
 from itertools import pairwise
@@ -21,6 +22,8 @@ from seatrial.objects.system import System
 from seatrial.objects.usage import attributes_read, functions_of
 from seatrial.objects.values import Who
 
+_CONTAINER_METHODS = {name for cls in (list, dict, set, deque) for name in dir(cls)}
+
 
 def kinds_without_arguments(system: System) -> list[str]:
     """Return the action kinds that no process can take, such as those that need a peer where it has none."""
@@ -34,20 +37,37 @@ def kinds_without_arguments(system: System) -> list[str]:
     return sorted({*names.values()} - possible)
 
 
+def kinds_without_peers(system: System) -> set[str]:
+    """Return the action kinds that, in every process, use a field for which `System` found no process."""
+    names, kinds = kind_names(system), defaultdict[str, list[bool]](list)
+    for name, process in system.participants.items():
+        empty = {field for field, peers in system.wired_peers[name].items() if not peers}
+        for method in step_methods(type(process)):
+            function = unwrap(class_attribute(type(process), method))
+            fields = attributes_read(function)[0] if isinstance(function, FunctionType) else set()
+            kinds[names[type(process), method]].append(not empty.isdisjoint(fields))
+    return {kind for kind, uses in kinds.items() if all(uses)}
+
+
 def expects_messages(system: System, observers: Iterable[Callable[..., object]]) -> bool:
     """Return whether some method looks like a message handler. `observers` are the properties."""
     classes = {type(process) for process in system.participants.values()}
     methods = {function for cls in classes for _, function in functions_of(cls)}
     impossible = kinds_without_arguments(system)
     idle = {unwrap(class_attribute(*key)) for key, kind in kind_names(system).items() if kind in impossible}
-    local, sent, mentioned = _names_in(ModelSurvey(observers).functions() - methods), set[str](), set[str]()
     functions = ModelSurvey(classes).functions() | methods
+    used, sent = _names_in(ModelSurvey(observers).functions() - methods) - _CONTAINER_METHODS, set[str]()
     for function in functions:
         own, others = attributes_read(function)
-        mentioned |= own | others
-        local |= own if function in methods else own | others  # a free function may be given ``self``
+        used |= own | (others if function in idle else set())
         if function not in idle:
-            sent |= others if function in methods else own | others
+            strings = {value for value in function.__code__.co_consts if type(value) is str}  # for getattr
+            sent |= others | strings if function in methods else own | others | strings
+    # The receiver of such a call may be a container or a shared object, or be ``self`` in a free function.
+    ambiguous = (
+        _CONTAINER_METHODS.union(*(dir(cls) for cls in classes if not issubclass(cls, Process))) & used
+    )
+    ambiguous |= _names_in(functions - methods)
     sends_by_name = not {"remote", "send"}.isdisjoint(_names_in(functions))
     is_alone = sum(isinstance(process, Process) for process in system.participants.values()) == 1
     known = _known_to_others(system)
@@ -55,10 +75,10 @@ def expects_messages(system: System, observers: Iterable[Callable[..., object]])
     def is_handler(process: str, name: str) -> bool:
         results = _results(class_attribute(type(system.participants[process]), name))
         if name not in sent:
-            return not results and name not in local and name not in mentioned
+            return not results and name not in used
         if results - {"CALL"}:  # a call may be the sending of another message
             return False
-        return sends_by_name or (process in known if name in local else not is_alone)
+        return sends_by_name or (process in known if name in ambiguous else not is_alone)
 
     return any(is_handler(process, name) for process, names in system.handlers.items() for name in names)
 

@@ -213,7 +213,7 @@ def test_signatures(cls, values):
     ids=str,
 )
 def test_parameter_types(hint, values):
-    """Every value of the type is chosen once. An action without any choice makes the check vacuous."""
+    """Every value of the type is chosen once. An action without any choice gets a remark."""
 
     class Colour(Enum):
         RED, GREEN, BLUE = range(3)
@@ -227,7 +227,8 @@ def test_parameter_types(hint, values):
             self.value = [value]
 
     report = check_on_both_engines(model(p=Cell, q=Retired))
-    assert ("holds" if values else "vacuous", values) == (report.verdict, report.result.transitions)
+    assert ("holds", values) == (report.verdict, report.result.transitions)
+    assert bool(values) != bool(report.as_json()["remarks"])
 
 
 @pytest.mark.parametrize("hint", [int, "Missing", bool | str])

@@ -80,3 +80,7 @@ def test_code_without_columns():
     subprocess.run(
         [sys.executable, "-B", "-c", script], env=os.environ | {"PYTHONNODEBUGRANGES": "1"}, check=True
     )
+
+
+def test_async_iteration_is_valid():
+    assert_keeps_positions(function_of("async def f(xs):\n return [x async for x in xs]").__code__)

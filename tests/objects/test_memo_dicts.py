@@ -33,6 +33,7 @@ USUAL = "D = {}\ndef f(n):\n if n not in D:\n  D[n] = n * n\n return D[n]"
 
 ACCEPTED = {
     "not in": USUAL,
+    "constant": "P = 2\n" + USUAL.replace("n * n", "n**P"),
     "annotated": USUAL.replace("D = {}", "D: dict[int, int] = {0: 0}"),
     "in": "D = dict()\ndef f(n):\n if n in D:\n  return D[n]\n value = n * n\n D[n] = value\n return value",
     "get": "D = {}\ndef f(n):\n value = D.get(n)\n if value is None:\n  value = D[n] = n * n\n return value",
@@ -58,6 +59,15 @@ REFUSED = {
     "a helper chooses": (
         "pick = choose\ndef g(n): return pick([n * n])\n" + USUAL.replace("n * n", "g(n)"),
         {},
+    ),
+    "a global changes for a moment": (
+        "P = 1\ndef g(n):\n global P\n P = 2\n value = f(n)\n P = 1\n return value\n"
+        + USUAL.replace("n * n", "n**P"),
+        {"call": "g(self.n)"},
+    ),
+    "a list changes for a moment": (
+        "P = [1]\ndef g(n):\n P.append(2)\n return [f(n), P.pop()][0]\n" + USUAL.replace("n * n", "n**P[-1]"),
+        {"call": "g(self.n)"},
     ),
     "a property reads it": (USUAL, {"more": "and len(D) < 2"}),
     "it has an alias": (USUAL.replace("D = {}", "D = E = {}"), {"more": "and len(E) < 2"}),

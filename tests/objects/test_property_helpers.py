@@ -42,6 +42,12 @@ def asserts(history):
     assert is_linearizable(history)
 
 
+def takes_it_as_a_message(history):
+    result = is_linearizable(history)
+    problem = None if result is True else result
+    assert not problem
+
+
 def passes_on_the_reason(history):
     result = is_linearizable(history)
     return result if isinstance(result, str) else True
@@ -55,7 +61,9 @@ def passes_on_the_reason(history):
         lambda history: is_linearizable(history) and True,
         lambda history: is_linearizable(history) or "stale",
         lambda history: bool(is_linearizable(history)),
+        lambda history: next((r for r in [is_linearizable(history)] if r is not True), None) or True,
         asserts,
+        takes_it_as_a_message,
         passes_on_the_reason,
     ],
 )
@@ -64,8 +72,20 @@ def test_linearizability_combines_as_a_boolean(prop, result, verdict):
     assert verdict == report.verdict
 
 
-def test_a_failure_keeps_its_reason():
-    report = search(lambda: System(history=History(), client=Client(result=0)), always=passes_on_the_reason)
+def test_a_check_that_is_not_called_is_refused():
+    with pytest.raises(WrongUsage, match="call it on a history"):
+        search(
+            lambda: System(history=History(), client=Client(result=0)),
+            always=lambda history: all([is_linearizable]),
+        )
+
+
+@pytest.mark.parametrize(
+    "prop",
+    [passes_on_the_reason, takes_it_as_a_message, lambda history: all(map(is_linearizable, [history]))],
+)
+def test_a_failure_keeps_its_reason(prop):
+    report = search(lambda: System(history=History(), client=Client(result=0)), always=prop)
     assert "saw read() → 0" in report.result.violation.message
 
 
@@ -147,6 +167,19 @@ def test_messages_are_found_through_data(prop, losses, verdict):
         verdict
         == search(lambda: System(accounts=[Account(), Account()], losses=losses), each_step=prop).verdict
     )
+
+
+def test_messages_are_found_in_a_module_that_the_property_imports(tmp_path, monkeypatch):
+    (tmp_path / "late_helpers.py").write_text("def count(bank):\n    return len(bank.in_flight)\n")
+    monkeypatch.syspath_prepend(tmp_path)
+
+    def none_is_lost(before: System, after: System):
+        from late_helpers import count  # noqa: PLC0415  # the point of this test
+
+        return before.accounts != after.accounts or count(after) >= count(before)
+
+    report = search(lambda: System(accounts=[Account(), Account()], losses=1), each_step=none_is_lost)
+    assert report.verdict == "violated"
 
 
 def test_a_computed_name_is_refused():

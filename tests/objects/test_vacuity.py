@@ -10,7 +10,7 @@ from seatrial.checker.check import check
 # ruff: noqa: F811  # the fixture
 
 MODEL = """
-from seatrial import Process, Shared, System, may, remote, require, scenario
+from seatrial import Process, Shared, System, choose, may, remote, require, scenario
 
 class Memory(Shared):
     def touch(self):
@@ -58,6 +58,7 @@ def search(load, members, step="", observe="", nodes=2):
         {"members": PEERS + TOUCH, "observe": "node.touch()"},
         {"members": TOUCH + "\ndef __init__(self):\n    self.touch()"},
         {"members": TOUCH, "step": "touch_it(self)"},
+        {"members": PEERS + TOUCH + "\n@may\ndef gossip(self):\n    choose(self.peers).touch()", "nodes": 1},
         {"members": "def touch(self):\n    self.memory.touch()", "step": "self.touch()"},
         {"members": PEERS + TOUCH, "step": "for peer in self.peers: peer.touch()", "nodes": 1},
     ],
@@ -71,6 +72,12 @@ def test_a_helper_is_not_a_handler(load, parts):
     "parts",
     [
         {"members": TOUCH},
+        {
+            "members": "peers = []\ndef hear(self):\n    pass",
+            "step": "self.hear(); [peer.hear() for peer in self.peers]",
+        },
+        {"members": "def append(self):\n    pass", "observe": "[].append(1)"},
+        {"members": PEERS + TOUCH, "step": "self.touch(); self.n > 5 and getattr(self.peers[0], 'touch')()"},
         {"members": PEERS + TOUCH, "step": "for peer in self.peers[9:]: peer.touch()"},
         {"members": PEERS + TOUCH, "step": "for node in [self, *self.peers[9:]]: touch_it(node)"},
         {"members": PEERS + TOUCH, "step": "self.touch(); self.n > 5 and self.peers[0].touch()"},

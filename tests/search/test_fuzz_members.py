@@ -9,7 +9,7 @@ from hypothesis import settings
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 from toys import in_flight, never_back, one_token, passing
 
-from seatrial import CheckFailed, Fuzz, WrongUsage
+from seatrial import CheckFailed, Fuzz, WrongUsage, linearizable
 from seatrial.core import Scenario, Shape, always
 from seatrial.core.catalogue import find_scenario
 from seatrial.examples.lease_lock import lease_lock, no_stale_write
@@ -23,6 +23,10 @@ COPIED = evolve(TOKEN, name="copied", build=lambda *_: passing(keeps=True))
 
 def false(*_):
     return False
+
+
+def asserts(self):
+    assert self is None
 
 
 def make_test(*bases, **members):
@@ -51,6 +55,14 @@ def make_test(*bases, **members):
         ("check_invariants", false),
         ("extra_properties", [false]),
         ("propertys", [false]),
+        ("raft_properties", [false]),
+        ("properties", {"mine": false}.values()),
+        ("properties", iter([false])),
+        ("Invariants", type("Invariants", (), {})),
+        ("violates", "no-such-property"),
+        ("teardown", asserts),
+        ("anything", asserts),
+        ("anything", linearizable(dict)),
         ("anything", never_back),
         ("anything", [("mine", never_back)]),
         ("anything", find_scenario("raft-progress").liveness),
@@ -65,6 +77,12 @@ def test_unchecked_property_is_refused(name, value):
     for test in (own, inherited, make_test(type("Mixin", (), {name: value})), instance):
         with pytest.raises(WrongUsage, match=rf"would ignore {name}\b.* in TestMine; add properties to"):
             test.test_keeps_its_properties()
+
+
+def test_a_method_that_nothing_runs_is_no_user():
+    test = make_test(check_invariants=false, teardown=lambda self: self.check_invariants())
+    with pytest.raises(WrongUsage, match="would ignore check_invariants"):
+        test.test_keeps_its_properties()
 
 
 def test_state_machine_as_a_base_is_refused_when_defined():
@@ -83,6 +101,8 @@ def test_state_machine_as_a_base_is_refused_when_defined():
         {"test_properties_are_documented": false, "describe_properties": false},
         {"properties": pytest.fixture(false)},
         {"check_invariants": false, "test_more": lambda self: self.check_invariants()},
+        {"helper": asserts, "middle": lambda self: self.helper(), "setup_method": lambda self: self.middle()},
+        {"checks": ["disk"], "test_more": lambda self: self.checks, "safety": "see the README"},
         {"scenario": lease_lock, "properties": [no_stale_write]},
     ],
 )

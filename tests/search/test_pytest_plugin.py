@@ -177,5 +177,8 @@ def test_own():
 
 @pytest.mark.slow
 def test_a_test_can_read_the_time(tmp_path):
-    files = {"test_own.py": "def test_own(request):\n    assert request.config.getoption('fuzz_time') == 60"}
+    files = {
+        "conftest.py": "def pytest_collection_modifyitems(config): assert config.option.fuzz_time == 60",
+        "test_own.py": "def test_own(request): assert request.config.getoption('--fuzz-time') == 60",
+    }
     assert "1 passed" in run(tmp_path, files, "--fuzz-time", "1m")

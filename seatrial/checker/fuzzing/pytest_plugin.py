@@ -8,7 +8,7 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 from __future__ import annotations
 
 import sys
-from argparse import ArgumentTypeError
+from argparse import SUPPRESS, ArgumentTypeError
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from itertools import pairwise
@@ -42,7 +42,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
         help="fuzz for this long in total, such as 90 or 10m, shared by the Fuzz tests; "
         f"{SHORT_OPTION} is the same, unless another plugin has that option",
     )
-    pluginmanager.register(_ShortOption())
+    pluginmanager.register(_ShortOption(parser))
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -59,8 +59,19 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
 class _ShortOption:
     """Translates ``--fuzz-time`` in the arguments, unless a plugin or an initial conftest has that option.
 
-    Registering it instead would crash a run that loads a conftest with the same option during collection.
+    Registering it at the start would crash a run that loads a conftest with the same option during
+    collection. It is registered afterwards, for tests and hooks that read it with ``config.getoption``.
     """
+
+    def __init__(self, parser: pytest.Parser) -> None:
+        self._parser = parser
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_collection_modifyitems(self, config: pytest.Config) -> None:
+        missing = object()
+        if all(config.getoption(name, missing) is missing for name in (SHORT_OPTION, "fuzz_time")):
+            self._parser.addoption(SHORT_OPTION, default=config.getoption(OPTION), help=SUPPRESS)
+        vars(config.option).setdefault("fuzz_time", config.getoption(OPTION))
 
     @pytest.hookimpl(trylast=True)
     def pytest_load_initial_conftests(self, parser: pytest.Parser, args: list[str]) -> None:
@@ -76,11 +87,6 @@ def _duration(text: str) -> float:
         if 0 < (seconds := parse_seconds(text)) < inf:
             return seconds
     raise ArgumentTypeError(f"{text!r} is not a duration; use a positive number of seconds, or 10m or 8h")
-
-
-def pytest_collection_finish(session: pytest.Session) -> None:
-    """Answer ``config.getoption("fuzz_time")``, now that no conftest can claim that name any more."""
-    vars(session.config.option).setdefault("fuzz_time", session.config.getoption(OPTION))
 
 
 def _is_fuzz_test(item: pytest.Item) -> bool:

@@ -1,7 +1,9 @@
 """Refuse members of a `Fuzz` class that look like properties. Only the scenario's properties are checked."""
 
+import dis
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections import deque
+from collections.abc import Callable, Collection, Iterator, Mapping, ValuesView
 from inspect import getattr_static, isfunction
 from types import CodeType
 
@@ -22,13 +24,16 @@ _DECORATORS = {
 
 _PROPERTY_NAME = re.compile(
     r"propert(y|ies)|props?|invariants?|liveness|safety|witness(es)?|checks|assertions|postconditions?"
-    r"|always|sometimes|each_step|eventually|always_eventually|eventually_always"
+    r"|always|sometimes|each_step|eventually|always_eventually|eventually_always|violates"
 )
 _FUNCTION_NAME = re.compile(
-    r"invarian|^(check|assert|verify)_.*(propert|safety|liveness)|^(prop|inv)_|^propert|_(props?|inv|property)$"
+    r"invarian|^(check|assert|verify)_.*(propert|safety|liveness)|^(prop|inv|always)_|^propert"
+    r"|^(?!describe_|get_|list_|print_|show_).*_(props?|inv|propert(y|ies))$"
     r"|^(extra|more|my|own|custom|safety|liveness)_(propert|check)"
 )
 """Other names that announce a property, if they hold a function."""
+
+_RUN_BY_PYTEST = re.compile(r"test|pytest|(setup|teardown)_(method|class)$")
 
 _FIXTURE_MARKS = ("_fixture_function_marker", "_pytestfixturefunction")
 
@@ -55,14 +60,11 @@ def refuse_unchecked(test: object, settings: Collection[str], make_case: Callabl
         for name in dir(test)
         if name not in settings and not name.startswith("__")
     }
-    functions = (item for items in members.values() for item in items if isfunction(item))
-    used = {name for function in functions for name in _names_in(function.__code__)}
-    unchecked = []
+    used, unchecked = _used_names(type(test), members), []
     for name, items in members.items():
         marks = [mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)]
-        suspects = [item for item in items if _is_suspect(name, item, is_used=name in used)]
-        is_fixture = any(_has(item, key) for item in items for key in _FIXTURE_MARKS)
-        if marks or (suspects and not is_fixture and not _are_checked(suspects, make_case())):
+        suspects = [item for item in items if name not in used and _is_suspect(name, item)]
+        if marks or (suspects and not _are_checked(suspects, make_case())):
             unchecked.append(f"{name} ({marks[0]})" if marks else name)
     if unchecked:
         raise WrongUsage(
@@ -71,11 +73,29 @@ def refuse_unchecked(test: object, settings: Collection[str], make_case: Callabl
         )
 
 
+def _used_names(cls: type, members: Mapping[str, list[object]]) -> set[str]:
+    """Return the members that pytest runs, and the names that those or the tests of related classes use."""
+    names = [
+        name
+        for name, items in members.items()
+        if _RUN_BY_PYTEST.match(name) or any(_has(item, key) for item in items for key in _FIXTURE_MARKS)
+    ]
+    for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
+        is_own = not base.__module__.startswith(("seatrial.", "builtins"))
+        others = (item for other in type.__subclasses__(base) if is_own for item in vars(other).items())
+        tests = (value for name, value in others if name.startswith("test") and isfunction(value))
+        names += [name for function in tests for name in _attributes_in(function.__code__)]
+    for name in names:  # grows by the names that each member uses
+        functions = (item for item in members.get(name, ()) if isfunction(item))
+        names += {other for function in functions for other in _attributes_in(function.__code__)} - {*names}
+    return {*names}
+
+
 def _contents(value: object, depth: int = 4) -> Iterator[object]:
     """Yield the items of a collection, or else the value and the functions that it wraps."""
     if isinstance(value, Mapping):
         inner = [item for item in value.values() if not isinstance(item, str)]
-    elif isinstance(value, list | tuple | set | frozenset):
+    elif isinstance(value, list | tuple | set | frozenset | deque | ValuesView):
         inner = list(value)
     else:
         yield value
@@ -91,24 +111,32 @@ def _has(value: object, attribute: str) -> bool:
     return getattr_static(value, attribute, None) is not None
 
 
-def _names_in(code: CodeType) -> Iterator[str]:
-    yield from code.co_names
+def _instructions(code: CodeType) -> Iterator[dis.Instruction]:
+    yield from dis.get_instructions(code)
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
-            yield from _names_in(constant)
+            yield from _instructions(constant)
 
 
-def _is_suspect(name: str, item: object, *, is_used: bool) -> bool:
-    """Return whether an item looks like a property. What the class's own methods use is a helper."""
+def _attributes_in(code: CodeType) -> set[str]:
+    return {op.argval for op in _instructions(code) if op.opname.endswith(("_ATTR", "_METHOD"))}
+
+
+def _asserts(function: object) -> bool:
+    """Return whether a function has an assert statement, also after pytest has rewritten it."""
+    ops = _instructions(function.__code__) if isfunction(function) else ()
+    return any("ASSERTION" in op.opname or "AssertionError" in op.argrepr for op in ops)
+
+
+def _is_suspect(name: str, item: object) -> bool:
+    """Return whether an item of a member that no test uses looks like a property."""
     name = name.lower().strip("_")
-    is_function = callable(item) and not isinstance(item, type | staticmethod)
+    if isinstance(item, Property | LivenessProperty) or _has(item, "witness_") or _asserts(item):
+        return True
+    is_code = isinstance(item, Iterator) or (callable(item) and not isinstance(item, staticmethod))
     if _PROPERTY_NAME.fullmatch(name):
-        return is_function or isinstance(item, str | Property | LivenessProperty)
-    if is_used or name.startswith("test"):
-        return False
-    return isinstance(item, Property | LivenessProperty) or (
-        is_function and bool(_FUNCTION_NAME.search(name))
-    )
+        return is_code or (isinstance(item, str) and " " not in item)
+    return is_code and bool(_FUNCTION_NAME.search(name))
 
 
 def _are_checked(items: list[object], case: Case) -> bool:

@@ -1,0 +1,43 @@
+"""The failure that `linearizable` returns, and the check that a property does not misread it.
+
+It is a string, so a property may take it as a message that is true (``assert not problem``), or as a result
+that is false (``all(results)``). Either reading alone would let the other kind of property pass. So a
+property that passes after testing one runs again with the other reading, and must pass that too.
+"""
+
+import threading
+from collections.abc import Callable
+
+
+class _Reading(threading.local):
+    truth = False
+    is_tested = False
+    latest = ""
+
+
+_reading = _Reading()
+
+
+class Reason(str):
+    """Why a history is not linearizable. It is false, except in the second run of `under_both_readings`."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> bool:
+        _reading.is_tested, _reading.latest = True, str(self)
+        return _reading.truth
+
+
+def under_both_readings(evaluate: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:
+    """Return whether a property is satisfied, and its message: by default, the reason that it tested."""
+    _reading.is_tested = False
+    is_satisfied, message = evaluate()
+    if not _reading.is_tested:
+        return is_satisfied, message
+    if is_satisfied:
+        try:
+            _reading.truth = True
+            is_satisfied, message = evaluate()
+        finally:
+            _reading.truth = False
+    return is_satisfied, message or _reading.latest
