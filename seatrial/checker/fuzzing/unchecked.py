@@ -82,7 +82,8 @@ def _used_names(cls: type, members: Mapping[str, list[object]]) -> set[str]:
     ]
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
         is_own = not base.__module__.startswith(("seatrial.", "builtins"))
-        others = (item for other in type.__subclasses__(base) if is_own for item in vars(other).items())
+        siblings: list[type] = type.__subclasses__(base) if is_own else []
+        others = (item for sibling in siblings for item in vars(sibling).items())
         tests = (value for name, value in others if name.startswith("test") and isfunction(value))
         names += [name for function in tests for name in _attributes_in(function.__code__)]
     for name in names:  # grows by the names that each member uses
