@@ -13,6 +13,7 @@ aliases.install()
 __all__ = [
     "AuditReport",
     "CheckFailed",
+    "Cluster",
     "Durable",
     "Fuzz",
     "History",
@@ -46,6 +47,7 @@ if TYPE_CHECKING:
     from seatrial.checker.assertion import check
     from seatrial.checker.fuzzing.fuzz import Fuzz
     from seatrial.checker.report import Report
+    from seatrial.checker.scripting.cluster import Cluster
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.objects.choose import choose
@@ -62,6 +64,7 @@ else:
         "seatrial.checker.assertion": ("check",),
         "seatrial.checker.fuzzing.fuzz": ("Fuzz",),
         "seatrial.checker.report": ("Report",),
+        "seatrial.checker.scripting.cluster": ("Cluster",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),
         "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),
         "seatrial.objects.message": ("InFlight",),

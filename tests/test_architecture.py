@@ -39,7 +39,7 @@ MAY_IMPORT = {
     "model": {"core", "model"},
     "properties": {"core", "locale", "model", "properties"},
     "real": {"core", "model", "properties", "real"},
-    "checker": {"aliases", "core", "locale", "checker"},
+    "checker": {"aliases", "core", "locale", "objects", "checker"},
     "article": set(PACKAGES),
     "audit": {"core", "model", "checker", "audit"},
 }

@@ -5,7 +5,8 @@ from collections.abc import Collection
 from contextlib import suppress
 from typing import Any
 
-from seatrial.checker.case import resolve_scenario
+from seatrial.checker.added import cause_of
+from seatrial.checker.case import parameter_values, resolve_scenario
 from seatrial.checker.check import check as search
 from seatrial.checker.construction import while_building
 from seatrial.checker.render.text.report import NO_PROPERTY, render_report
@@ -30,7 +31,7 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 
 
 @with_cleanup
-def check(
+def check(  # noqa: C901  # validation, the search, and each expectation
     scenario: Any,
     *,
     mutant: type | str | None = None,
@@ -38,6 +39,8 @@ def check(
     never: Collection[str] = (),
     seconds: float = 60,
     symmetry: bool = False,
+    properties: Any = (),
+    start_from: Any = None,
     **parameters: Any,
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
@@ -49,6 +52,10 @@ def check(
         never: Names of properties and action kinds that need not occur.
         seconds: The time limit.
         symmetry: Whether to use symmetry reduction.
+        properties: A list of functions to check besides the scenario's properties. Each takes the view of a
+            state, or the views before and after a step, and asserts or returns a bool.
+        start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
+            its parameters and mutant unless you give others.
         **parameters: The scenario's parameters.
 
     Returns:
@@ -80,12 +87,12 @@ def check(
         parameter.name for parameter in resolved.parameters
     ]:
         raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
-    values = {
-        name.replace("_", "-"): int(value) if isinstance(value, bool) else value
-        for name, value in parameters.items()
-    }
+    if isinstance(properties, int):  # a scenario's parameter may have either name
+        parameters["properties"], properties = properties, ()
+    if isinstance(start_from, int):
+        parameters["start_from"], start_from = start_from, None
     try:
-        with deadline:
+        with deadline, parameter_values(resolved, parameters) as values:
             report = search(
                 scenario,
                 values,
@@ -94,12 +101,16 @@ def check(
                 limits=Limits(seconds=seconds),
                 engine=Engine(symmetric=symmetry),
                 never=never,
+                properties=properties,
+                start_from=start_from,
             )
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if target is None and report.verdict != "holds":
-        raise CheckFailed(_format_report(report), report)
-    if target is None and not resolved.has_property:
+        case, violation = report.case, report.result.violation
+        cause = violation and cause_of(case.scenario, case.system, violation)
+        raise CheckFailed(_format_report(report), report) from cause
+    if target is None and not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)
     if target is not None:
         statuses = report.property_statuses()

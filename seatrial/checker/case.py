@@ -3,14 +3,21 @@
 import re
 import sys
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from functools import partial
+from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.added import AddedProperty, with_properties
 from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.mutation.monitor import RuleMonitor, build_system
+from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.start import Start, recorded_run, start_of
+from seatrial.checker.trace.file import Caption, Trace, make_trace
 from seatrial.core.catalogue import (
     find_listed,
     find_mutant,
@@ -20,7 +27,8 @@ from seatrial.core.catalogue import (
     scenario_name,
     scenario_of,
 )
-from seatrial.core.errors import WrongUsage
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.local import LocalName
@@ -29,6 +37,7 @@ from seatrial.core.renamed import renamed
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.core.text import say
 
 
 @renamed(
@@ -51,6 +60,7 @@ class Case:
         rule_monitor: Records calls of the mutated rule, if there is a mutant.
         coverage: Records which rules are called, if there is no mutant.
         secondary: Properties that get a verdict of their own, such as availability beside safety.
+        start: The run after which `system` begins, if the user gave one.
     """
 
     scenario: Scenario
@@ -64,6 +74,50 @@ class Case:
     rule_monitor: RuleMonitor | None = None
     coverage: RuleCoverage | None = None
     secondary: tuple[Property, ...] = ()
+    start: Start | None = None
+
+    @property
+    def whole_system(self) -> System:
+        """The system on which traces run: from the scenario's own initial state."""
+        return self.system if self.start is None else self.start.system
+
+    @property
+    def added(self) -> list[str]:
+        """The names of the properties that the user has added to the scenario."""
+        return [prop.name for prop in self.scenario.all_properties if prop.source is not None]
+
+    def settings(self) -> dict[str, Json]:
+        """Return what identifies the case in a checkpoint, besides its names and parameters."""
+        settings: dict[str, Json] = {
+            "added properties": self.added,
+            "start": self.start and self.start.trace.id,
+        }
+        return {name: value for name, value in settings.items() if value}
+
+    def remarks(self) -> list[str]:
+        """Return the scenario's remarks for a report, and where the runs start."""
+        remarks = [*self.scenario.remarks(self.parameters)]
+        if self.start is not None:
+            length, trace = len(self.start.actions), self.start.trace.id
+            remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
+        return remarks
+
+    def trace_of(self, violation: Violation, *, fair: bool = True) -> Trace:
+        """Return the trace of a violation that was found on `system`."""
+        prop = next((prop for prop in self.scenario.all_properties if prop.name == violation.property), None)
+        captions: tuple[Caption, ...] = ()
+        if self.start is not None:
+            length = len(self.start.actions)
+            loop = None if violation.loop is None else violation.loop + length
+            violation = evolve(violation, actions=(*self.start.actions, *violation.actions), loop=loop)
+            if isinstance(prop, LivenessProperty):  # its message has step numbers
+                assumed = prop if fair else without_fairness(prop)
+                validation = validate_lasso(self.whole_system, assumed, violation.actions, loop)
+                violation = evolve(violation, message=validation.message or violation.message)
+            captions = tuple(caption for caption in self.start.trace.captions if caption.start < length)
+            captions += (Caption(length, f"After {self.start.trace.title or self.start.trace.id}"),)
+        trace = make_trace(self.name, self.parameters, self.mutant, self.whole_system, violation, fair=fair)
+        return evolve(trace, captions=captions, property_source=prop.source if prop else None)
 
     def without_secondary(self) -> "Case":
         """Return a copy in which violations of `secondary` properties do not stop the search."""
@@ -90,20 +144,62 @@ def make_case(
     property: str | None = None,  # noqa: A002  # matches --property
     *,
     count_calls: bool = False,
+    properties: Iterable[AddedProperty] = (),
+    start_from: Any = None,
 ) -> Case:
     """Build a case from a scenario or its name.
 
     `given` overrides the default parameters. With a mutant, the defaults are those of its mutation test.
-    `count_calls` counts the calls of each rule, which slows the search.
+    `count_calls` counts the calls of each rule, which slows the search. `properties` are added to the
+    scenario's. With `start_from`, a `Cluster` or a trace, the case begins where that run ends; its parameters
+    and its mutant are the defaults.
 
     Raises WrongUsage for unknown names and out-of-range parameters.
     """
     if isinstance(scenario, str):
         name = scenario_name(scenario)
-        return case_of(find_scenario(name), name, given, mutant, property, count_calls=count_calls)
-    found = resolve_scenario(scenario)
-    name = _importable_name(scenario, find_listed(found.name), found.name)
-    return case_of(found, name, given, mutant, property, count_calls=count_calls)
+        found = find_scenario(name)
+    else:
+        found = resolve_scenario(scenario)
+        name = _importable_name(scenario, find_listed(found.name), found.name)
+    build = partial(case_of, found, name, property=property, count_calls=count_calls, properties=properties)
+    if start_from is None:
+        return build(given, mutant)
+    run = recorded_run(start_from)
+    if run.scenario.name != found.name:
+        raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
+    case = build({**run.trace.parameters, **given}, mutant or run.trace.mutant)
+    start = start_of(run, case.system, case.without_secondary().checked)
+    liveness = tuple(prop for prop in case.liveness if not start.is_decided(prop))
+    return evolve(case, system=start.rest(), liveness=liveness, start=start)
+
+
+@contextmanager
+def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield values by the names of the parameters. Errors in the block name them as `keywords` does."""
+    __tracebackhide__ = True
+    names, written = [parameter.name for parameter in scenario.parameters], dict[str, str]()
+    for keyword in keywords:
+        name = keyword if keyword in names else str(keyword).replace("_", "-")
+        if name not in names:
+            known = names if "-" in str(keyword) else [name.replace("-", "_") for name in names]
+            raise unknown_name("parameter", str(keyword), known, owner=scenario.name)
+        if name in written:
+            raise WrongUsage(f"{written[name]} and {keyword} are the same parameter; remove one")
+        written[name] = keyword
+    try:
+        yield {
+            name: int(value) if isinstance(value := keywords[key], bool) else value
+            for name, key in written.items()
+        }
+    except WrongUsage as error:
+        options = {
+            parameter.option: written.get(parameter.name, parameter.name.replace("-", "_"))
+            for parameter in scenario.parameters
+        }
+        text = re.sub(r"--(set )?[\w-]+", lambda match: options.get(match[0], match[0]), str(error))
+        error.args = (text,) if text != str(error) else error.args
+        raise
 
 
 def resolve_scenario(value: object) -> Scenario:
@@ -133,6 +229,7 @@ def case_of(
     property: str | None = None,  # noqa: A002  # matches --property
     *,
     count_calls: bool = False,
+    properties: Iterable[AddedProperty] = (),
 ) -> Case:
     """Like `make_case`, for a scenario that is already resolved."""
     unchecked_mutant: object = mutant
@@ -153,6 +250,8 @@ def case_of(
     else:
         system, rule_monitor = build_system(scenario, parameters, mutation)
     _validate_properties(scenario, name, system)
+    if (extended := with_properties(scenario, system, properties)) is not scenario:
+        _validate_properties(scenario := extended, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
         selected = find_properties(scenario, property)

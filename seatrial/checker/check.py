@@ -1,11 +1,13 @@
 """Run an exhaustive check and build its report. Used by ``seatrial check`` and `seatrial.check`."""
 
-from collections.abc import Collection, Container, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
+from typing import Any
 
 from attrs import evolve
 
+from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, build_by_name, make_case
 from seatrial.checker.construction import unbuilt_case, while_building
 from seatrial.checker.mutation.monitor import PURITY_REMEDY
@@ -29,7 +31,7 @@ from seatrial.checker.search.verdict import (
     ignore_progress,
     not_started,
 )
-from seatrial.checker.trace.file import Trace, make_trace
+from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import NotPossible, replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -55,6 +57,8 @@ def check(  # noqa: C901  # the phases of a check, in order
     never: Collection[str] = (),
     coverage: bool = False,
     open_checkpoint: CheckpointOpener | None = None,
+    properties: Iterable[AddedProperty] = (),
+    start_from: Any = None,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
 
@@ -71,6 +75,8 @@ def check(  # noqa: C901  # the phases of a check, in order
             the verdict "vacuous".
         coverage: Whether to count the distinct arguments passed to each protocol rule.
         open_checkpoint: Opens the checkpoint directory, given the settings that identify this run.
+        properties: Properties to add to the scenario's.
+        start_from: A `Cluster` or a trace, at whose end the search begins.
 
     Raises:
         WrongUsage: A name is unknown, or a value is invalid.
@@ -78,7 +84,8 @@ def check(  # noqa: C901  # the phases of a check, in order
     deadline = time_limit(limits.seconds)
     try:
         budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
-        case = budget.call(partial(make_case, scenario, given or {}, mutant, property, count_calls=coverage))
+        build = partial(make_case, count_calls=coverage, properties=properties, start_from=start_from)
+        case = budget.call(partial(build, scenario, given or {}, mutant, property))
     except LimitReached as error:
         result = not_started(while_building(error), engine.name)
         return Report(unbuilt_case(scenario, given or {}, mutant), result, None)
@@ -88,6 +95,7 @@ def check(  # noqa: C901  # the phases of a check, in order
             "checked with a mutant; remove --coverage"
         )
     check_never(case, never)
+    _check_additions(case, engine)
     if not fair:
         if not case.liveness:
             raise WrongUsage(
@@ -102,6 +110,7 @@ def check(  # noqa: C901  # the phases of a check, in order
         "symmetry": engine.symmetric,
         "deadlock": limits.deadlock,
         **case.scenario.display_values(case.parameters),
+        **case.settings(),
     }
     with (
         deadline,
@@ -129,7 +138,7 @@ def check(  # noqa: C901  # the phases of a check, in order
     if result.violation is not None:
         violation = result.violation
         is_fair = fair or _is_fair(case, violation)
-        trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation, fair=is_fair)
+        trace = case.trace_of(violation, fair=is_fair)
         if mutant is not None:
             assert_replays(trace)
     return Report(
@@ -141,6 +150,17 @@ def check(  # noqa: C901  # the phases of a check, in order
         unexercised=unexercised,
         primary_verdict=primary_verdict,
     )
+
+
+def _check_additions(case: Case, engine: Engine) -> None:
+    """Raise WrongUsage if a search cannot check the added properties, or begin at the given state."""
+    if case.settings() and engine.cluster is not None:
+        raise WrongUsage("--cluster supports neither added properties nor a starting run; use --workers")
+    if case.added and case.system.quotient is not None:
+        raise WrongUsage(
+            f"{case.name} merges states that differ only in a counter, such as the term, so a search could "
+            f"miss a violation of {case.added[0]}; use simulate or Fuzz, or a scenario without liveness"
+        )
 
 
 def _in_memory(limits: Limits, *, has_checkpoint: bool) -> Limits:
@@ -205,6 +225,8 @@ def find_unexercised(
         *(kind for kind in applicable_kinds(case) if not taken.get(kind)),
     ]
     exempt = {*never, *case.scenario.not_required(case.parameters)}
+    if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
+        exempt |= {*absent} - {*case.added}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
     return tuple(name for name in absent if name not in exempt)
 

@@ -25,7 +25,6 @@ from seatrial.checker.search.budget import (
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
-from seatrial.checker.trace.file import make_trace
 from seatrial.core.errors import WrongUsage
 
 DEFAULT_SECONDS = 60.0
@@ -199,8 +198,9 @@ def _attach_violation(report: Report, violation: Violation, earlier: Case) -> Re
     case, violated = report.case, (violation.property,)
     if not case.checked:  # time ran out before the model was built; the random run built a larger one
         case = case_of(earlier.scenario, case.name, case.parameters, case.mutant)
+        case = evolve(case, scenario=earlier.scenario, checked=earlier.checked)  # with any added properties
     result = evolve(report.result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
-    trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
+    trace = case.trace_of(violation)
     return evolve(report, case=case, result=result, trace=trace)
 
 

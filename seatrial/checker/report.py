@@ -163,7 +163,7 @@ class Report:
         """Return the space-time diagram that Jupyter displays, or None if there is no trace."""
         if self.trace is None:
             return None
-        return figure_of(replay_in(self.case.scenario, self.case.system, self.trace))
+        return figure_of(replay_in(self.case.scenario, self.case.whole_system, self.trace))
 
     def as_json(self) -> Json:
         """Return the object that ``seatrial check --format json`` prints."""
@@ -185,7 +185,7 @@ class Report:
             "stopped_by": result.stopped_by,
             "collision_probability": result.collision_probability,
             "answers": self.answers(),
-            "remarks": list(case.scenario.remarks(case.parameters)),
+            "remarks": case.remarks(),
             "properties": self.property_statuses(),
             "fairness": self.fairness(),
             "never_called_for": list(result.untriggered),

@@ -25,7 +25,7 @@ class WrongUsage(SeatrialError):  # noqa: N818  # a released name
     Example:
         >>> check("lease-lock", leases=-1)
         Traceback (most recent call last):
-        seatrial.core.errors.WrongUsage: invalid --leases: -1; use an integer ≥ 0
+        seatrial.core.errors.WrongUsage: invalid leases: -1; use an integer ≥ 0
     """
 
 

@@ -78,6 +78,8 @@ class LivenessProperty:
     projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
     family: str | None = None
     """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
+    source: str | None = field(default=None, eq=False, kw_only=True)
+    """As for `Property`."""
     kind: ClassVar[PropertyKind] = PropertyKind.LIVENESS
     is_witness: ClassVar[bool] = False
 

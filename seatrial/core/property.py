@@ -88,6 +88,8 @@ class Property:
     """For a step or all processes: returns whether to ignore arguments, which then do not exercise it."""
     footprint: Footprint | None = field(default=None, eq=False, kw_only=True)
     """For a property of all processes: lets an engine skip arguments that differ only in unread parts."""
+    source: str | None = field(default=None, eq=False, kw_only=True)
+    """For a property that a user has added to a scenario: the ``module:name`` by which a trace finds it."""
 
     def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)

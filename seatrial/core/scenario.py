@@ -16,6 +16,8 @@ from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
+from seatrial.core.verbs import Verbs
+from seatrial.core.view import ClusterView
 
 AnyProperty = Property | LivenessProperty
 
@@ -98,6 +100,12 @@ class Description:
 
     is_verbatim = False
     """Whether the names of processes and fields, and their values, stay as they are in every language."""
+
+    cluster_view: type[ClusterView] = ClusterView
+    """The form in which scripts and added properties see a state."""
+
+    cluster_verbs: type[Verbs] = Verbs
+    """The verbs of a scripted run."""
 
     def process(self, identity: str) -> str:
         """Return the display name of a process."""

@@ -67,10 +67,12 @@ _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "typing", "_pytest", "dataclasses", "insp
 class ExternalState:
     """The objects that some functions can reach, with their last known contents.
 
-    Every function of the model that is found on the way is instrumented.
+    If it `instruments`, every function and class of the model that is found on the way is instrumented.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, *, instruments: bool = True) -> None:
+        self._instrument = instrument if instruments else _leave
+        self._instrument_class = instrument_class if instruments else _leave
         self.codes: dict[int, CodeType] = {}
         self.caches: dict[int, Any] = {}
         """The `functools.cache` wrappers, by the id of the wrapped code."""
@@ -175,7 +177,7 @@ class ExternalState:
         if self._memos.get(id(container)) != len(self.codes):  # code that is new may change its inputs
             functions = (value for value in self.objects.values() if type(value) is FunctionType)
             owner = next((function for function in functions if is_memo_of(function, container)), None)
-            reach = ExternalState()
+            reach = ExternalState(instruments=False)
             reach.add(owner, "")
             if owner is None or not reach._is_constant(container, self.codes.values()):
                 return False
@@ -253,7 +255,7 @@ class ExternalState:
             self._visit_function(value)
         elif issubclass(kind, type):
             if is_user_class(value):
-                instrument_class(value)
+                self._instrument_class(value)
                 self.add_namespace(value, f"{value.__name__}.")
                 self._follow([*value.__bases__, kind], label)
         elif issubclass(kind, ModuleType):
@@ -280,7 +282,7 @@ class ExternalState:
             wrapped = [*gc.get_referents(*cells.values()), getattr(function, "__wrapped__", None)]
             self._follow([value for value in wrapped if type(value) in {FunctionType, _CACHE}], name)
             return
-        instrument(function)
+        self._instrument(function)
         self.add_code(function.__code__, function.__globals__)
         self._pending.extend((cell, variable) for variable, cell in cells.items())
         self._follow([function.__defaults__, function.__kwdefaults__], f"default argument of {name}")
@@ -386,6 +388,10 @@ class ExternalState:
         if is_user_class(kind):
             self._probe(partial(type, value), label)
         self._watch(value, label)
+
+
+def _leave(_: object) -> None:
+    """Leave a function or class as it is."""
 
 
 def _cached_values(wrapper: Any) -> list[Any]:

@@ -46,11 +46,7 @@ class Preflight:
 
     def validate(self, processes: Collection[str]) -> None:
         """Raise ModelError if the property, applied to these processes, would not check what it seems to."""
-        lazy = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
-        if self.bodies and self.bodies[0].code.co_flags & lazy:
-            raise ModelError("a generator or coroutine does not run when called; use a plain def with return")
-        if sys.flags.optimize and any(map(_lost_assertions, self._reachable)):
-            raise ModelError("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
+        check_runs_as_written(self.bodies, self._reachable)
         participants = self._system.participants
         labels = [
             thread_labels(type(participants[name]))
@@ -84,6 +80,15 @@ class Preflight:
                     )
             found.extend([other for other in system.participants if other in reached and other not in found])
         return tuple(found)
+
+
+def check_runs_as_written(bodies: Sequence[Body], helpers: Sequence[Body]) -> None:
+    """Raise ModelError if calling a property would not run its body, or would skip its assertions."""
+    lazy = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
+    if bodies and bodies[0].code.co_flags & lazy:
+        raise ModelError("a generator or coroutine does not run when called; use a plain def with return")
+    if sys.flags.optimize and any(map(_lost_assertions, helpers)):
+        raise ModelError("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
 
 
 def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Body], set[str]]:

@@ -42,6 +42,7 @@ from seatrial.objects.survey import register_function
 from seatrial.objects.system import State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
+from seatrial.objects.view import ProcessesView
 
 F = TypeVar("F", bound=PropertyFunction)
 
@@ -426,6 +427,7 @@ class ObjectDescription(Description):
     """The default description of a Python model, which shows each process by its fields."""
 
     is_verbatim = True
+    cluster_view = ProcessesView
 
     def is_background(self, identity: str) -> bool:
         return identity == "environment"

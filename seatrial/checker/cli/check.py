@@ -15,6 +15,7 @@ from seatrial.checker.cli.options import (
     MEMORY,
     SECONDS,
     WORKERS,
+    addition_options,
     case_options,
     language_option,
     never_option,
@@ -36,6 +37,7 @@ from seatrial.core.errors import WrongUsage
 
 @click.command(cls=LimitedCommand)
 @case_options
+@addition_options
 @click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
 @click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
 @click.option("--time-limit", type=SECONDS, help="Stop after this time, such as 90 or 10m.")
@@ -80,6 +82,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     given: Mapping[str, object],
     mutant: str | None,
     property_name: str | None,
+    properties: tuple[str, ...],
+    start_from: str | None,
     max_states: int | None,
     time_limit: float | None,
     max_depth: int | None,
@@ -124,7 +128,9 @@ def check(  # noqa: PLR0917  # click passes every option by name
     search_engine = Engine(engine, workers, symmetry, cluster=cluster)
     if should_deepen and open_checkpoint:
         raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
-    if should_deepen is None:  # a mutant with a colon in its name is the user's own
+    if should_deepen and start_from:
+        raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
+    if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
         should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
     with progress_line() as on_progress, mentioning_mutant(scenario, mutant):
 
@@ -141,6 +147,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
                 never=never,
                 coverage=coverage,
                 open_checkpoint=open_checkpoint,
+                properties=properties,
+                start_from=start_from,
             )
 
         if should_deepen:

@@ -209,6 +209,22 @@ def case_options(command: Command) -> Command:
     return mutant_option(command)
 
 
+def addition_options(command: Command) -> Command:
+    """Add ``--add-property`` and ``--start-from``."""
+    command = click.option(
+        "--start-from",
+        metavar="TRACE",
+        help="Begin where this trace ends. Its parameters and mutant are the defaults.",
+    )(command)
+    return click.option(
+        "--add-property",
+        "properties",
+        multiple=True,
+        metavar="MODULE:FUNCTION",
+        help="Also check this function of the cluster's state. MODULE may be a .py file. Repeatable.",
+    )(command)
+
+
 never_option = click.option(
     "--never",
     multiple=True,

@@ -20,7 +20,7 @@ from seatrial.checker.render.language import ENGLISH
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
 from seatrial.checker.trace.citation import make_citation
-from seatrial.checker.trace.file import load
+from seatrial.checker.trace.file import SCRIPTED, load
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on
 from seatrial.core.encoding import Json
@@ -112,6 +112,9 @@ def _report(replayed: Replay) -> Json:
 
 
 def _describe(replayed: Replay) -> str:
+    if replayed.trace.property == SCRIPTED:
+        steps = plural(len(replayed.run), "step")
+        return f"{replayed.finding}: {steps} replayed, and no safety property is violated"
     if replayed.finding is not None:
         after = plural(replayed.seen_after or 0, "step")
         still = "still undetermined" if replayed.undetermined else "still there"

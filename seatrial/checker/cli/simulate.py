@@ -17,6 +17,7 @@ from seatrial.checker.cli.options import (
     SEED,
     STEPS,
     WEIGHT,
+    addition_options,
     case_options,
     never_option,
     report_options,
@@ -62,6 +63,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
 @checkpoint_options
 @never_option
 @case_options
+@addition_options
 @report_options()
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
@@ -78,6 +80,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     never: tuple[str, ...],
     mutant: str | None,
     property_name: str | None,
+    properties: tuple[str, ...],
+    start_from: str | None,
     form: str | None,
     output: Path | None,
     open_checkpoint: CheckpointOpener | None,
@@ -118,6 +122,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             on_progress=on_progress,
             never=never,
             open_checkpoint=open_checkpoint,
+            properties=properties,
+            start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
     publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)

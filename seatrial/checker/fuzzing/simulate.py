@@ -4,12 +4,14 @@ A failing run is shrunk, and a breadth-first search up to its length then either
 that there is none. On request, macro-step searches follow the runs.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
+from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.construction import unbuilt_case, while_building
@@ -40,7 +42,7 @@ from seatrial.checker.search.verdict import (
     Violation,
     ignore_progress,
 )
-from seatrial.checker.trace.file import Trace, make_trace
+from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.renamed import renamed
@@ -140,7 +142,7 @@ class SimulationReport:
             "stopped_by": simulation.stopped_by,
             "kinds": dict(simulation.kinds),
             "witnesses": dict(simulation.witnesses),
-            "remarks": list(self.case.scenario.remarks(self.case.parameters)),
+            "remarks": self.case.remarks(),
             "never_occurred": list(self.unexercised),
             "calm": [
                 {
@@ -180,6 +182,8 @@ def simulate(
     never: Collection[str] = (),
     open_checkpoint: CheckpointOpener | None = None,
     memory: int | None = None,
+    properties: Iterable[AddedProperty] = (),
+    start_from: Any = None,
 ) -> SimulationReport:
     """Run a scenario at random according to `plan`, and shrink any failing run.
 
@@ -188,7 +192,11 @@ def simulate(
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
     try:
-        case = budget.call(partial(make_case, scenario, given, mutant, property))
+        case = budget.call(
+            partial(
+                make_case, scenario, given, mutant, property, properties=properties, start_from=start_from
+            )
+        )
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
         return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
@@ -218,6 +226,7 @@ def simulate(
         "weights": {**plan.weights},
         "recovery steps": plan.recovery_steps,
         **case.scenario.display_values(case.parameters),
+        **case.settings(),
     }
     with (
         deadline,
@@ -241,7 +250,7 @@ def simulate(
             missing, found = confirm_vacuity(case, unexercised, never)
         if found is not None:
             violation, shortened = _shorten(case, found, memory) if found.loop is None else (found, None)
-            trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
+            trace = case.trace_of(violation)
         if checkpoint is not None:
             checkpoint.record_verdict("incomplete" if trace is None else "violated")
     if trace is not None and mutant is not None:

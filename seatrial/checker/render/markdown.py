@@ -9,6 +9,7 @@ from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.mermaid import trace_mermaid
 from seatrial.checker.render.text.lines import format_pairs
 from seatrial.checker.trace.description import Describer
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
@@ -77,10 +78,17 @@ def _steps(narrative: Narrative, replayed: Replay, language: str) -> Iterator[st
     steps = map(Describer(replayed.scenario).step, replayed.trace.steps)
     for moment, step in zip(narrative.steps(), steps, strict=True):
         number = f"{moment.number}. "
+        yield from _captions(narrative, moment.number)
         yield f"{number}{escaped(moment.description, language)}"
         # Nested items must be indented by the width of the list marker.
         for line in _step(narrative, moment, step):
             yield f"{' ' * len(number)}- {escaped(line, language)}"
+    yield from _captions(narrative, len(narrative.moments))
+
+
+def _captions(narrative: Narrative, number: int) -> Iterator[str]:
+    for caption in phrases.captions_before(narrative.captions, number):
+        yield from ("", f"### {escaped(caption)}", "")
 
 
 def _summary(narrative: Narrative) -> Iterator[str]:
@@ -88,6 +96,8 @@ def _summary(narrative: Narrative) -> Iterator[str]:
     notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield notice
+    if narrative.title and narrative.property != SCRIPTED:
+        yield phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
     if narrative.explanation:
         yield narrative.explanation
     yield phrases.describe_property(

@@ -7,6 +7,7 @@ from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.text.lines import HAN
 from seatrial.checker.search.verdict import DEADLOCK
+from seatrial.checker.trace.file import Caption
 from seatrial.checker.trace.narrative import NONE, Difference, Moment, Narrative, ProcessView, PropertyStatus
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome
 from seatrial.core.property import PropertyKind
@@ -122,8 +123,14 @@ def trace_message(message: str, *, reproduces: bool) -> str:
 
 
 def title(narrative: Narrative) -> str:
-    """Return a trace's id and message."""
-    return say("{}: {}", narrative.id, trace_message(narrative.message, reproduces=narrative.reproduces))
+    """Return a trace's id, and its title or else its message."""
+    message = trace_message(narrative.message, reproduces=narrative.reproduces)
+    return say("{}: {}", narrative.id, Identifier(narrative.title) if narrative.title else message)
+
+
+def captions_before(captions: Iterable[Caption], number: int) -> Iterator[Text]:
+    """Yield the captions of the phases that begin with a step."""
+    return (Identifier(caption.text) for caption in captions if caption.start == number - 1)
 
 
 def describe_property(

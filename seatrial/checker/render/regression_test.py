@@ -40,7 +40,11 @@ def trace_pytest(replayed: Replay) -> str:
     once_fixed = "Once this no longer occurs" if trace.mutant is None else "Once the mutant is corrected"
     # A replay regenerates the step descriptions.
     content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}
-    modules = [_import_line(module) for module in modules_of(trace.scenario, trace.mutant)]
+    if trace.captions:
+        content["captions"] = list(content["captions"])
+    modules = [
+        _import_line(module) for module in modules_of(trace.scenario, trace.mutant, trace.property_source)
+    ]
     loaders = {line.partition("(")[0] for line in modules}
     driver = driver_of(trace.scenario)
     return TEMPLATE.format(

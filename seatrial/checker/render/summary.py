@@ -2,12 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 from functools import partial
-from itertools import groupby
+from itertools import chain, groupby
 
 from seatrial.checker.render import phrases
 from seatrial.checker.render.language import ENGLISH
 from seatrial.checker.render.markdown import escaped
 from seatrial.checker.render.text.lines import paragraph
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.summary import KeptStep, Phase, Summary
 from seatrial.core.property import PropertyKind
 from seatrial.core.text import Identifier, Text, joined, say
@@ -16,7 +17,7 @@ from seatrial.core.text import Identifier, Text, joined, say
 def summary_text(summary: Summary, language: str = ENGLISH) -> str:
     """Return a summary as text: the outcome, each phase with its steps and states, and what was omitted."""
     wrapped = partial(paragraph, language=language)
-    lines = [*wrapped(outcome(summary), ""), *wrapped(caption(summary), "")]
+    lines = [*chain(*(wrapped(line, "") for line in _headings(summary))), *wrapped(caption(summary), "")]
     width = len(str(summary.length))
     for phase in summary.phases:
         lines += ["", *wrapped(heading(phase), "", "    ")]
@@ -35,7 +36,7 @@ def summary_text(summary: Summary, language: str = ENGLISH) -> str:
 def summary_markdown(summary: Summary, language: str = ENGLISH) -> str:
     """Return a summary as CommonMark, with a section for each phase."""
     inline = partial(escaped, language=language)
-    lines = [f"# {inline(caption(summary))}", "", inline(outcome(summary))]
+    lines = [f"# {inline(caption(summary))}", *chain(*(("", inline(line)) for line in _headings(summary)))]
     for phase in summary.phases:
         lines += ["", f"## {inline(heading(phase))}", ""]
         for step in phase.steps:
@@ -49,9 +50,17 @@ def summary_markdown(summary: Summary, language: str = ENGLISH) -> str:
     return "\n".join(lines)
 
 
+def _headings(summary: Summary) -> Iterator[Text]:
+    if summary.title and summary.property != SCRIPTED:
+        yield Identifier(summary.title)
+    yield outcome(summary)
+
+
 def outcome(summary: Summary) -> Text:
     """Return the trace's message, labelled with its kind and property."""
     name, message = Identifier(summary.property), Text(summary.message)
+    if summary.property == SCRIPTED:
+        return Identifier(summary.title) if summary.title else Text(phrases.sentence(message))
     if not summary.reproduces:
         return say("originally recorded: {}", message)
     if summary.property_kind is None:
@@ -87,7 +96,7 @@ def notes(summary: Summary) -> Iterator[str]:
         yield say("Replayed alone, the kept steps have the same outcome. The states shown are from that run.")
     elif not summary.is_verified:
         yield say("All steps are kept, because a shorter run cannot be verified.")
-    elif summary.length:
+    elif summary.length and summary.property != SCRIPTED:
         yield say("No step is omitted.")
     if summary.exceeded:
         yield say("That run exceeds the bound on {}.", summary.exceeded)

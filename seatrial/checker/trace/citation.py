@@ -10,7 +10,7 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.checker.search.verdict import DEADLOCK
-from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
     describe_no_violation,
@@ -22,6 +22,7 @@ from seatrial.checker.trace.replay import (
     steps_as_released,
 )
 from seatrial.checker.trace.step import Step
+from seatrial.checker.trace.trust import trust_options
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
 from seatrial.core.modules import typed_reference
@@ -62,6 +63,10 @@ def make_citation(trace: Trace, path: Path) -> Citation:
     steps = plural(len(trace.steps), "step")
     outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
     title = f"{trace.scenario}{with_mutant} {outcome} in {steps}: {replayed.finding}"
+    if trace.property == replayed.trace.property == SCRIPTED:
+        title = f"{trace.title or 'A scripted run'} ({trace.scenario}{with_mutant}, {steps})"
+    elif trace.title:
+        title = f"{trace.title}: {title}"
     command = command_of(trace, replayed.scenario)
     text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
     return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, title, command))
@@ -81,11 +86,14 @@ def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Seque
 def command_of(trace: Trace, scenario: Scenario) -> str:
     """Return the command that finds the shortest counterexample for a trace's property.
 
-    A longer trace from a random walk can only be replayed from its file. For a built-in mutant too deep for
-    exhaustive search, ``seatrial zoo`` reproduces the trace.
+    A script, or a longer trace from a random walk, can only be replayed from its file. For a built-in mutant
+    too deep for exhaustive search, ``seatrial zoo`` reproduces the trace.
     """
     if special := scenario.reproduce_command():
         return special
+    if trace.property == SCRIPTED or trace.captions or trace.title or trace.property_source:
+        options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+        return f"seatrial replay {trace.id}.json{options}"
     if any(test.mutant.name == trace.mutant and test.late is not None for test in scenario.mutation_tests):
         return f"seatrial zoo {trace.mutant}"
     command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)

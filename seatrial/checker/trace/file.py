@@ -31,16 +31,30 @@ from seatrial.core.system import Action, System
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 3
+FORMAT_VERSION = 4
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
+
+SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
+"""A trace that uses none of these fields is written as version 3, so that earlier releases can read it."""
+
+SCRIPTED = "scripted-run"
+"""In place of a property: the trace is a script that violates none."""
 
 NO_VIOLATION = ("holds", "survived", "not reached", "never seen", "incomplete")
 """The verdicts of reports that contain no trace. Only older releases write ``never seen``."""
 
 
 @frozen
+class Caption:
+    """The title of the steps that follow the first `start` steps of a trace, up to the next caption."""
+
+    start: int
+    text: str
+
+
+@frozen
 class Trace:
-    """A run of a scenario that violates a property or reaches a witness.
+    """A run of a scenario that violates a property, reaches a witness or follows a script.
 
     Attributes:
         finding: The violation or witness message.
@@ -49,6 +63,8 @@ class Trace:
         loop: For a liveness counterexample, ``actions[loop:]`` repeats forever.
         returns: How the state changes per iteration of the loop, if at all.
         fair: False if the counterexample was found with ``--no-fairness``.
+        property_source: The ``module:name`` of the property, if the user has added it to the scenario.
+        unbounded: Whether the steps may exceed the scenario's bounds, as those of a script may.
     """
 
     id: str
@@ -62,12 +78,17 @@ class Trace:
     loop: int | None = None
     returns: str | None = None
     fair: bool = True
+    title: str | None = None
+    captions: tuple[Caption, ...] = ()
+    property_source: str | None = None
+    unbounded: bool = False
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
-        omitted = () if self.loop is not None else ("loop", "returns", "fair")
+        unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
+        omitted = unused if self.loop is not None else ["loop", "returns", "fair", *unused]
         fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
-        return {"format_version": FORMAT_VERSION, **fields}
+        return {"format_version": 3 if len(unused) == len(SINCE_VERSION_4) else 4, **fields}
 
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays, or None if the model cannot replay it."""
@@ -165,7 +186,10 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
         raise WrongUsage(f"{path} is not a trace file: it must be an object with id, scenario, actions, …")
     scenario, mutant = content.get("scenario"), content.get("mutant")
     if isinstance(scenario, str):  # any other type is refused below, without being looked up
-        check_names(path, scenario, mutant if isinstance(mutant, str) else None, drivers)
+        mutant, source = (
+            name if isinstance(name, str) else None for name in (mutant, content.get("property_source"))
+        )
+        check_names(path, scenario, mutant, drivers, source)
     try:
         trace = structure_trace(content)
     except WrongUsage as error:
@@ -203,6 +227,9 @@ def structure_trace(content: Json) -> Trace:
         raise WrongUsage(f"{first}{f', and {len(more)} more' if more else ''}") from error
     except UnicodeEncodeError as error:
         raise WrongUsage("it contains an unpaired Unicode surrogate") from error
+    starts = [0, *(caption.start for caption in trace.captions), len(trace.actions)]
+    if starts != sorted(starts):
+        raise WrongUsage(f"its captions must start at steps from 0 to {len(trace.actions)}, in order")
     if actual_id != trace.id:
         raise WrongUsage(
             f"its id is {trace.id}, but its scenario, parameters, mutant and actions hash to {actual_id}"

@@ -10,6 +10,7 @@ from typing import Literal
 from attrs import frozen
 
 from seatrial.checker.mutation.deviation import Deviation
+from seatrial.checker.trace.file import Caption
 from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
 
@@ -233,6 +234,8 @@ class Narrative:
     divergence: Divergence | None = None
     prevented: tuple[Prevented, ...] = ()
     timeline: tuple[str, ...] = ()
+    title: str | None = None
+    captions: tuple[Caption, ...] = ()
 
     def steps(self) -> tuple[Moment, ...]:
         """Return the moments that a step led to: all but the initial one."""

@@ -16,6 +16,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.citation import command_of
 from seatrial.checker.trace.description import Describer, parts_of
 from seatrial.checker.trace.divergence import DescribedRun, divergence_of, prevented_in
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.flights import FlightTracker
 from seatrial.checker.trace.narrative import Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import Replay
@@ -62,7 +63,11 @@ def narrate(replayed: Replay) -> Narrative:
         scenario_summary=scenario.summary,
         parameters=scenario.display_values(parameters),
         property=trace.property,
-        property_description=prop.description if prop else say("In every state, some action is enabled."),
+        property_description=prop.description
+        if prop
+        else ""
+        if trace.property == SCRIPTED
+        else say("In every state, some action is enabled."),
         property_cites=prop.cites if prop else "",
         property_kind=replayed.kind,
         message=trace.finding,
@@ -78,6 +83,8 @@ def narrate(replayed: Replay) -> Narrative:
         returns=trace.returns,
         fair=trace.fair,
         command=command_of(trace, scenario),
+        title=trace.title,
+        captions=trace.captions,
         **mutant_fields,
     )
 

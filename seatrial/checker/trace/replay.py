@@ -7,12 +7,13 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.added import find_function, with_properties
 from seatrial.checker.mutation.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.display import figure_of
-from seatrial.checker.trace.file import Trace, canonical, encode_action, load, read
+from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, load, read
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.vocabulary import check_known
 from seatrial.core.catalogue import (
@@ -23,13 +24,14 @@ from seatrial.core.catalogue import (
     recorded_scenario,
 )
 from seatrial.core.errors import WrongUsage
+from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.migrations import former_wording, to_format_v1
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import say
+from seatrial.core.text import Identifier, say
 
 MISMATCH_HINT = "the file was edited, or the model has changed since"
 
@@ -67,8 +69,8 @@ class Replay:
 
     @property
     def kind(self) -> PropertyKind | None:
-        """The kind of the trace's property, or None for a deadlock."""
-        return self.scenario.kind_of(self.trace.property)
+        """The kind of the trace's property, or None for a deadlock. A script is like a witness."""
+        return kind_of(self.scenario, self.trace.property)
 
     @property
     def is_witness(self) -> bool:
@@ -80,6 +82,11 @@ class Replay:
     def _repr_svg_(self) -> str | None:
         """Return the space-time diagram that Jupyter displays."""
         return figure_of(self)
+
+
+def kind_of(scenario: Scenario, name: str) -> PropertyKind | None:
+    """Return the kind of the property that a trace names."""
+    return PropertyKind.SOMETIMES if name == SCRIPTED else scenario.kind_of(name)
 
 
 def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Collection[str] = ()) -> Replay:
@@ -133,6 +140,10 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
     are ignored, because real code may do more in a step than the model does.
     """
     scenario, run = find_scenario(name), replay(trace).run
+    if trace.property == SCRIPTED or trace.property_source is not None:
+        raise WrongUsage(
+            f"{trace.id} is not about a property of {name}; pass {name!r} to Cluster or check instead"
+        )
     prop = find_property(scenario, trace.property)
     if isinstance(prop, LivenessProperty):
         raise WrongUsage(
@@ -167,6 +178,13 @@ def _replay(trace: Trace, *, as_released: bool = False) -> Replay:
     model = scenario.at(parameters)
     model = model.with_released_states() if as_released else model.for_trace(trace.actions)
     scenario = evolve(model, mutation_tests=scenario.mutation_tests)
+    system = build_system(scenario, parameters, mutant)[0]
+    if trace.property == SCRIPTED:
+        return _replay_script(trace, scenario, system)
+    if trace.property_source is not None:
+        scenario = with_properties(scenario, system, [find_function(trace.property_source)])
+        added = (prop for prop in scenario.all_properties if prop.source is not None)
+        trace = evolve(trace, property=next((prop.name for prop in added), trace.property))
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
@@ -175,7 +193,20 @@ def _replay(trace: Trace, *, as_released: bool = False) -> Replay:
         )
     prop = candidates[0]
     trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # resolves an old name
-    return _replay_system(trace, scenario, build_system(scenario, parameters, mutant)[0], prop)
+    return _replay_system(trace, scenario, system, prop)
+
+
+def _replay_script(trace: Trace, scenario: Scenario, system: System) -> Replay:
+    """Replay a scripted run. If the model has changed so that it violates a property, it shows that."""
+    replayed = _replay_system(trace, scenario, system, None)
+    for observation in Inspector((*scenario.properties, no_failure)).of_run(system, replayed.run):
+        if observation.is_violation:
+            violating = evolve(trace, property=observation.prop.name, finding=observation.message)
+            return _replay_system(violating, scenario, system, observation.prop)
+    finding = Identifier(trace.title) if trace.title else say("a scripted run")
+    return evolve(
+        replayed, trace=evolve(replayed.trace, finding=finding), finding=finding, seen_after=len(replayed.run)
+    )
 
 
 def replay_in(scenario: Scenario, system: System, trace: Trace) -> Replay:
@@ -188,7 +219,7 @@ def _replay_system(
     trace: Trace, scenario: Scenario, system: System, prop: Property | LivenessProperty | None
 ) -> Replay:
     try:
-        run, states = _decode_run(scenario, system, trace.actions)
+        run, states = _decode_run(scenario, system, trace.actions, is_bounded=not trace.unbounded)
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
@@ -203,7 +234,7 @@ def _replay_system(
 
 
 def _decode_run(
-    scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]]
+    scenario: Scenario, system: System, actions: Sequence[Mapping[str, Any]], *, is_bounded: bool = True
 ) -> tuple[tuple[Action, ...], list[GlobalState]]:
     """Return the actions that a trace names, and the states between them."""
     run, states = [], [system.initial()]
@@ -211,7 +242,7 @@ def _decode_run(
         action = _find_action(scenario, system, states[-1], encoded)
         result = None if action is None else system.step(states[-1], action)
         after, exceeded_bounds = result or (None, ())
-        if action is None or after is None or exceeded_bounds:
+        if action is None or after is None or (exceeded_bounds and is_bounded):
             if action is None and "choices" in encoded:
                 reason = f"it cannot choose {canonical(encoded['choices'])} now"
             elif action is None:
@@ -301,8 +332,11 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
             if observation.message == stored.finding:
                 yield from mismatches("property", replayed.trace.property, observation.prop.name)
     else:
-        if replayed.scenario.is_stable_text(stored.finding) and not has_same_values(
-            stored.finding, replayed.finding
+        is_stable = stored.property != SCRIPTED and stored.property_source is None  # the user's own text
+        if (
+            is_stable
+            and replayed.scenario.is_stable_text(stored.finding)
+            and not has_same_values(stored.finding, replayed.finding)
         ):
             yield from mismatches("finding", stored.finding, replayed.finding)
         yield from mismatches("returns", stored.returns, replayed.trace.returns)
@@ -341,6 +375,8 @@ def describe_outcome(name: str, kind: PropertyKind | None, loop: int | None) -> 
     """Return a verb phrase for the outcome of a run, such as ``violates mutual-exclusion``."""
     if name == DEADLOCK:
         return say("ends in a deadlock")
+    if name == SCRIPTED:
+        return say("violates no safety property")
     if kind is PropertyKind.SOMETIMES:
         return say("reaches the witness {}", name)
     if kind is PropertyKind.LIVENESS:

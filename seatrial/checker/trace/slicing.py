@@ -8,11 +8,12 @@ bounds, because a bound on messages in flight forces deliveries that have nothin
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.runs import normalizer, states_of
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
@@ -58,6 +59,8 @@ def slice_of(replayed: Replay, max_effort: int = MAX_EFFORT) -> Slice:
     All steps are kept if the trace no longer reproduces, or if its outcome is that a bound was reached.
     """
     whole = Slice(tuple(range(1, len(replayed.run) + 1)), replayed.run)
+    if replayed.trace.property == SCRIPTED or replayed.trace.captions:  # the author chose these steps
+        return evolve(whole, is_verified=True, is_minimal=True)
     if replayed.finding is None or replayed.undetermined:
         return whole
     system, loop = replayed.system, replayed.trace.loop

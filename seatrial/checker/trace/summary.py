@@ -22,7 +22,7 @@ from seatrial.core.catalogue import find_mutant
 from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.text import joined, say
+from seatrial.core.text import Identifier, joined, say
 
 MAX_PHASES = 6
 """As many panels as fit on a slide."""
@@ -59,7 +59,7 @@ class Phase:
 
     Attributes:
         label: ``a``, ``b`` and so on.
-        steps: Empty only if the outcome occurs in the initial state.
+        steps: Empty only if the outcome occurs in the initial state, or for a script's phase without steps.
         states: One per process, in the order of `Summary.processes`. ``changed`` refers to the whole phase.
         local_states: The values that `states` describes.
         cuts: Partitioned links as pairs, and isolated processes as 1-tuples.
@@ -111,6 +111,7 @@ class Summary:
     exceeded: tuple[str, ...]
     is_verified: bool
     is_minimal: bool
+    title: str | None = None
 
 
 def summarize(replayed: Replay) -> Summary:
@@ -141,6 +142,7 @@ def summarize(replayed: Replay) -> Summary:
         exceeded=reduced.exceeded,
         is_verified=reduced.is_verified,
         is_minimal=reduced.is_minimal,
+        title=trace.title,
     )
 
 
@@ -164,12 +166,16 @@ def _phases(
     describer, states = Describer(replayed.scenario), states_of(replayed.system, run)
     events = list(_events(replayed, numbers, run, states))
     loop_start = len(run) if loop is None else sum(number <= loop for number in numbers)
-    for index, (start, end) in enumerate(pairwise(_boundaries(events, loop_start)) if run else [(0, 0)]):
+    spans = [(*span, "") for span in pairwise(_boundaries(events, loop_start))] if run else [(0, 0, "")]
+    if captions := replayed.trace.captions:
+        starts = [*([(0, "")] if captions[0].start else []), *((item.start, item.text) for item in captions)]
+        spans = [(start, end, text) for (start, text), (end, _) in pairwise([*starts, (len(run), "")])]
+    for index, (start, end, caption) in enumerate(spans):
         local_states = states[end].locals
         compared = zip(replayed.system.processes, local_states, states[start].locals, strict=True)
         yield Phase(
-            label=chr(ord("a") + index),
-            title=_title(events[start:end]),
+            label=chr(ord("a") + index) if len(spans) <= 26 else str(index + 1),
+            title=Identifier(caption) if caption else _title(events[start:end]),
             steps=tuple(event.step for event in events[start:end]),
             states=tuple(describer.state(*local) for local in compared),
             local_states=local_states,

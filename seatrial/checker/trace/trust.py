@@ -20,13 +20,16 @@ from seatrial.core.modules import as_typed, is_path, split_reference
 _MODEL_MODULE = re.compile(r"seatrial\.(model|properties|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII)
 
 
-def check_names(source: str, scenario: str, mutant: str | None, drivers: Collection[str] = ()) -> None:
+def check_names(
+    source: str, scenario: str, mutant: str | None, drivers: Collection[str] = (), added: str | None = None
+) -> None:
     """Raise WrongUsage unless the names in the file `source` can be looked up without running unknown code.
 
-    `drivers` are the commands that the user allows.
+    `drivers` are the commands that the user allows. `added` names a property that the user has added.
     """
     model = scenario.partition("@")[0]
     references = [split_reference(current_reference(name)) for name in (model, mutant or "") if ":" in name]
+    references += [_outermost(name) for name in (added,) if name is not None]
     for module, attribute in references:
         if is_path(module) or not module or not attribute:
             raise WrongUsage(
@@ -35,7 +38,7 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
     missing = dict.fromkeys(module for module, _ in references if not _is_available(module))
     if PREFIX.removesuffix(":") in missing:
         raise WrongUsage(
-            f"{source} was recorded for a scenario or mutant that cannot be imported; call "
+            f"{source} was recorded for a scenario, mutant or property that cannot be imported; call "
             "replay(report.trace), or define it at the top level of a module and record the trace again"
         )
     driver = driver_of(scenario)
@@ -58,6 +61,12 @@ def check_names(source: str, scenario: str, mutant: str | None, drivers: Collect
             built_in_scenario(model)
         except WrongUsage as error:
             raise WrongUsage(f"{source}: {error}") from error
+
+
+def _outermost(reference: str) -> tuple[str, str]:
+    """Return the module of ``module:Class.method``, and the name that it must have."""
+    module, _, path = reference.partition(":")
+    return module, path.partition(".")[0]
 
 
 def _is_available(module: str) -> bool:
@@ -88,7 +97,9 @@ def import_options(modules: Iterable[str]) -> str:
     return "".join(f" --import {quote(as_typed(module))}" for module in modules)
 
 
-def trust_options(scenario: str, mutant: str | None) -> str:
+def trust_options(scenario: str, mutant: str | None, added: str | None = None) -> str:
     """Return the options that a command needs to open a trace with these names."""
     driver = driver_of(scenario)
-    return import_options(modules_of(scenario, mutant)) + (f" --driver {quote(driver)}" if driver else "")
+    return import_options(modules_of(scenario, mutant, added)) + (
+        f" --driver {quote(driver)}" if driver else ""
+    )

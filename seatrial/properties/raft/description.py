@@ -7,6 +7,7 @@ from seatrial.core.faults import ENVIRONMENT, Environment, Link
 from seatrial.core.process import Message
 from seatrial.core.scenario import Box, Description, Fields, Figure
 from seatrial.core.text import Text, clauses, joined, listed, say
+from seatrial.core.verbs import Verbs
 from seatrial.model.raft.messages import (
     AppendEntries,
     AppendEntriesResponse,
@@ -19,6 +20,8 @@ from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerI
 from seatrial.properties.raft.deliveries import describe_delivery
 from seatrial.properties.raft.explanation import explain_violation
 from seatrial.properties.raft.milestones import describe_milestone
+from seatrial.properties.raft.verbs import RaftVerbs
+from seatrial.properties.raft.view import RaftView
 
 
 def format_entry(entry: Entry) -> Text:
@@ -33,6 +36,9 @@ def format_log(log: Log) -> Text:
 
 class RaftDescription(Description):
     """Formats servers, messages and fault counters. `severed` links are always drawn as cut."""
+
+    cluster_view = RaftView
+    cluster_verbs: type[Verbs] = RaftVerbs
 
     def __init__(self, severed: tuple[Link, ...] = ()) -> None:
         self.severed = severed

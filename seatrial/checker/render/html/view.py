@@ -12,6 +12,7 @@ from seatrial.checker.render.html.layout import lay_out, lay_out_beside
 from seatrial.checker.render.html.states import States
 from seatrial.checker.render.html.steps import StepView, steps_of
 from seatrial.checker.search.verdict import DEADLOCK
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.narrative import Narrative, PropertyStatus, StateView
 from seatrial.core.property import PropertyKind
 
@@ -45,11 +46,23 @@ class Page:
         """The claim or the first sentence of the bug's description, without revealing the outcome."""
         if self.claim is not None:
             return self.claim.statement
-        text = to_bilingual(self.narrative.bug or self.narrative.property_description)
+        if self.narrative.title:
+            return Bilingual(self.narrative.title, None)
+        fallback = self.message if self.is_script else self.narrative.property
+        text = to_bilingual(self.narrative.bug or self.narrative.property_description or fallback)
         if not self.narrative.bug:
             return text
         chinese = None if text.chinese is None else text.chinese.partition("。")[0] + "。"
         return Bilingual(text.english.partition(". ")[0].rstrip(".") + ".", chinese)
+
+    @property
+    def is_script(self) -> bool:
+        """Whether the trace is a scripted run that violates nothing."""
+        return self.narrative.property == SCRIPTED
+
+    def captions(self, number: int) -> list[str]:
+        """Return the caption of the phase that a step is in, if any."""
+        return [caption.text for caption in self.narrative.captions if caption.start < number][-1:]
 
     @property
     def message(self) -> str:

@@ -18,6 +18,7 @@ from seatrial.checker.render.svg.blocks import (
     stack,
     text,
 )
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.narrative import Moment, Narrative
 from seatrial.checker.trace.replay import describe_outcome
 from seatrial.core.text import Identifier, clauses, say
@@ -46,6 +47,8 @@ def violation_note(narrative: Narrative) -> str | None:
 def step_notes(narrative: Narrative, moment: Moment) -> Iterator[tuple[str, str]]:
     """Yield the text and the style of each remark on a step: deviations, the violation and the loop."""
     last = narrative.moments[-1].number
+    for caption in phrases.captions_before(narrative.captions, moment.number):
+        yield say("here begins: {}", caption), "bold"
     for deviation in moment.deviations:
         yield phrases.describe_deviation(deviation), "bad"
     if moment.number == violating_step(narrative):
@@ -63,9 +66,14 @@ def framed(
     """Return the SVG file of a figure. `extent` says which steps it shows."""
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
-    if narrative.reproduces:
+    if narrative.reproduces and narrative.property != SCRIPTED:
         message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
     heading = text(phrases.sentence(message, language), width, TITLE, "bold")
+    if narrative.title:
+        outcome = (
+            Block() if narrative.property == SCRIPTED else text(phrases.sentence(message, language), width)
+        )
+        heading = stack((text(narrative.title, width, TITLE, "bold"), outcome))
     notice = text(localize(phrases.stale_notice(narrative) or "", language), width)
     entries = (
         beside((sample, text(meaning, width / 2, SMALL)), 6, centred=True) for sample, meaning in legend

@@ -38,7 +38,7 @@ def _report_lines(report: Report, narrative: "Narrative | None", language: str) 
     subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
     yield from wrap(say("{}: {}", subject, _verdict(report)), "", "  ")
     answers = [say("{} {}", question, answer) for question, answer in report.answers().items()]
-    remarks = case.scenario.remarks(case.parameters)
+    remarks = case.remarks()
     for line in (*filter(None, [joined("  ", answers)]), *remarks):
         yield from wrap(line, "  ")
     if report.trace is None:

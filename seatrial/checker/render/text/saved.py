@@ -14,6 +14,7 @@ def describe_saved(path: Path, trace: Trace | None, language: str) -> str:
     # Paths are inserted after translation, which adjusts the spaces around Chinese characters.
     if trace is None:
         return localize(say("The report is in {}", "{}"), language).format(path)
-    command = f"seatrial replay {quote(path.as_posix())}{trust_options(trace.scenario, trace.mutant)}"
+    options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+    command = f"seatrial replay {quote(path.as_posix())}{options}"
     template = localize(say("The report is in {}; to replay its trace: {}", "{}", "{}"), language)
     return template.format(path, command)

@@ -26,7 +26,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
     simulation = report.simulation
     with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
     yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
-    for remark in report.case.scenario.remarks(report.case.parameters):
+    for remark in report.case.remarks():
         yield from paragraph(remark, "  ")
     if simulation.unmet is not None:
         yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"

@@ -11,8 +11,9 @@ from seatrial.checker.render import phrases
 from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.text.lines import paragraph
 from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.narrative import Divergence, Moment, Narrative
+from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.scenario import Scenario
@@ -44,14 +45,23 @@ def trace_lines(
     """Yield the lines of `render_trace`. `show_mutant` includes the description of the mutant's bug."""
     wrap = partial(paragraph, language=language)
     prop = next((prop for prop in scenario.all_properties if prop.name == trace.property), None)
-    kind = scenario.kind_of(trace.property)
+    kind = kind_of(scenario, trace.property)
     stale_note = None if narrative is None else phrases.stale_notice(narrative)
     if stale_note is not None:
         trace = evolve(trace, loop=None)  # the cycle no longer reproduces
     heading = phrases.message_label(kind, trace.loop, reproduces=stale_note is None)
     # A message read from a file has lost its template, which the replayed one has.
     finding = narrative.message if narrative and narrative.message == trace.finding else trace.finding
-    yield from wrap(say("{}: {}.", heading, finding), "", "  ")
+    if trace.title:
+        yield from wrap(Identifier(trace.title), "", "  ")
+    if not (trace.title and trace.property == SCRIPTED):
+        yield from wrap(
+            phrases.sentence(finding, language)
+            if trace.property == SCRIPTED
+            else say("{}: {}.", heading, finding),
+            "",
+            "  ",
+        )
     if stale_note is not None:
         yield from wrap(stale_note, "", "  ")
     if narrative is not None and narrative.explanation:
@@ -84,6 +94,7 @@ def step_listing(trace: Trace, narrative: Narrative | None = None, language: str
         say("Trace {}, {}:" if count else "Trace {}, {} (the initial state)", trace.id, length), language
     )
     for number, step in enumerate(trace.steps, start=1):
+        yield from _captions(trace, number, language)
         yield ""
         yield from wrap(step.sentence, f"{number:3}. ", "     ")
         notes = () if narrative is None else _annotations(narrative.moments[number])
@@ -92,12 +103,19 @@ def step_listing(trace: Trace, narrative: Narrative | None = None, language: str
         if trace.loop == number < count:
             yield ""
             yield from wrap(say("the following steps repeat forever"), "  ↻ ", "    ")
+    yield from _captions(trace, count + 1, language)
     loop_note = phrases.describe_loop(trace.loop, count, trace.returns)
     if loop_note is not None:
         yield ""
         yield from wrap(loop_note, "  ↻ ", "    ")
         for text in phrases.describe_prevented(narrative) if narrative is not None else ():
             yield from wrap(text, "    ", "      ")
+
+
+def _captions(trace: Trace, number: int, language: str) -> Iterator[str]:
+    for caption in phrases.captions_before(trace.captions, number):
+        yield ""
+        yield from paragraph(caption, "== ", "   ", language=language)
 
 
 def _annotations(moment: Moment) -> Iterator[str]:

@@ -1,0 +1,132 @@
+"""Add a user's properties to a scenario, and find them again for a trace."""
+
+import sys
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from inspect import getattr_static, isfunction, ismethod
+from itertools import pairwise
+from types import MethodType
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.catalogue import property_name, reference_name
+from seatrial.core.errors import WrongUsage
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.local import PREFIX, LocalName
+from seatrial.core.modules import load_module
+from seatrial.core.property import Property, Shape
+from seatrial.core.scenario import Scenario
+from seatrial.core.system import System
+
+AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
+"""A function of the cluster, a property of the low-level API, or ``module:name`` for either."""
+
+
+def with_properties(scenario: Scenario, system: System, added: Iterable[AddedProperty]) -> Scenario:
+    """Return a scenario with more properties. Those that it already has are not added again."""
+    if isinstance(added, str | Property | LivenessProperty) or not isinstance(added, Iterable):
+        name = getattr(added, "__name__", "my_property")
+        raise WrongUsage(f"properties must be a list; write properties=[{name}]")
+    definitions = getattr(getattr(scenario, "source", None), "definitions", ())
+    own = [
+        *scenario.all_properties,
+        *(function for item in definitions for function in (item.function, item.after)),
+    ]
+    properties, liveness = [*scenario.properties], [*scenario.liveness]
+    for item in added.values() if isinstance(added, dict) else added:
+        if isinstance(item, str) and ":" not in item and scenario.named(item):
+            continue
+        value = find_function(reference_name(item)) if isinstance(item, str) else item
+        if any(value is other for other in own):
+            continue
+        own.append(value)
+        prop = _compile(value, scenario, system, {prop.name for prop in properties})
+        (liveness if isinstance(prop, LivenessProperty) else properties).append(prop)  # type: ignore[attr-defined]  # by its class
+    if len(properties) + len(liveness) == len(scenario.properties) + len(scenario.liveness):
+        return scenario
+    return evolve(scenario, properties=tuple(properties), liveness=tuple(liveness))
+
+
+def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) -> Property | LivenessProperty:
+    from seatrial.objects.view_property import view_property  # noqa: PLC0415  # slow to import
+
+    if isinstance(value, Property | LivenessProperty):
+        return evolve(value, source=_reference(value))
+    if not callable(value) or isinstance(value, type):
+        raise WrongUsage(f"{value!r} is not a property; pass a function that takes the cluster")
+    prop = view_property(value, scenario.description.cluster_view, system.processes, _reference(value))
+    if getattr(value, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
+        names = (prop.name, *(f"{prop.name}-{number}" for number in range(2, len(taken) + 3)))
+        return evolve(prop, name=next(name for name in names if name not in taken))
+    return prop
+
+
+def _reference(value: Any) -> LocalName:
+    """Return ``module:name``, if that finds a property again. In memory, the name carries the property."""
+    function, owner = (value.__func__, type(value.__self__)) if ismethod(value) else (value, None)
+    if owner is not None:
+        candidates = [f"{owner.__module__}:{owner.__qualname__}.{value.__name__}"]
+    elif isfunction(value):
+        candidates = [f"{value.__module__}:{value.__qualname__}"]
+    else:
+        modules = [(name, getattr(module, "__dict__", {})) for name, module in [*sys.modules.items()]]
+        candidates = [
+            f"{name}:{key}" for name, space in modules for key, item in [*space.items()] if item is value
+        ]
+    reference = LocalName.of(value, property_name(value))
+    for candidate in candidates:
+        with suppress(WrongUsage):
+            found = find_function(candidate)
+            if found is value or (owner is not None and getattr(found, "__func__", None) is function):
+                reference = LocalName(candidate)
+                reference.target = value
+                break
+    return reference
+
+
+def find_function(reference: str) -> Any:
+    """Return the property ``module:name``, or the invariant ``module:Class.method``.
+
+    The name may come from a trace file, so nothing but the user's own functions is accepted.
+    """
+    from seatrial.objects.origin import is_user_module  # noqa: PLC0415  # slow to import
+    from seatrial.objects.view_property import INVARIANT  # noqa: PLC0415
+
+    if isinstance(reference, LocalName):
+        return reference.target
+    module, colon, path = reference.partition(":")
+    if not colon or reference.startswith(PREFIX):
+        raise WrongUsage(f"invalid property: {reference}; name a function, as in my_module:my_invariant")
+    owner: Any = None
+    value: Any = sys.modules.get(module) or load_module(module, reference)
+    for name in path.split("."):
+        owner, value = value, getattr_static(value, name, None)
+    if isinstance(value, Property | LivenessProperty):
+        return value
+    if isfunction(value) and isinstance(owner, type) and hasattr(value, INVARIANT):
+        return MethodType(value, object.__new__(owner))
+    if isfunction(value) and not isinstance(owner, type) and is_user_module(value.__globals__):
+        return value
+    raise WrongUsage(f"{reference}: the module {module!r} has no such function of yours; was it renamed?")
+
+
+def cause_of(scenario: Scenario, system: System, violation: Violation) -> BaseException | None:
+    """Return the exception with which a user's function fails at the end of a run, for pytest to explain."""
+    prop = next((prop for prop in scenario.properties if prop.name == violation.property), None)
+    evaluate = getattr(prop and prop.check, "evaluate", None)
+    if prop is None or evaluate is None:
+        return None
+    *_, step = pairwise([system.initial(), *states_of(system, violation.actions)])
+    try:
+        evaluate(*(state.locals for state in step[0 if prop.shape is Shape.TRANSITION else 1 :]))
+    except Exception as error:  # noqa: BLE001  # the user's code
+        entry = error.__traceback__
+        while entry is not None and entry.tb_frame.f_globals["__name__"].startswith(
+            ("seatrial.", "hypothesis.")
+        ):
+            entry = entry.tb_next
+        return error.with_traceback(entry)
+    return None

@@ -1,0 +1,77 @@
+"""Keep a scenario's bounds out of the way of a script, and find the smallest ones that its trace needs.
+
+A script runs on a system without bounds. But a budget also decides which actions a system has: with
+``crashes=0`` there is none for a crash. So budgets start high, and double when a script uses one up.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+
+from attrs import evolve
+
+from seatrial.checker.case import Case
+from seatrial.core.errors import WrongUsage
+from seatrial.core.faults import FAULT_COUNTERS
+from seatrial.core.system import GlobalState, System
+
+Values = Mapping[str, int | None]
+
+IN_FLIGHT = "in-flight"
+
+INITIAL_BUDGET = 8
+"""Enough for most scripts. A higher one adds actions, which slows building the system."""
+
+
+def without_bounds(system: System) -> System:
+    """Return a system that prunes no step. A network that is a set stays one."""
+    network = evolve(
+        system.network, capacity=None, copies=None if system.network.bag else system.network.copies
+    )
+    return evolve(system, bounds=(), network=network)
+
+
+def budgets_of(case: Case) -> list[str]:
+    """Return the parameters that only bound a run."""
+    names = {*FAULT_COUNTERS, *(_dashed(bound.name) for bound in case.system.bounds)}
+    parameters = (parameter for parameter in case.scenario.parameters if not parameter.is_switch)
+    return [
+        parameter.name
+        for parameter in parameters
+        if parameter.name in names and case.parameters.get(parameter.name) is not None
+    ]
+
+
+def usage(system: System, states: Iterable[GlobalState]) -> dict[str, int]:
+    """Return the highest value of each bounded quantity in some states, by the name of its parameter."""
+    local_states = {local for state in states for local in state.locals}
+    return {
+        _dashed(bound.name): max(
+            (bound.measure(local) for local in local_states if isinstance(local, bound.of)), default=0
+        )
+        for bound in system.bounds
+    }
+
+
+def raised(case: Case, values: Values, minimums: Mapping[str, int]) -> Values:
+    """Return parameter values that are at least the `minimums`, as far as the scenario allows."""
+    for name, minimum in minimums.items():
+        if (value := values.get(name)) is not None and value < minimum:
+            with suppress(WrongUsage):
+                values = case.scenario.complete({**values, name: minimum})
+    return values
+
+
+def fitting(case: Case, system: System, states: Sequence[GlobalState]) -> list[Values]:
+    """Return parameters that may allow a run of `system`, smallest first. `case` has the user's own."""
+    used, budgets = usage(system, states), budgets_of(case)
+    minimums = {name: used.get(name, 0) for name in budgets}
+    if (capacity := case.parameters.get(IN_FLIGHT)) is not None:
+        # A search that starts here needs room beside the messages that wait on a cut link.
+        counts = [len(state.messages) for state in states]
+        minimums[IN_FLIGHT] = max(*counts, counts[-1] + capacity)
+    smallest = raised(case, case.parameters, minimums)
+    return [smallest, raised(case, smallest, dict.fromkeys(budgets, 1))]
+
+
+def _dashed(name: str) -> str:
+    return name.replace("_", "-")

@@ -1,0 +1,254 @@
+"""`Cluster`, a run of a scenario that a test directs step by step."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from functools import partial, wraps
+from os import PathLike
+from pathlib import Path
+from typing import Any, TypeVar
+
+from attrs import evolve
+
+from seatrial.checker.added import AddedProperty
+from seatrial.checker.case import make_case, parameter_values, resolve_scenario
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting.run import MAX_LISTED, Impossible, Run
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace.display import figure_of
+from seatrial.checker.trace.file import SCRIPTED, Caption, Trace, serialize
+from seatrial.core.atomic import write_atomically
+from seatrial.core.cleanup import with_cleanup
+from seatrial.core.errors import WrongUsage, suggest_name
+from seatrial.core.modules import prefer_current_directory
+from seatrial.core.process import Message
+from seatrial.core.system import Action
+
+T = TypeVar("T")
+
+
+class Cluster:
+    """A run of a scenario that you direct. Every step is one of the model, and checks all safety properties.
+
+    Besides the members below, it has the attributes of the scenario's view, such as ``servers``, and the
+    scenario's verbs, such as ``elect``; see ``docs/scripting.md``. ``cluster["n1"]`` is ``view["n1"]``.
+    A verb raises `NotPossible`, and takes no step, if the state does not allow it. It raises `CheckFailed`
+    if a step violates a property.
+
+    Args:
+        scenario: A scenario, or its name.
+        mutant: A mutant class or name, to run instead of the correct protocol.
+        properties: Further properties, as for `check`.
+        **parameters: The scenario's parameters. Bounds, such as ``terms``, grow as the script needs.
+
+    Raises:
+        WrongUsage: If a name or parameter is invalid.
+
+    Example:
+        >>> cluster = Cluster("raft", servers=3)
+        >>> cluster.elect("n1")
+        >>> cluster.request("n1")
+        'v1'
+        >>> cluster.settle()
+        >>> cluster["n2"]
+        <n2: follower, term 1, voted for n1, log [1:v1], commit 1>
+    """
+
+    __slots__ = ("_captions", "_run", "_verbs")
+
+    @with_cleanup
+    def __init__(
+        self,
+        scenario: Any,
+        /,
+        *,
+        mutant: type | str | None = None,
+        properties: Iterable[AddedProperty] = (),
+        **parameters: Any,
+    ) -> None:
+        __tracebackhide__ = True
+        if isinstance(scenario, str):
+            prefer_current_directory(scenario)
+        resolved = resolve_scenario(scenario)
+        verbs, names = resolved.description.cluster_verbs, {item.name for item in resolved.parameters}
+        defaults = {name: value for name, value in verbs.parameters.items() if name in names}
+        properties = [*properties] if isinstance(properties, Iterator) else properties
+        build = partial(make_case, scenario, mutant=mutant, properties=properties)
+        with parameter_values(resolved, parameters) as values:
+            self._run = Run(build(defaults | values), build)
+        self._verbs, self._captions = verbs(self._run), list[Caption]()
+
+    # The state
+
+    @property
+    def view(self) -> Any:
+        """The current state, read-only. It does not change with later steps."""
+        return self._run.view
+
+    @property
+    def in_flight(self) -> Sequence[Message]:
+        """The messages in flight, oldest first, each with ``source``, ``destination`` and ``payload``."""
+        return self._run.in_flight
+
+    @property
+    def steps(self) -> list[str]:
+        """The description of each step so far."""
+        return [str.__str__(str(action)) for action in self._run.actions]
+
+    def __getitem__(self, name: str) -> Any:
+        return self.view[name]
+
+    def __contains__(self, name: object) -> bool:
+        return name in self.view
+
+    __iter__ = None
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        if callable(getattr(type(self._verbs), name, None)):
+            verb = getattr(self._verbs, name)
+            return wraps(verb)(partial(self._do, verb))
+        if name in dir(view := self.view):
+            return getattr(view, name)
+        raise AttributeError(
+            f"{self._run.case.name} has no verb or field {name!r} ({suggest_name(name, dir(self))})"
+        )
+
+    def __dir__(self) -> list[str]:
+        verbs = (name for name in dir(self._verbs) if callable(getattr(type(self._verbs), name, None)))
+        fields = (
+            {*dir(self.view)} - {"of", "project"}
+            if self._run.length or not self._run.system.start_kind
+            else ()
+        )
+        return sorted(name for name in {*dir(type(self)), *verbs, *fields} if not name.startswith("_"))
+
+    def __repr__(self) -> str:
+        try:
+            return repr(self.view)
+        except Impossible:
+            return "<not started>"
+
+    # Verbs that every scenario has; `seatrial.core.verbs.Verbs` explains them.
+
+    def crash(self, *names: str) -> None:
+        """Crash processes or, in Kubernetes, hosts."""
+        __tracebackhide__ = True
+        self._do(self._verbs.crash, *names)
+
+    def restart(self, *names: str) -> None:
+        """Restart what has crashed."""
+        __tracebackhide__ = True
+        self._do(self._verbs.restart, *names)
+
+    def partition(self, *groups: Collection[str]) -> None:
+        """Cut the links between groups, and restore the others. Members in no group form one more."""
+        __tracebackhide__ = True
+        self._do(self._verbs.partition, *groups)
+
+    def heal(self) -> None:
+        """Restore every link that was cut. The messages that wait on them stay in flight."""
+        __tracebackhide__ = True
+        self._do(self._verbs.heal)
+
+    def deliver(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
+        """Deliver the messages in flight that match. `kind` is a message's class, or its handler's name."""
+        __tracebackhide__ = True
+        self._do(self._verbs.deliver, source, to, kind)
+
+    def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
+        """Lose the messages in flight that match. The arguments are those of `deliver`."""
+        __tracebackhide__ = True
+        self._do(self._verbs.drop, source, to, kind)
+
+    def settle(self) -> None:
+        """Deliver messages and do routine work until nothing changes. Nothing fails or recovers."""
+        __tracebackhide__ = True
+        self._do(self._verbs.settle)
+
+    def enabled(self) -> list[str]:
+        """Return the description of each step that is possible now."""
+        return [str.__str__(str(action)) for action in self._run.enabled()]
+
+    def take(self, step: str, *words: str) -> None:
+        """Take one step of `enabled`: the one with this description, or the only one that has all words.
+
+        A word is part of the description, or the step's action kind.
+        """
+        __tracebackhide__ = True
+        self._do(self._take, (step, *words))
+
+    def _take(self, words: tuple[str, ...]) -> None:
+        __tracebackhide__ = True
+
+        def matching(actions: Sequence[Action]) -> list[Action]:
+            return [action for action in actions if (str(action),) == words] or [
+                action
+                for action in actions
+                if all(
+                    str(word).replace("_", "-") == action.kind or str(word) in str(action) for word in words
+                )
+            ]
+
+        what, found = f"take {', '.join(map(repr, words))}", matching(self._run.enabled())
+        if len(choices := dict.fromkeys(map(str, found))) > 1:
+            listing = "; ".join([*choices][:MAX_LISTED])
+            raise WrongUsage(
+                f"cannot {what}: {len(choices)} steps match; add a word to choose one: {listing}"
+            )
+        self._run.take_first(found or matching(self._run.candidates()), what)
+
+    @with_cleanup
+    def _do(self, verb: Callable[..., T], /, *args: Any, **kwargs: Any) -> T:
+        """Carry out a verb, or else leave the run as it was."""
+        __tracebackhide__ = True
+        length = self._run.length
+        try:
+            return verb(*args, **kwargs)
+        except Violated as error:
+            error.trace = self.trace
+            raise error.with_traceback(None) from error.__cause__
+        except WrongUsage as error:
+            if self._run.violation is None:
+                self._run.rewind(length)
+            error = self._run.with_possible_steps(error) if isinstance(error, Impossible) else error
+            raise error.with_traceback(None) from None
+
+    # The trace
+
+    def phase(self, caption: str) -> None:
+        """Begin a phase. In the trace, the steps from here to the next phase get this caption and a panel."""
+        self._captions.append(Caption(self._run.length, _text("caption", caption)))
+
+    @property
+    @with_cleanup
+    def trace(self) -> Trace:
+        """The run so far, for `replay` and for ``start_from``."""
+        case, actions, is_unbounded = self._run.recorded()
+        violation = self._run.violation or Violation(SCRIPTED, "", ())
+        trace = case.trace_of(evolve(violation, actions=actions))
+        return evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded)
+
+    def save(self, path: str | PathLike[str], *, title: str | None = None) -> Trace:
+        """Write the run to a trace file, for ``seatrial show``, ``replay`` and ``cite``, and return it."""
+        __tracebackhide__ = True
+        trace, file = evolve(self.trace, title=None if title is None else _text("title", title)), Path(path)
+        if file.suffix.lower() in {".svg", ".html", ".md", ".png", ".pdf"}:
+            raise WrongUsage(
+                f"{file} would contain JSON; save a .json file, and convert it with seatrial show"
+            )
+        try:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            write_atomically(file, serialize(trace).encode())
+        except OSError as error:
+            raise WrongUsage(f"{file} cannot be written: {error.strerror}; choose another path") from None
+        return trace
+
+    def _repr_svg_(self) -> str | None:
+        """Return the figure that Jupyter displays."""
+        return figure_of(self.trace)
+
+
+def _text(noun: str, value: object) -> str:
+    if not isinstance(value, str) or not value.strip():
+        raise WrongUsage(f"invalid {noun}: {value!r}; pass some text")
+    return value

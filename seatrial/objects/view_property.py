@@ -1,0 +1,189 @@
+"""Turn a function of a `ClusterView` into a property of any scenario.
+
+Results are memoized by the view, and a fuzzer jumps between runs, so the function must depend on nothing
+else. The full determinism guard would cost several times more than a step; this one only detects changes to
+objects outside the state, which is how an invariant would keep a history.
+"""
+
+import inspect
+import linecache
+from collections.abc import Callable, Sequence
+from copy import copy
+from functools import cache, lru_cache
+from traceback import walk_tb
+from typing import Any
+
+from seatrial.core.annotations import signature
+from seatrial.core.catalogue import property_name
+from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.guard import Failure, describe_exception
+from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
+from seatrial.core.rule import description_of
+from seatrial.core.text import Identifier
+from seatrial.core.view import ClusterView
+from seatrial.objects.bytecode import Body, layers, reachable
+from seatrial.objects.external import ExternalState
+from seatrial.objects.origin import is_user_module
+from seatrial.objects.predicate import located
+from seatrial.objects.preflight import check_runs_as_written
+from seatrial.objects.reason import under_both_readings
+from seatrial.objects.results import Interpreter
+
+INVARIANT = "hypothesis_stateful_invariant"
+"""The attribute that Hypothesis's ``@invariant`` sets on a method."""
+
+
+def view_property(
+    function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str], source: str
+) -> Property:
+    """Return the property of a function that takes a view, or the views before and after a step.
+
+    A bound method with Hypothesis's ``@invariant`` takes nothing, and reads ``self.cluster``. `source` is the
+    reference under which traces find the function again. Raises WrongUsage if the function is unsuitable.
+    """
+    check = ViewCheck(function, view, processes)
+    descriptions = filter(None, map(description_of, layers(function)))
+    is_step = check.arity == 2
+    return Property(
+        check.name,
+        Identifier(next(descriptions, "")),
+        "",
+        PropertyKind.STEP if is_step else PropertyKind.ALWAYS,
+        Shape.TRANSITION if is_step else Shape.ALL,
+        object,
+        check,
+        None if is_step else _projection(view),
+        skips=check.skips if check.preconditions else None,
+        source=source,
+    )
+
+
+@cache
+def _projection(view: type[ClusterView]) -> Callable[[Any], Any]:
+    """Return a memoized projection. Properties that share one are evaluated together."""
+    return lru_cache(PROJECTION_CACHE_SIZE)(
+        lambda local: local if isinstance(local, Failure) else view.project(local)
+    )
+
+
+class ViewCheck:
+    """The check of a `view_property`. It takes all local states, or those before and after a step."""
+
+    def __init__(
+        self, function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str]
+    ) -> None:
+        self.name, self._function = property_name(function), function
+        self._view, self._project, self._processes = view, _projection(view), processes
+        self._test = (
+            copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
+        )
+        self.preconditions = () if self._test is None else getattr(function, INVARIANT).preconditions
+        bodies = Body.of(function, type(self._test).__mro__[:-1])
+        self._interpreter = Interpreter(bodies, is_condition=False)
+        try:
+            self.arity = self._count_views()
+            check_runs_as_written(bodies, list(reachable(bodies)))
+        except ModelError as error:
+            raise WrongUsage(located(self.name, function, error)) from None
+        self._watch()
+
+    def _count_views(self) -> int:
+        parameters = signature(self._function).parameters.values()
+        count = sum(p.default is p.empty and p.kind <= p.POSITIONAL_OR_KEYWORD for p in parameters)
+        if self._test is not None:
+            if count:
+                raise ModelError("an @invariant takes only self; read the state from self.cluster")
+            return 1
+        if count not in {1, 2}:
+            raise ModelError("it must take the cluster, or the cluster before and after a step")
+        return count
+
+    def _watch(self) -> None:
+        self._external = ExternalState(instruments=False)
+        function = self._function if self._test is None else self._function.__func__  # type: ignore[attr-defined]  # a method
+        self._external.add((function, self.preconditions), "")
+        self._external.add(self._test, "self")
+        self._external.undo_changes(restore=False)
+
+    def __call__(self, *states: tuple[Any, ...]) -> PropertyResult:
+        is_satisfied, message = under_both_readings(lambda: self._interpret(states))
+        return None if is_satisfied else Identifier(message or f"{self.name} returned False")
+
+    def _interpret(self, states: Sequence[tuple[Any, ...]]) -> tuple[bool, str]:
+        try:
+            result = self.evaluate(*states)
+            # As in Hypothesis, an invariant that returns nothing has passed.
+            if (result is None and self._test is not None) or self._interpreter.is_satisfied(result):
+                return True, ""
+        except ModelError as error:
+            raise WrongUsage(located(self.name, self._function, error)) from None
+        except WrongUsage:
+            raise
+        except AssertionError as error:
+            return False, _describe_assertion(error)
+        except Exception as error:  # noqa: BLE001  # the user's code
+            return False, f"{self.name} raised {describe_exception(error)}"
+        return False, result if isinstance(result, str) else ""
+
+    def skips(self, local_states: tuple[Any, ...]) -> bool:
+        """Return whether a ``@precondition`` of the invariant is false."""
+        view = self._view_of(local_states)
+        return view is None or not all(self._call(test, [view]) for test in self.preconditions)
+
+    def evaluate(self, *states: tuple[Any, ...]) -> Any:
+        """Return the function's own result, or raise its exception."""
+        views = [*map(self._view_of, states)]
+        if any(view is None for view in views):
+            return True  # the system has not started, or a step has failed, which no-failure reports
+        function = self._function if self._test is None else self._function.__func__  # type: ignore[attr-defined]  # a method
+        return self._call(function, views)
+
+    def _view_of(self, local_states: tuple[Any, ...]) -> ClusterView | None:
+        parts = tuple(map(self._project, local_states))
+        has_failed = not {Failure, *Failure.__subclasses__()}.isdisjoint(map(type, parts))
+        return None if has_failed else self._view.of(self._processes, parts)
+
+    def _call(self, function: Callable[..., Any], views: Sequence[ClusterView | None]) -> Any:
+        __tracebackhide__ = True
+        if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
+            self._watch()  # the program changed something between two calls
+        test = self._test
+        try:
+            if test is None:
+                return function(*views)
+            earlier = vars(test).get("cluster", self)
+            vars(test)["cluster"] = views[0]
+            try:
+                return function(test)
+            finally:
+                if earlier is self:
+                    vars(test).pop("cluster", None)
+                else:
+                    vars(test)["cluster"] = earlier
+        finally:
+            if not self._external.is_unchanged() and (name := self._external.undo_changes()):
+                raise ModelError(
+                    f"it changes {name}, but states are checked once and in any order, so a property cannot "
+                    "keep a history. To compare two states, put a function of (before, after) in properties; "
+                    "to record something, use print() or hypothesis.event()"
+                )
+
+
+def _describe_assertion(error: AssertionError) -> str:
+    """Return the message of an assertion, or else its source: a trace is the same with and without pytest."""
+    message = str(error).partition("\n")[0]
+    if message and not message.startswith("assert "):
+        return message
+    frames = [
+        (frame, line) for frame, line in walk_tb(error.__traceback__) if is_user_module(frame.f_globals)
+    ]
+    for frame, line in frames[-1:]:
+        statement = ""
+        for number in range(line, max(line - 10, 0), -1):  # the failing part may be on a continuation line
+            statement = linecache.getline(frame.f_code.co_filename, number).strip()
+            if statement.startswith("assert"):
+                break
+        if statement.startswith("assert") and not statement.endswith(("(", "[", "{", "\\")):
+            return f"failed: {statement}"
+        return f"an assertion in {frame.f_code.co_name} failed"
+    return "an assertion failed"

@@ -1,0 +1,130 @@
+"""The state of a Raft cluster, as users' properties and scripts see it."""
+
+from collections.abc import Hashable, Mapping, Sequence
+from typing import Any, Literal, Self
+
+from attrs import frozen
+
+from seatrial.core.faults import Environment
+from seatrial.core.view import ClusterView
+
+RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
+
+
+@frozen(repr=False, cache_hash=True)
+class EntryView:
+    """A log entry.
+
+    Attributes:
+        term: The term in which a leader received it.
+        value: A client's value, such as ``"v1"``, or the text of a no-op or a configuration.
+    """
+
+    term: int
+    value: str
+
+    def __repr__(self) -> str:
+        return f"{self.term}:{self.value}"
+
+
+@frozen(repr=False, cache_hash=True)
+class ServerView:
+    """A Raft server. One that is down has what is on its disk, and the commit index 0.
+
+    Attributes:
+        name: ``"n1"``, ``"n2"`` and so on.
+        role: ``"follower"``, ``"pre-candidate"``, ``"candidate"``, ``"leader"`` or ``"down"``.
+        term: Its current term.
+        vote: The server that it has voted for in that term, if any.
+        log: Its entries, including those in a snapshot. The entry at index 1 is ``log[0]``.
+        commit_index: The highest index that it knows to be committed.
+    """
+
+    name: str
+    role: RoleName
+    term: int
+    vote: str | None
+    log: tuple[EntryView, ...]
+    commit_index: int
+
+    @property
+    def is_up(self) -> bool:
+        """Whether it is running."""
+        return self.role != "down"
+
+    @property
+    def is_leader(self) -> bool:
+        """Whether it acts as a leader, even if a later term has another."""
+        return self.role == "leader"
+
+    @property
+    def committed(self) -> tuple[EntryView, ...]:
+        """The entries up to its commit index."""
+        return self.log[: self.commit_index]
+
+    def __repr__(self) -> str:
+        vote = f", voted for {self.vote}" if self.vote else ""
+        log = f"log {[*self.log]}, commit {self.commit_index}"
+        return f"<{self.name}: {self.role}, term {self.term}{vote}, {log}>"
+
+
+@frozen(repr=False)
+class RaftView(ClusterView):
+    """A Raft cluster. ``view["n1"]`` is a server.
+
+    Attributes:
+        servers: Every server, up or down, including any outside the configuration.
+        cut_links: The links that are cut, each as its two ends in order.
+    """
+
+    servers: tuple[ServerView, ...]
+    cut_links: tuple[tuple[str, ...], ...] = ()
+
+    @property
+    def leaders(self) -> tuple[ServerView, ...]:
+        """The servers that act as leaders. One that was replaced may not know it yet."""
+        return tuple([server for server in self.servers if server.role == "leader"])
+
+    @property
+    def leader(self) -> ServerView | None:
+        """The one of the `leaders` with the highest term, if any."""
+        return max(self.leaders, key=lambda server: server.term, default=None)
+
+    @property
+    def quorum(self) -> int:
+        """The size of a majority of `servers`."""
+        return len(self.servers) // 2 + 1
+
+    @staticmethod
+    def project(local: Any) -> Hashable:
+        if isinstance(local, Environment):
+            return tuple(sorted(tuple(sorted(map(str, link))) for link in local.cut_links))
+        return server_view(local) if hasattr(local, "durable") else None
+
+    @classmethod
+    def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
+        servers = tuple([part for part in parts if type(part) is ServerView])
+        return cls(servers, *[part for part in parts if type(part) is tuple])
+
+    def members(self) -> Mapping[str, ServerView]:
+        return {server.name: server for server in self.servers}
+
+    def __getitem__(self, name: str) -> ServerView:
+        return super().__getitem__(name)  # type: ignore[no-any-return]
+
+    def __repr__(self) -> str:
+        cuts = f", cut: {' '.join(map('-'.join, self.cut_links))}" if self.cut_links else ""
+        return f"<Raft {', '.join(map(repr, self.servers))}{cuts}>"
+
+
+def server_view(server: Any) -> ServerView:
+    """Return the view of a server of any Raft model: they have the same names for these fields."""
+    durable, volatile = server.durable, server.volatile
+    return ServerView(
+        name=str.__str__(server.id),
+        role="down" if volatile is None else volatile.role.value,
+        term=durable.current_term,
+        vote=durable.voted_for and str.__str__(durable.voted_for),
+        log=tuple(EntryView(entry.term, str.__str__(str(entry.value))) for entry in durable.log),
+        commit_index=0 if volatile is None else volatile.commit_index,
+    )
