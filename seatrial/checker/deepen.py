@@ -92,7 +92,7 @@ class Frontier:
         self.bounds = {
             parameter: value
             for parameter in self.scenario.parameters
-            if parameter.name in names and (value := self.start[parameter.name]) is not None
+            if parameter.name in names and (value := self.start.get(parameter.name)) is not None
         }
         self.sizes: dict[Increments, int] = {}
         self._growth = [ASSUMED_GROWTH if value else ASSUMED_GROWTH / 2 for value in self.bounds.values()]

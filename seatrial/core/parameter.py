@@ -116,6 +116,15 @@ class Parameter:
 
 
 @frozen
+class OptionalParameter(Parameter):
+    """A parameter that `Scenario.complete` leaves out while it has its default.
+
+    Trace ids and checkpoints depend on all values, so this is how a released scenario gains a parameter.
+    `Scenario.with_defaults` puts the value back.
+    """
+
+
+@frozen
 class NameSet(Parameter):
     """A subset of the names that `names` returns, such as ``--dead cp1,db2``. Stored as a bit mask."""
 

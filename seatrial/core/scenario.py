@@ -11,7 +11,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
@@ -382,6 +382,7 @@ class Scenario:
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
+        values = self.with_defaults(values)
         switched_off = (
             p for p in self.parameters if p.enables and values[p.name] == 0 and p.default_value(values) != 0
         )
@@ -392,7 +393,7 @@ class Scenario:
         return next((prop.kind for prop in self.all_properties if prop.name == name), None)
 
     def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
-        """Return the `given` parameter values, completed with defaults.
+        """Return the `given` parameter values, completed with defaults, but see `OptionalParameter`.
 
         Raises WrongUsage for an unknown parameter, a value out of range, or an impossible combination.
         """
@@ -407,7 +408,19 @@ class Scenario:
         problem = self.check_parameters(values)
         if problem is not None:
             raise WrongUsage(problem)
+        for parameter in reversed(self.parameters):
+            is_optional = isinstance(parameter, OptionalParameter)
+            if is_optional and values[parameter.name] == parameter.default_value(values):
+                del values[parameter.name]
         return values
+
+    def with_defaults(self, values: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the result of `complete` with a value for every parameter, even an `OptionalParameter`."""
+        full: dict[str, Any] = {}
+        for parameter in self.parameters:
+            name = parameter.name
+            full[name] = values[name] if name in values else parameter.default_value(full)
+        return full
 
     def display_values(self, values: Mapping[str, int | None]) -> dict[str, int | str | None]:
         """Return stored parameter values in the form that users type."""

@@ -330,7 +330,7 @@ class ScenarioCommand(click.Command):
             formatter.write_paragraph()
             formatter.write_text(f"Run `{ctx.command_path} SCENARIO --help` for the scenario's parameters.")
         elif ctx.obj.parameters:
-            defaults = ctx.obj.display_values(ctx.obj.complete({}))
+            defaults = ctx.obj.display_values(ctx.obj.with_defaults(ctx.obj.complete({})))
             with formatter.section(f"Parameters of {ctx.obj.name}"):
                 formatter.write_dl(
                     [_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters]

@@ -172,7 +172,7 @@ def _too_large(case: Case, reason: str) -> WrongUsage:
     bounds = ", ".join(
         f"{parameter.option} {case.parameters[parameter.name]}"
         for parameter in case.scenario.parameters
-        if case.parameters[parameter.name]
+        if case.parameters.get(parameter.name)
     )
     return WrongUsage(
         f"{case.name} does not fit in a file: {reason}. Lower the bounds ({bounds}), "

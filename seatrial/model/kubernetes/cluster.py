@@ -19,6 +19,7 @@ from seatrial.model.kubernetes.node.runtime import Sandbox, State, addresses_of
 from seatrial.model.kubernetes.rules import Handlers, Kubernetes
 from seatrial.model.kubernetes.spec import (
     BALANCER,
+    KUBECTL,
     Spec,
     Worker,
     apiserver_on,
@@ -84,12 +85,17 @@ def cluster(spec: Spec, protocol: type[Kubernetes] = Kubernetes) -> System:
                 faults.budget(name, getattr(spec.budgets, name))
                 for name in ("deaths", "returns", "crashes", "failures", "cuts", "give_ups")
             ),
+            *([Bound("user_pods", len(spec.bare_pods), User, _pods_requested)] if spec.bare_pods else []),
         ),
     )
 
 
 def _highest_revision(store: Store) -> int:
     return max(revision for _, revision in (member.position for member in store.members))
+
+
+def _pods_requested(client: User) -> int:
+    return len(client.outcomes) + (client.waits is not None) if client.id == KUBECTL.id else 0
 
 
 def make_rules(spec: Spec, protocol: type[Kubernetes]) -> Kubernetes:
@@ -100,6 +106,8 @@ def make_rules(spec: Spec, protocol: type[Kubernetes]) -> Kubernetes:
 
 def _identities(spec: Spec) -> Iterator[Identity]:
     yield spec.user
+    if spec.bare_pods:
+        yield KUBECTL
     for host, role in spec.placed:
         yield Identity(component_on(host, role), role)
     for worker in spec.workers:
@@ -125,6 +133,8 @@ def _initial_states(spec: Spec) -> Iterator[ProcessState]:
         yield Balancer(BALANCER, apiservers, apiservers)
     if spec.plan or spec.user_reads:
         yield User(spec.user.id, spec.user)
+    if spec.bare_pods:
+        yield User(KUBECTL.id, KUBECTL)
 
 
 def _worker_states(spec: Spec, worker: Worker, data: Data) -> Iterator[ProcessState]:

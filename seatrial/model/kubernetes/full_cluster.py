@@ -88,17 +88,18 @@ def full_cluster(
 def _kinds(spec: Spec, base: System, group: System) -> Iterator[ActionKind]:
     """Yield the cluster's action kinds, with Raft's in place of the abstract replication and election."""
     hosts, raft = spec.topology.member_hosts, {kind.name: kind for kind in group.kinds}
-    extra = {"cut": tuple(_isolations(hosts)), "heal": (_reconnection(),)}
+    extra = {"cut": tuple(_isolations(hosts)), "heal": (_reconnection(),)} if len(hosts) > 1 else {}
     for kind in base.kinds:
         if kind.name == "deliver":
             yield evolve(kind, for_message=partial(_deliver, kind, raft["deliver"]))
-        elif kind.name == "replicate":
+        elif kind.name == "turn-away":  # replicate and elect come next, but a single member has neither
+            yield kind
             yield ActionKind("propose", "etcd proposes requests to a leader", tuple(_proposals(hosts)))
-            yield raft["send"]
+            if len(hosts) > 1:
+                yield raft["send"]
             yield ActionKind("apply", "an etcd member applies committed entries", tuple(_applications(hosts)))
-        elif kind.name == "elect":
             yield evolve(raft["time-out"], static=tuple(_timeouts(raft["time-out"], len(hosts))))
-        else:
+        elif kind.name not in {"replicate", "elect"}:
             actions = (evolve(action, parts=tuple(_with_raft(hosts, action.parts))) for action in kind.static)
             yield evolve(kind, static=(*actions, *extra.get(kind.name, ())))
     early = (evolve(action, kind="early-time-out") for action in raft["time-out"].static)

@@ -15,6 +15,8 @@ BALANCER = ProcessId("balancer")
 
 SINGLE = single()
 DEFAULT_USER = Identity(USER, Role.USER)
+KUBECTL = Identity(ProcessId("kubectl"), Role.USER)
+"""A second user, who creates `Spec.bare_pods` independently of the first one's plan."""
 
 
 @frozen
@@ -101,6 +103,7 @@ class Spec:
         partitions_kubelets: Whether kubelets can be partitioned even if the cluster has proxies.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
         as_released: Whether the components behave as in release 0.1.0, without its later corrections.
+        bare_pods: The names of the pods that `KUBECTL` creates, in order.
 
     Example:
         ``Spec(stacked(3), mortal=("cp1",), budgets=Budgets(deaths=1))``
@@ -135,6 +138,7 @@ class Spec:
     partitions_kubelets: bool = False
     shares_leases: bool = False
     as_released: bool = False
+    bare_pods: tuple[str, ...] = ()
 
     @property
     def entrances(self) -> tuple[str, ...]:

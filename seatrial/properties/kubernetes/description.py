@@ -20,11 +20,16 @@ from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
 from seatrial.properties.kubernetes.figures import hosted
+from seatrial.properties.kubernetes.verbs import KubernetesVerbs
+from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.raft.description import RaftDescription
 
 
 class KubernetesDescription(Description):
     """Describes cluster processes. The fault injector is treated as a background process."""
+
+    cluster_view = KubernetesView
+    cluster_verbs = KubernetesVerbs
 
     def is_background(self, identity: str) -> bool:
         return identity == FAULTS

@@ -1,10 +1,10 @@
 """The whole cluster, with every modelled component and with etcd on Raft. Too large to exhaust: fuzz it."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from seatrial.core.faults import ENVIRONMENT, Environment
-from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.scenario import Description, Fields, Scenario
@@ -31,6 +31,12 @@ from seatrial.properties.raft.description import RAFT_DESCRIPTION
 
 SPARE_POD_NAMES = 4
 """Names for replacement pods. Each adds actions at every node."""
+
+ALL_SPARE_POD_NAMES = 6
+"""Enough for two replacements while terminating pods fill all three workers. Used if there are user pods."""
+
+MAX_HOSTS = 7
+"""The largest number of control-plane nodes, and of etcd members."""
 
 
 def failover_and_pods(state: ProcessState) -> ProcessState:
@@ -108,6 +114,7 @@ def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
         *map(lease, nodes),
     )
     runs = {W1: (("p1", 1),), W2: (("p2", 2),)}
+    bare_pods = tuple(f"app{number}" for number in range(1, values["user-pods"] + 1))
     return Spec(
         topology=topology,
         workers=tuple(Worker(node, capacity=2, runs=runs.get(node, ()), has_proxy=True) for node in nodes),
@@ -117,13 +124,14 @@ def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
         replicas=2,
         stored=stored,
         plan=tuple(Create(Thing(name)) for name in "abc"),
+        bare_pods=bare_pods,
         user_reads=True,
         balancer=True,
         checks_health=True,
         mortal=(*topology.hosts, *nodes),
         partitions_kubelets=True,
         budgets=Budgets(
-            revisions=len(stored) + SPARE_POD_NAMES,
+            revisions=len(stored) + (ALL_SPARE_POD_NAMES if bare_pods else SPARE_POD_NAMES),
             deaths=values["deaths"],
             returns=values["returns"],
             cuts=values["cuts"],
@@ -133,14 +141,17 @@ def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
     )
 
 
-def _scenario(name: str, summary: str, topology: Topology) -> Scenario:
+def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes: str) -> Scenario:
+    """Define a whole cluster. `sizes` names the parameters whose values `topology` takes."""
+
     def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
-        spec = _spec(topology, values)
+        values = scenario.with_defaults(values)
+        spec = _spec(topology(*(values[size] for size in sizes)), values)
         return full_cluster(
             spec, terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
         )
 
-    return Scenario(
+    scenario = Scenario(
         name=name,
         summary=summary,
         parameters=(
@@ -150,6 +161,8 @@ def _scenario(name: str, summary: str, topology: Topology) -> Scenario:
             Parameter("returns", DESCRIPTIONS["returns"], 4, maximum=100),
             Parameter("cuts", DESCRIPTIONS["cuts"], 4),
             Parameter("failures", DESCRIPTIONS["failures"], 1),
+            *(OptionalParameter(size, DESCRIPTIONS[size], 3, minimum=1, maximum=MAX_HOSTS) for size in sizes),
+            OptionalParameter("user-pods", "pods that a user creates with kubectl", 0, maximum=MAX_SIZE),
         ),
         build=build,
         properties=(
@@ -185,11 +198,21 @@ def _scenario(name: str, summary: str, topology: Topology) -> Scenario:
         description=FullClusterDescription(),
         never=("turn-away", "lose-contact"),
     )
+    return scenario
 
 
 FULL_CLUSTERS = (
-    _scenario("kubernetes-stacked", "A whole cluster with stacked etcd on Raft, for fuzzing.", stacked(3)),
     _scenario(
-        "kubernetes-external", "A whole cluster with external etcd on Raft, for fuzzing.", external(3, 3)
+        "kubernetes-stacked",
+        "A whole cluster with stacked etcd on Raft, for fuzzing.",
+        stacked,
+        "control-planes",
+    ),
+    _scenario(
+        "kubernetes-external",
+        "A whole cluster with external etcd on Raft, for fuzzing.",
+        external,
+        "control-planes",
+        "members",
     ),
 )

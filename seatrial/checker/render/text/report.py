@@ -309,7 +309,7 @@ def suggest_bounds(report: Report) -> str:
     reached = _dashed(report.result.bounds_reached)
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
     without_option = reached - {parameter.name for parameter in at_limit}
-    values = report.case.parameters
+    values = report.case.scenario.with_defaults(report.case.parameters)
     at_zero = [
         parameter
         for parameter in parameters
@@ -350,7 +350,7 @@ def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | Non
         return None
     current = scenario.display_values(report.case.parameters)
     tested = scenario.display_values(scenario.complete(test.parameters))
-    others = {parameter: value for parameter, value in tested.items() if value != current[parameter]}
+    others = {parameter: value for parameter, value in tested.items() if value != current.get(parameter)}
     if same_mutant and not others:
         return None
     settings = say("with {}", format_pairs(others)) if others else say("with the same parameters")

@@ -8,8 +8,10 @@ from seatrial.core.system import Action
 from seatrial.core.text import say
 from seatrial.model.kubernetes.actions import events, faults
 from seatrial.model.kubernetes.actions.faults import FAULTS
+from seatrial.model.kubernetes.control_plane.requests import Create
 from seatrial.model.kubernetes.spec import (
     BALANCER,
+    KUBECTL,
     Spec,
     apiserver_on,
     kubelet_on,
@@ -18,18 +20,18 @@ from seatrial.model.kubernetes.spec import (
     processes_on,
     reads_cache,
 )
-from seatrial.model.kubernetes.store.objects import Role
+from seatrial.model.kubernetes.store.objects import BarePod, Role
 from seatrial.model.kubernetes.store.state import ETCD
 
 ProcessEvent = tuple[ProcessId, Event]
 
 
 def submissions(spec: Spec) -> Iterator[Action]:
-    user = spec.user.id
     endpoints = [BALANCER] if spec.balancer else [apiserver_on(host) for host in spec.entrances]
     endpoints += [ETCD] if spec.user_reaches_store else []
-    for number, request in enumerate(spec.plan, start=1):
-        for endpoint in endpoints:
+    creations = [Create(BarePod(name)) for name in spec.bare_pods]
+    for user, plan in ((spec.user.id, spec.plan), (KUBECTL.id, creations)):
+        for (number, request), endpoint in product(enumerate(plan, start=1), endpoints):
             event = events.Submit(number, request, endpoint)
             yield Action(
                 "submit", ((user, event),), description=say("{} asks {}: {}", user, endpoint, request)
@@ -40,6 +42,9 @@ def request_timeouts(spec: Spec) -> Iterator[Action]:
     if spec.budgets.give_ups:
         parts = ((spec.user.id, events.GiveUp()), (FAULTS, faults.Spend("give_ups")))
         yield Action("give-up", parts, description=say("{} gives up waiting", spec.user.id))
+    if spec.bare_pods:  # the number of pods bounds these
+        parts_of_kubectl = ((KUBECTL.id, events.GiveUp()),)
+        yield Action("give-up", parts_of_kubectl, description=say("{} gives up waiting", KUBECTL.id))
 
 
 def user_reads(spec: Spec) -> Iterator[Action]:

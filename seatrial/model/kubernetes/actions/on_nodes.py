@@ -34,7 +34,7 @@ def pods_of(spec: Spec) -> tuple[str, ...]:
     if Role.REPLICA_SET in spec.components:
         max_pods = len(names) + spec.budgets.revisions - len(spec.stored)
         names |= {f"p{number}" for number in range(1, max_pods + 1)}
-    return tuple(sorted(names))
+    return tuple(sorted({*names, *spec.bare_pods}))
 
 
 def container_starts(spec: Spec) -> Iterator[Action]:

@@ -12,6 +12,7 @@ from seatrial.model.kubernetes.control_plane.requests import Listing
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.store.data import Data, Item
 from seatrial.model.kubernetes.store.objects import (
+    BarePod,
     Endpoints,
     Lease,
     Node,
@@ -51,7 +52,7 @@ def listing_for(
 
 
 def _has_surplus(rules: Kubernetes, data: Data) -> bool:
-    return sum(not pod.deleting for pod in data.values(Pod)) > rules.replicas
+    return sum(not pod.deleting and not isinstance(pod, BarePod) for pod in data.values(Pod)) > rules.replicas
 
 
 def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:
@@ -97,12 +98,15 @@ def _all_fields(value: Any, _: NodeName | None) -> Any:
 
 PROJECTIONS: dict[tuple[Role, type], Callable[[Any, NodeName | None], Any]] = {
     (Role.KUBELET, Pod): _local_pod,
+    (Role.KUBELET, BarePod): _local_pod,
     (Role.SCHEDULER, Pod): _placement_fields,
+    (Role.SCHEDULER, BarePod): _placement_fields,
     (Role.SCHEDULER, Node): _all_fields,
     (Role.REPLICA_SET, Pod): _replica_fields,
     (Role.STATEFUL_SET, Pod): _replica_fields,
     (Role.NODE_LIFECYCLE, Node): _all_fields,
     (Role.NODE_LIFECYCLE, Pod): _placement_fields,
+    (Role.NODE_LIFECYCLE, BarePod): _placement_fields,
     (Role.ENDPOINTS, Pod): _all_fields,
     (Role.ENDPOINTS, Node): _all_fields,
     (Role.ENDPOINTS, Endpoints): _all_fields,

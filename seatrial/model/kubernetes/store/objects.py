@@ -72,6 +72,11 @@ class UnreadyPod(Pod):
 
 
 @frozen(cache_hash=True)
+class BarePod(Pod):
+    """A pod without labels. No controller owns or replaces it, and no Service selects it."""
+
+
+@frozen(cache_hash=True)
 class Node:
     """A Node object, with its capacity in pods.
 

@@ -1,0 +1,229 @@
+"""Kubernetes' verbs for scripted runs."""
+
+from collections.abc import Collection, Hashable, Iterator, Mapping
+from typing import Any, ClassVar
+
+from seatrial.core.faults import Partition
+from seatrial.core.process import Message
+from seatrial.core.system import Action
+from seatrial.core.text import listed
+from seatrial.model.kubernetes.actions.events import CutMember, Submit
+from seatrial.model.kubernetes.actions.faults import CutOff, Die, Return
+from seatrial.model.kubernetes.control_plane.requests import Create, Result
+from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on
+from seatrial.model.kubernetes.store.objects import Pod
+from seatrial.model.kubernetes.store.replicated import server_of
+from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.properties.kubernetes.routine import ON_WORKERS, Routine
+from seatrial.properties.kubernetes.view import host_of
+
+
+class KubernetesVerbs(Routine):
+    """The verbs of the Kubernetes scenarios. They name hosts, such as ``cp1``, ``db1`` and ``w1``."""
+
+    parameters: ClassVar[Mapping[str, int]] = {"user-pods": 1}
+
+    # Time
+
+    def settle(self) -> None:
+        """Let time pass until the view no longer changes. Nothing fails or recovers, and no user acts.
+
+        etcd elects a leader if it can, the controllers reconcile, and a node that cannot renew its lease
+        loses its pods. No other node is suspected.
+        """
+        start, seen = self.script.length, set[Hashable]()
+        self._commit()
+        while (progress := self._progress()) not in seen:
+            seen.add(progress)
+            self._round()
+            self._check_length(start)
+        self._commit(everywhere=True)
+
+    def reconcile(self, *names: str) -> None:
+        """Give components one turn each, in order, and commit their requests: a part of `settle`.
+
+        A name is that of a component, such as ``scheduler`` or ``kubelet``, or of a host, for all that are
+        on it. A kubelet's containers start or stop within its turn.
+        """
+        clients = {action.parts[0][0] for action in self.script.candidates("list")}
+        known = sorted({part for client in clients for part in client.split("-")})
+        for name in self._known(names, "reconcile", known):
+            self._require_api(f"reconcile {name}")
+            self._commit()
+            for client in (client for client in self._clients() if name in client.split("-")):
+                self._reconcile(client)
+                for action in self._at(client, *ON_WORKERS):
+                    self.script.try_take(action)
+
+    # Users
+
+    def create_pod(self) -> str:
+        """Create a pod as ``kubectl`` does, and return its name. It is Pending until `settle`."""
+        submissions = [(act, event) for act, event in self._submissions() if _pod_of(event) is not None]
+        self._require_api("create a pod")
+        if not submissions:
+            reason = "no user of this scenario has one to create now; kubernetes-stacked and -external have"
+            raise self.script.impossible("create a pod", f"{reason}, unless user_pods is 0")
+        if self._submit(submissions, "create a pod") is not Result.ACKNOWLEDGED:
+            raise self.script.impossible("create a pod", "the API server refuses it")
+        return str(_pod_of(submissions[0][1]))
+
+    def request(self) -> str:
+        """Send the next request of the scenario's user, and return ``"acknowledged"`` or ``"refused"``."""
+        submissions = [(act, event) for act, event in self._submissions() if act.parts[0][0] != KUBECTL.id]
+        self._require_api("send a request")
+        if not submissions:
+            raise self.script.impossible("send a request", "the scenario's user has none to send now")
+        return self._submit(submissions, "send a request").value
+
+    def _submissions(self) -> Iterator[tuple[Action, Submit]]:
+        """Yield the ways to send each user's next request to the load balancer or a serving API server."""
+        entrances = {BALANCER, *map(apiserver_on, self._view.serving)}
+        for action in self.script.candidates("submit"):
+            user, event = action.parts[0]
+            assert isinstance(event, Submit)
+            if event.via in entrances and event.number == len(self._local(user).outcomes) + 1:
+                yield action, event
+
+    def _submit(self, submissions: list[tuple[Action, Submit]], what: str) -> Result:
+        user = submissions[0][0].parts[0][0]
+        if (pending := self._local(user).waits) is not None:
+            raise self.script.impossible(what, f"{user} still waits for: {pending}; call settle()")
+        self._take_all("probe")
+        self._commit()
+        self.script.take_first((action for action, _ in submissions), what)
+        self._commit()
+        if self._local(user).waits is not None:
+            reason = "the load balancer does not forward it to an API server that can answer"
+            raise self.script.impossible(what, reason)
+        return self._local(user).outcomes[-1][1]  # type: ignore[no-any-return]
+
+    def _require_api(self, what: str) -> None:
+        if outage := self._view.outage:
+            raise self.script.impossible(what, outage)
+
+    # Hosts
+
+    def crash(self, *names: str) -> None:
+        """Make hosts fail, with all that runs on them."""
+        for name in self._known(names, "crash", self._hosts):
+            if not self._view[name].is_up:
+                raise self.script.impossible(f"crash {name}", "it is already down")
+            self._switch(name, "crash", "die", Die)
+
+    def restart(self, *names: str) -> None:
+        """Bring failed hosts back. etcd keeps its data; a worker has lost its containers."""
+        for name in self._known(names, "restart", self._hosts):
+            if self._view[name].is_up:
+                raise self.script.impossible(f"restart {name}", "it is already up")
+            self._switch(name, "restart", "return", Return)
+
+    def _switch(self, name: str, verb: str, kind: str, event: type[Die | Return]) -> None:
+        actions = [(act, part.host) for act, part in self._events(kind) if isinstance(part, event)]
+        if not (own := [action for action, host in actions if host == name]):
+            raise self._not_modelled(verb, name, [host for _, host in actions])
+        self.script.take_first(own, f"{verb} {name}")
+
+    # The network
+
+    def isolate(self, *names: str) -> None:
+        """Cut workers off from the API servers, or the etcd members on some hosts from the other members."""
+        for name in self._known(names, "isolate", self._hosts):
+            what, cuts = f"isolate {name}", self._cuts()
+            if name not in cuts:
+                raise self._not_modelled("isolate", name, [host for host in self._hosts if host in cuts])
+            if sum(map(self.script.try_take, cuts[name])):
+                continue
+            if self._view[name].is_cut_off:
+                raise self.script.impossible(what, "it is already cut off")
+            if others := [member.name for member in self._view.etcd.members if member.is_cut_off]:
+                reason = f"{listed(others)} is cut off, and the model isolates one etcd member at a time"
+                if self._view[name].is_up:
+                    raise self.script.impossible(what, f"{reason}; call heal() first")
+            raise self.script.impossible(what, "it is down")
+
+    def partition(self, *groups: Collection[str]) -> None:
+        """Isolate the hosts outside the group with most control-plane and etcd hosts, and heal the others.
+
+        The model can only `isolate`, so any other group is some workers, or the host of one etcd member.
+        """
+        sides, workers = self._sides(groups, self._hosts), {host.name for host in self._view.workers}
+        main = max(reversed(sides), key=lambda side: len({*side} - workers))
+        others = [side for side in sides if side is not main]
+        if joined := [side for side in others if len(side) > 1 and {*side} - workers]:
+            reason = "the model cuts off workers and single etcd members; use isolate()"
+            raise self.script.impossible(f"separate {listed(joined[0])} from {listed(main)}", reason)
+        self.heal()
+        self.isolate(*(name for side in others for name in side))
+
+    def cut(self, first: str, second: str) -> None:
+        """Fail: the model cuts all links of a worker or an etcd member, with `isolate`."""
+        what = f"cut the link between {first} and {second}"
+        raise self.script.impossible(what, "the Kubernetes model has no single links; use isolate()")
+
+    def deliver(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
+        """Deliver the messages in flight that match. A host stands for its processes and its etcd member."""
+        messages = [
+            message
+            for message in self.script.in_flight
+            if source in self._names(message.source) and to in self._names(message.destination)
+            if kind in {None, *_kinds_of(message)}
+        ]
+        if not messages:
+            super().deliver(source, to, kind)  # its error lists the messages in flight
+        for message in messages:
+            actions = (action for action in self._deliveries() if action.message == message)
+            self.script.take_first(actions, f"deliver {message}")
+
+    def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:  # noqa: ARG002  # an override
+        """Fail: the model has no step that loses a message."""
+        reason = "the Kubernetes model delays messages, but loses none; use isolate(), or do not deliver it"
+        raise self.script.impossible("drop a message", reason)
+
+    def _cuts(self) -> dict[str, list[Action]]:
+        """Return the actions that cut off each host."""
+        cuts: dict[str, list[Action]] = {}
+        members = iter(self._view.etcd.members)
+        for action, event in self._events("cut"):
+            match event:
+                case CutOff(client):
+                    cuts.setdefault(host_of(client), []).append(action)
+                case CutMember(host):
+                    cuts[host] = [action]
+                case Partition():  # one for each Raft server, in order
+                    cuts[next(members).name] = [action]
+        return cuts
+
+    def _names(self, process: str) -> set[str | None]:
+        """Return the arguments of `deliver` that select a process."""
+        hosts = {server_of(index): member.id for index, member in enumerate(self._local(ETCD).members)}
+        return {None, process, hosts.get(process) or host_of(process) or None}  # type: ignore[call-overload]  # ids are strings
+
+    # Shared
+
+    @property
+    def _hosts(self) -> list[str]:
+        return [host.name for host in self._view.hosts]
+
+    def _events(self, kind: str) -> Iterator[tuple[Action, Any]]:
+        return ((action, event) for action in self.script.candidates(kind) for _, event in action.parts)
+
+    def _not_modelled(self, verb: str, name: str, possible: list[str]) -> Exception:
+        reason = (
+            f"this scenario can {verb} only {listed(possible)}"
+            if possible
+            else f"this scenario can {verb} no host"
+        )
+        return self.script.impossible(f"{verb} {name}", reason)
+
+
+def _pod_of(event: Submit) -> str | None:
+    """Return the name of the pod that a request creates, if it creates one."""
+    request = event.request
+    return request.value.name if isinstance(request, Create) and isinstance(request.value, Pod) else None
+
+
+def _kinds_of(message: Message) -> Iterator[str]:
+    """Yield the class of a message, and that of the request in it, such as ``Bind``."""
+    yield type(message.payload).__name__
+    yield type(getattr(message.payload, "request", message.payload)).__name__

@@ -1,0 +1,267 @@
+"""The state of a Kubernetes cluster, as users' properties and scripts see it."""
+
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from typing import Any, NamedTuple, Self
+
+from attrs import frozen
+
+from seatrial.core.faults import Environment
+from seatrial.core.view import ClusterView
+from seatrial.model.kubernetes.actions.faults import Faults
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.control_plane.balancer import Balancer
+from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.node.proxy import Proxy
+from seatrial.model.kubernetes.node.runtime import Sandbox, State, in_order
+from seatrial.model.kubernetes.store.data import Data
+from seatrial.model.kubernetes.store.objects import BarePod, Endpoints, Node, Pod, Thing
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
+from seatrial.model.kubernetes.store.state import Store
+from seatrial.model.raft.state import Server
+from seatrial.properties.kubernetes.view_parts import (
+    ComponentView,
+    EtcdView,
+    HostView,
+    MemberView,
+    NodeView,
+    Phase,
+    PodView,
+    SandboxState,
+    SandboxView,
+)
+
+
+@frozen(repr=False)
+class KubernetesView(ClusterView):
+    """A Kubernetes cluster. ``view["cp1"]`` is a host, and ``view["p1"]`` a pod.
+
+    The API objects are the latest that etcd has committed, even while no client can read them.
+
+    Attributes:
+        hosts: The control-plane nodes, external etcd hosts and workers, up or down.
+        etcd: The members, the leader and the quorum.
+        nodes: The Node objects.
+        pods: The Pod objects.
+        endpoints: The addresses behind the Service.
+        objects: The names of other objects, such as ConfigMaps.
+        balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
+    """
+
+    hosts: tuple[HostView, ...]
+    etcd: EtcdView
+    nodes: tuple[NodeView, ...]
+    pods: tuple[PodView, ...]
+    endpoints: tuple[str, ...]
+    objects: tuple[str, ...]
+    balancer: tuple[str, ...] | None
+
+    @property
+    def control_planes(self) -> tuple[HostView, ...]:
+        """The hosts that have an API server."""
+        return self._hosts_with("apiserver")
+
+    @property
+    def workers(self) -> tuple[HostView, ...]:
+        """The hosts that have a kubelet or a kube-proxy."""
+        return self._hosts_with("kubelet", "proxy")
+
+    @property
+    def sandboxes(self) -> tuple[SandboxView, ...]:
+        """The pods that are really on the workers, which the API may not know."""
+        return tuple([sandbox for host in self.hosts for sandbox in host.sandboxes])
+
+    @property
+    def running(self) -> tuple[str, ...]:
+        """The sorted names of the `sandboxes` whose containers are all running."""
+        return tuple(sorted(sandbox.pod for sandbox in self.sandboxes if sandbox.state == "running"))
+
+    @property
+    def serving(self) -> tuple[str, ...]:
+        """The control-plane nodes whose API server is up and reaches a quorum of etcd."""
+        connected = self.etcd.connected if self.etcd.has_quorum else ()
+        hosts = (host for host in self.control_planes if connected and host.runs("apiserver"))
+        return tuple([host.name for host in hosts if host.member is None or host.member in connected])
+
+    @property
+    def outage(self) -> str | None:
+        """Why no API server is `serving`, or None if one is."""
+        if self.serving:
+            return None
+        if not any(host.runs("apiserver") for host in self.control_planes):
+            return "no API server is up"
+        if not self.etcd.has_quorum:
+            return f"etcd has no quorum: {self.etcd.health}"
+        return "no API server that is up reaches a quorum of etcd"
+
+    @staticmethod
+    def project(local: Any) -> Hashable:  # noqa: PLR0911  # one return per case
+        match local:
+            case Store():
+                return _store(local)
+            case Apiserver():
+                return _Process(_component(local.id, is_up=local.answers))
+            case Component():
+                return _Process(_component(local.id, is_up=local.memory is not None, is_leader=local.leads))
+            case Kubelet():
+                sandboxes = tuple(_sandbox(sandbox, local.node) for sandbox in in_order(local.sandboxes))
+                return _Process(_component(local.id, is_up=local.memory is not None), sandboxes)
+            case Proxy():
+                return _Process(_component(local.id, is_up=local.is_up), routes=_sorted(local.backends))
+            case Balancer():
+                return _Pool(tuple(map(host_of, local.pool)))
+            case Faults():
+                return _Faults(local.dead, frozenset(map(host_of, local.cut)))
+            case Server():
+                return _Server(local.leads(), local.durable.current_term)
+            case Environment():
+                return _Links(local.cut_links)
+        return None
+
+    @classmethod
+    def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
+        single = {type(part): part for part in parts}
+        store, faults = single[_Store], single[_Faults]
+        members = store.members
+        if _Links in single:
+            members = _with_raft(members, [part for part in parts if type(part) is _Server], single[_Links])
+        by_host: dict[str, list[_Process]] = {}
+        for process in (part for part in parts if type(part) is _Process):
+            by_host.setdefault(process.component.host, []).append(process)
+        for member in members:
+            component = ComponentView("etcd", member.name, member.is_up, member.is_leader)
+            by_host.setdefault(member.name, []).append(_Process(component))
+        member_on, node_on = ({item.name: item for item in items} for items in (members, store.nodes))
+        hosts = (
+            HostView(
+                name,
+                is_up=name not in faults.dead,
+                is_cut_off=name in faults.cut or (name in member_on and member_on[name].is_cut_off),
+                components=tuple([process.component for process in by_host[name]]),
+                sandboxes=tuple([sandbox for process in by_host[name] for sandbox in process.sandboxes]),
+                routes=tuple([route for process in by_host[name] for route in process.routes]),
+                member=member_on.get(name),
+                node=node_on.get(name),
+            )
+            for name in sorted(by_host, key=lambda name: (name[0], len(name), name))
+        )
+        balancer = single[_Pool].hosts if _Pool in single else None
+        return cls(
+            tuple(hosts), EtcdView(members), store.nodes, store.pods, store.endpoints, store.objects, balancer
+        )
+
+    def members(self) -> Mapping[str, HostView | PodView]:
+        return {item.name: item for item in (*self.hosts, *self.pods)}  # type: ignore[attr-defined,misc]  # mypy joins them to object
+
+    def __repr__(self) -> str:
+        lists = {"nodes": self.nodes, "pods": self.pods, "endpoints": self.endpoints, "objects": self.objects}
+        lines = [f"{name}: {', '.join(map(str, items))}" for name, items in lists.items() if items]
+        return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
+
+    def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
+        return tuple([host for host in self.hosts if any(item.name in names for item in host.components)])
+
+
+def host_of(process: str) -> str:
+    """Return the host of a process such as ``kubelet-w1``, or an empty string if it has none."""
+    return process.partition("-")[2]
+
+
+def committed(store: Store) -> Data:
+    """Return the latest data that any member has committed."""
+    return max((member.data for member in store.members), key=lambda data: data.revision)
+
+
+# The projections of local states
+
+
+class _Process(NamedTuple):
+    component: ComponentView
+    sandboxes: tuple[SandboxView, ...] = ()
+    routes: tuple[str, ...] = ()
+
+
+@frozen
+class _Store:
+    members: tuple[MemberView, ...]
+    nodes: tuple[NodeView, ...]
+    pods: tuple[PodView, ...]
+    endpoints: tuple[str, ...]
+    objects: tuple[str, ...]
+
+
+@frozen
+class _Server:
+    leads: bool
+    term: int
+
+
+@frozen
+class _Faults:
+    dead: frozenset[str]
+    cut: frozenset[str]
+
+
+@frozen
+class _Links:
+    cut: frozenset[frozenset[str]]
+
+
+@frozen
+class _Pool:
+    hosts: tuple[str, ...]
+
+
+def _store(store: Store) -> _Store:
+    """Project etcd. On Raft, the servers know the leader and the terms."""
+    data, is_abstract = committed(store), not isinstance(store, ReplicatedStore)
+    leaders = {store.leader, *store.unaware} if is_abstract else ()
+    return _Store(
+        tuple(
+            MemberView(item.id, item.is_up, item.is_cut, item.id in leaders, item.term if is_abstract else 0)
+            for item in store.members
+        ),
+        tuple(map(_node, data.values(Node))),
+        tuple(map(_pod, data.values(Pod))),
+        _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
+        tuple(thing.name for thing in data.values(Thing)),
+    )
+
+
+def _with_raft(
+    members: Sequence[MemberView], servers: Sequence[_Server], links: _Links
+) -> tuple[MemberView, ...]:
+    def is_cut_off(index: int) -> bool:
+        return 0 < sum(server_of(index) in link for link in links.cut) == len(members) - 1
+
+    return tuple(
+        MemberView(member.name, member.is_up, is_cut_off(index), server.leads, server.term)
+        for index, (member, server) in enumerate(zip(members, servers, strict=True))
+    )
+
+
+def _component(process: str, *, is_up: bool, is_leader: bool = False) -> ComponentView:
+    name, _, host = process.partition("-")
+    return ComponentView(name, host, is_up, is_leader)
+
+
+def _node(node: Node) -> NodeView:
+    return NodeView(
+        str(node.name), node.capacity, ("NoSchedule",) * node.tainted + ("NoExecute",) * node.no_execute
+    )
+
+
+def _pod(pod: Pod) -> PodView:
+    phase: Phase = "Terminating" if pod.deleting else "Running" if pod.address else "Pending"
+    node, address = pod.node and str(pod.node), pod.address and str(pod.address)
+    return PodView(pod.name, node, phase, address, isinstance(pod, BarePod))
+
+
+def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
+    state: SandboxState = "running" if sandbox.is_running else "starting"
+    state = "stopping" if sandbox.is_ending else "failed" if State.FAILED in sandbox.containers else state
+    return SandboxView(sandbox.pod, str(host), state, str(sandbox.address))
+
+
+def _sorted(addresses: Iterable[str]) -> tuple[str, ...]:
+    return tuple(sorted(map(str, addresses)))

@@ -1,0 +1,215 @@
+"""The parts of a `KubernetesView`: hosts, components, etcd and API objects."""
+
+from typing import Literal
+
+from attrs import frozen
+
+from seatrial.model.raft.quorum import majority
+
+Phase = Literal["Pending", "Running", "Terminating"]
+SandboxState = Literal["starting", "running", "failed", "stopping"]
+
+
+@frozen(repr=False, cache_hash=True)
+class ComponentView:
+    """A program on a host.
+
+    Attributes:
+        name: ``"apiserver"``, ``"etcd"``, ``"scheduler"``, ``"kubelet"``, ``"proxy"``, or a controller:
+            ``"replicaset"``, ``"statefulset"``, ``"nodelifecycle"`` or ``"endpoints"``.
+        host: The name of its host.
+        is_up: Whether it is running and responds.
+        is_leader: Whether it acts as the leader among its kind. One that was replaced may not know it yet.
+    """
+
+    name: str
+    host: str
+    is_up: bool
+    is_leader: bool = False
+
+    def __repr__(self) -> str:
+        return f"<{self.name} on {self.host}: {'leader' if self.is_leader else _status(is_up=self.is_up)}>"
+
+
+@frozen(repr=False, cache_hash=True)
+class MemberView:
+    """An etcd member.
+
+    Attributes:
+        name: The name of its host.
+        is_up: Whether it is running.
+        is_cut_off: Whether it is cut off from the other members.
+        is_leader: Whether it acts as the leader, even if it has lost its quorum or was replaced.
+        term: The latest term that it knows.
+    """
+
+    name: str
+    is_up: bool
+    is_cut_off: bool
+    is_leader: bool
+    term: int
+
+    def __repr__(self) -> str:
+        status = "leader" if self.is_leader else _status(is_up=self.is_up)
+        return f"<member {self.name}: {status}{', cut off' * self.is_cut_off}, term {self.term}>"
+
+
+@frozen(repr=False)
+class EtcdView:
+    """The etcd cluster.
+
+    Attributes:
+        members: Every member, up or down.
+    """
+
+    members: tuple[MemberView, ...]
+
+    @property
+    def leader(self) -> MemberView | None:
+        """The member that acts as the leader in the highest term, if any. It may lack a quorum."""
+        leaders = (member for member in self.members if member.is_leader)
+        return max(leaders, key=lambda member: member.term, default=None)
+
+    @property
+    def quorum(self) -> int:
+        """The size of a majority of `members`."""
+        return majority(len(self.members))
+
+    @property
+    def connected(self) -> tuple[MemberView, ...]:
+        """The members that are up, and not cut off from any others."""
+        is_alone = len(self.members) == 1
+        return tuple(
+            [member for member in self.members if member.is_up and (is_alone or not member.is_cut_off)]
+        )
+
+    @property
+    def has_quorum(self) -> bool:
+        """Whether a majority is `connected`, so that it has a leader or can elect one."""
+        return len(self.connected) >= self.quorum
+
+    @property
+    def health(self) -> str:
+        """A phrase such as "1 of 3 members is up"."""
+        count, total = len(self.connected), len(self.members)
+        state = "up and connected" if count < sum(member.is_up for member in self.members) else "up"
+        return (
+            f"{count} of {total} member{'s' * (total > 1)} {'is' if 1 in {count, total} else 'are'} {state}"
+        )
+
+    def __repr__(self) -> str:
+        leader = f"leader {self.leader.name}" if self.leader else "no leader"
+        return f"<etcd: {self.health}, quorum {self.quorum}, {leader}>"
+
+
+@frozen(repr=False, cache_hash=True)
+class NodeView:
+    """A Node object.
+
+    Attributes:
+        name: The name of its host.
+        capacity: The number of pods that fit on it.
+        taints: ``"NoSchedule"``, ``"NoExecute"`` or both, once the control plane finds it unreachable.
+    """
+
+    name: str
+    capacity: int
+    taints: tuple[str, ...]
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether the control plane considers it reachable."""
+        return not self.taints
+
+    def __repr__(self) -> str:
+        return f"<node {self.name}: {', '.join(('NotReady', *self.taints)) if self.taints else 'Ready'}>"
+
+
+@frozen(repr=False, cache_hash=True)
+class PodView:
+    """A Pod object. It has what was last reported; `SandboxView` has what really runs.
+
+    Attributes:
+        name: Such as ``"p1"``.
+        node: The node that it is bound to, if any.
+        phase: ``"Pending"``, ``"Running"`` or ``"Terminating"``, as ``kubectl get pods`` shows it.
+        address: Its IP address, once it was reported as running. ``"w1/2"`` is the second one of node w1.
+        is_bare: Whether ``kubectl`` created it in a whole cluster, outside the ReplicaSet and the Service.
+    """
+
+    name: str
+    node: str | None
+    phase: Phase
+    address: str | None
+    is_bare: bool
+
+    def __repr__(self) -> str:
+        return f"<pod {self.name}: {self.phase}{f' on {self.node}' if self.node else ''}>"
+
+
+@frozen(repr=False, cache_hash=True)
+class SandboxView:
+    """The containers of a pod on a worker, whatever the API says about them.
+
+    Attributes:
+        pod: The pod's name.
+        host: The worker's name.
+        state: ``"starting"``, ``"running"``, ``"failed"`` (any of its containers) or ``"stopping"``.
+        address: Its IP address.
+    """
+
+    pod: str
+    host: str
+    state: SandboxState
+    address: str
+
+    def __repr__(self) -> str:
+        return f"<sandbox of {self.pod} on {self.host}: {self.state}>"
+
+
+@frozen(repr=False)
+class HostView:
+    """A machine.
+
+    Attributes:
+        name: ``"cp1"`` is a control-plane node, ``"db1"`` an external etcd host, and ``"w1"`` a worker.
+        is_up: Whether it is running.
+        is_cut_off: Whether its etcd member is cut off from the others, or its kubelet or kube-proxy from the
+            API servers.
+        components: The programs on it, up or down.
+        sandboxes: The pods that are really on it.
+        routes: The addresses to which its kube-proxy sends the Service's traffic.
+        member: Its etcd member, if any.
+        node: Its Node object, if any.
+    """
+
+    name: str
+    is_up: bool
+    is_cut_off: bool
+    components: tuple[ComponentView, ...]
+    sandboxes: tuple[SandboxView, ...]
+    routes: tuple[str, ...]
+    member: MemberView | None
+    node: NodeView | None
+
+    def runs(self, name: str) -> bool:
+        """Return whether a component or a pod with this name is running here."""
+        return any(component.name == name and component.is_up for component in self.components) or any(
+            sandbox.pod == name and sandbox.state == "running" for sandbox in self.sandboxes
+        )
+
+    def __repr__(self) -> str:
+        status = _status(is_up=self.is_up) + ", cut off" * self.is_cut_off
+        if not self.is_up:
+            return f"<{self.name}: {status}>"
+        components = (
+            item.name + " (leader)" * item.is_leader + " (down)" * (not item.is_up)
+            for item in self.components
+        )
+        pods = (item.pod + f" ({item.state})" * (item.state != "running") for item in self.sandboxes)
+        parts = (status, ", ".join(components), f"runs {', '.join(pods)}" if self.sandboxes else "")
+        return f"<{self.name}: {'; '.join(filter(None, parts))}>"
+
+
+def _status(*, is_up: bool) -> str:
+    return "up" if is_up else "down"
