@@ -18,6 +18,7 @@ GROUPS = {
     "Scenarios and properties": ("scenario", "Scenario", "InFlight"),
     "Linearizability": ("History", "linearizable"),
     "Checking and fuzzing": ("check", "Report", "replay", "Fuzz"),
+    "Scripted runs": ("Cluster",),
     "Auditing a cluster": ("audit_cluster", "AuditReport"),
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
@@ -26,6 +27,10 @@ GROUPS = {
 METHODS = {
     "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
     "History": ("call", "returns"),
+    "Cluster": (
+        *("view", "in_flight", "steps", "crash", "restart", "partition", "heal", "deliver", "drop", "settle"),
+        *("enabled", "take", "phase", "trace", "save"),
+    ),
     "Report": ("verdict", "exit_code", "property_statuses", "as_json"),
     "AuditReport": ("verdict", "cases", "trace", "assert_survives", "as_json"),
 }

@@ -13,7 +13,7 @@ theme:
 markdown_extensions: [tables, toc: { permalink: true }, pymdownx.superfences, pymdownx.highlight]
 nav:
   - seatrial: index.md
-  - Guides: [installation.md, upgrading.md, checking.md, fuzzing.md, audit.md, your-own-system.md, systems.md, classics.md, liveness.md, real-code.md, traces.md, play.md, long-runs.md, distributed-search.md]
+  - Guides: [installation.md, upgrading.md, checking.md, fuzzing.md, scripting.md, audit.md, your-own-system.md, systems.md, classics.md, liveness.md, real-code.md, traces.md, play.md, long-runs.md, distributed-search.md]
   - Built-in models: [raft.md, raft-extensions.md, kubernetes.md, zoo.md, proof.md, lemmas.md, questions.md, article/README.md]
   - Reference: [cli.md, api.md, semantics.md, contract.md, limits.md, glossary.md, benchmarks.md]
   - Development: [architecture.md, engine.md, conformance.md, translations.md]

@@ -44,7 +44,10 @@ def with_properties(scenario: Scenario, system: System, added: Iterable[AddedPro
             continue
         own.append(value)
         prop = _compile(value, scenario, system, {prop.name for prop in properties})
-        (liveness if isinstance(prop, LivenessProperty) else properties).append(prop)  # type: ignore[attr-defined]  # by its class
+        if isinstance(prop, LivenessProperty):
+            liveness.append(prop)
+        else:
+            properties.append(prop)
     if len(properties) + len(liveness) == len(scenario.properties) + len(scenario.liveness):
         return scenario
     return evolve(scenario, properties=tuple(properties), liveness=tuple(liveness))

@@ -108,7 +108,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if target is None and report.verdict != "holds":
         case, violation = report.case, report.result.violation
-        cause = violation and cause_of(case.scenario, case.system, violation)
+        cause = cause_of(case.scenario, case.system, violation) if violation else None
         raise CheckFailed(_format_report(report), report) from cause
     if target is None and not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=3)

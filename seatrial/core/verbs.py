@@ -176,7 +176,7 @@ class Verbs:
         if not names:
             raise WrongUsage(f"{verb} needs a name; use one of {', '.join(members)}")
         for name in names:
-            if not isinstance(name, str) or name not in members:  # type: ignore[redundant-expr]  # the user's
+            if not isinstance(name, str) or name not in members:
                 raise unknown_name("member", str(name), members, owner="the cluster")
         return names
 

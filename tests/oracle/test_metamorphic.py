@@ -64,6 +64,7 @@ def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
         assert outcome == run_seatrial(change(program), DEPTH), change(program)
 
 
+@pytest.mark.slow
 def test_the_hash_seed_keeps_the_outcome(number):
     drawn = sample(programs(["sets", "dataclasses", "references"], [{}]), number)
     script = """
@@ -82,6 +83,7 @@ pickle.dump([run_seatrial(program, 4) for program in pickle.load(sys.stdin.buffe
 
 
 @pytest.mark.parametrize("verdict", COUNTEREXAMPLES)
+@pytest.mark.slow
 def test_a_larger_fault_budget_hides_nothing(number, verdict):
     """The counterexample remains, unless the search ends at a safety violation that is no longer."""
     compared = 0
@@ -112,6 +114,7 @@ def test_a_mutant_is_like_an_edit_of_its_base_class(baseline):
         assert expected == run_seatrial(mutated, DEPTH), mutated
 
 
+@pytest.mark.slow
 def test_symmetry_reduction_keeps_the_verdict(number):
     saved_states = 0
     invariant = "@s.always\ndef claim(a: Node, b: Node):\n    return a.n + b.n < 3"

@@ -48,7 +48,7 @@ def step_notes(narrative: Narrative, moment: Moment) -> Iterator[tuple[str, str]
     """Yield the text and the style of each remark on a step: deviations, the violation and the loop."""
     last = narrative.moments[-1].number
     for caption in phrases.captions_before(narrative.captions, moment.number):
-        yield say("here begins: {}", caption), "bold"
+        yield say("phase: {}", caption), "bold"
     for deviation in moment.deviations:
         yield phrases.describe_deviation(deviation), "bad"
     if moment.number == violating_step(narrative):
