@@ -90,7 +90,7 @@ class Verbs:
 
     def partition(self, *groups: Collection[str]) -> None:
         """Cut the links between groups, and restore the others. Processes in no group form one more."""
-        sides = self._sides(groups, self.script.members)
+        sides = self._sides(groups, self._linked())
         links = {
             frozenset((a, b)) for left, right in combinations(sides, 2) for a in left for b in right
         }  # fmt: skip
@@ -125,7 +125,7 @@ class Verbs:
 
     def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
         """Lose the messages in flight that match. The arguments are those of `deliver`."""
-        self._each_message("drop", lambda: self.script.candidates("lose"), source, to, kind)
+        self._each_message("drop", lambda: self.script.candidates("lose", "drop"), source, to, kind)
 
     def settle(self) -> None:
         """Deliver messages and do routine work until nothing changes. Nothing fails or recovers."""
@@ -141,7 +141,13 @@ class Verbs:
 
     def _deliveries(self) -> list[Action]:
         """Return the actions that make a message arrive."""
-        return self.script.candidates("deliver")
+        kinds = [kind.name for kind in self.script.system.kinds if kind.for_message and not kind.fault]
+        names = [name for name in kinds if name not in {"lose", "drop", "duplicate"}]
+        return self.script.candidates(*names) if names else []
+
+    def _linked(self) -> Sequence[str]:
+        """Return the members that a partition divides."""
+        return self.script.members
 
     def _routine(self) -> Iterable[Action]:
         """Return the actions that `settle` takes besides deliveries: by default, the fair ones."""

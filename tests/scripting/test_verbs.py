@@ -6,6 +6,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from drivers import etcd_driver_command
 
 from seatrial import (
     CheckFailed,
@@ -282,3 +283,41 @@ def test_any_enabled_steps_make_a_trace(name):
     assert replayed.finding is not None
     assert repr(cluster) == repr(view.of(replayed.system.processes, [*map(view.project, last.locals)]))
     assert cluster.members()
+
+
+def test_raft_tla_settles():
+    cluster = Cluster("ongaro")
+    cluster.take("n1 times out")
+    cluster.settle()
+    cluster.take("request", "n1")
+    cluster.settle()
+    assert [1, 1, 1] == [server.commit_index for server in cluster.servers]
+
+
+def test_clients_are_on_no_side_of_a_partition():
+    cluster = Cluster("raft-reads")
+    cluster.partition(["n1"])
+    assert (("n1", "n2"), ("n1", "n3")) == cluster.cut_links
+
+
+@pytest.mark.slow
+def test_a_story_ends_alike_on_the_model_and_on_etcd():
+    """etcd's Raft library shares no code with the model, and is driven by the same verbs."""
+    etcd_driver_command()
+    views = []
+    for name in ("raft-etcd", "raft@etcd"):
+        cluster = led(name, servers=5)
+        cluster.settle()
+        cluster.partition(["n1", "n2"])
+        cluster.request("n1")
+        cluster.settle()
+        cluster.elect("n3")
+        cluster.request("n3")
+        cluster.settle()
+        views.append([(server.role, server.term, server.log) for server in cluster.servers])
+        cluster.heal()
+        cluster.settle()
+        assert {("no-op", "no-op", "v2")} == {
+            tuple(entry.value for entry in server.committed) for server in cluster.servers
+        }
+    assert views[0] == views[1]

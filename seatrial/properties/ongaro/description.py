@@ -1,10 +1,12 @@
 """Format the states of the ``ongaro`` scenario for traces, in the style of the main Raft model."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from seatrial.core.scenario import Fields
+from seatrial.core.system import Action
 from seatrial.core.text import say
+from seatrial.core.verbs import Verbs
 from seatrial.model.ongaro.state import Server, Volatile
 from seatrial.model.raft.state import format_servers
 from seatrial.properties.raft.description import RaftDescription, format_log, summary_of
@@ -20,8 +22,17 @@ MESSAGE_STATUSES = {
 """The effect of each action kind on its message. The default is "received"."""
 
 
+class OngaroVerbs(Verbs):
+    """In raft.tla, asking for votes, becoming the leader and committing are steps of their own."""
+
+    def _routine(self) -> Iterable[Action]:
+        return self.script.candidates("ask-vote", "become-leader", "send", "advance-commit")
+
+
 class OngaroDescription(RaftDescription):
     """Formats the specification's servers. Message formatting is inherited."""
+
+    cluster_verbs = OngaroVerbs
 
     def summary(self, local: Any) -> str | None:
         if not isinstance(local, Server):

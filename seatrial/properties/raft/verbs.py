@@ -1,6 +1,6 @@
 """Raft's verbs for scripted runs."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 
 from seatrial.core.process import Message
 from seatrial.core.system import Action
@@ -77,6 +77,9 @@ class RaftVerbs(Verbs):
     @property
     def _view(self) -> RaftView:
         return self.script.view  # type: ignore[no-any-return]
+
+    def _linked(self) -> Sequence[str]:
+        return [*self._view.members()]
 
     def _routine(self) -> Iterable[Action]:
         return self.script.candidates("send", "leave")
