@@ -14,12 +14,18 @@ from seatrial.properties.raft.verbs import MAX_ELECTIONS
 class EtcdRoutine(Verbs):
     """Drives either model of etcd: the abstract one, or the one on Raft."""
 
+    _viewed: tuple[tuple[Any, ...], KubernetesView] | None = None
+    """The local states that were last viewed, and their view."""
+
     @property
     def _view(self) -> KubernetesView:
-        return self.script.view  # type: ignore[no-any-return]
+        states = self.script.state.locals
+        if self._viewed is None or self._viewed[0] != states:
+            self._viewed = states, self.script.view
+        return self._viewed[1]
 
     def _local(self, process: str) -> Any:
-        return self.script.state.locals[self.script.system.processes.index(process)]  # type: ignore[arg-type]  # ids are strings
+        return self.script.state.locals[self.script.system.processes.index(process)]
 
     def _deliveries(self) -> list[Action]:
         return self.script.candidates("deliver", "admit", "turn-away")
@@ -84,7 +90,7 @@ class EtcdRoutine(Verbs):
             return not is_committed or not is_same or is_unaware
 
         events = ((action, action.parts[0][1]) for action in self._at(leader, "send"))
-        sends = [(action, event.peer) for action, event in events if event.peer in servers]  # type: ignore[attr-defined]  # SendAppendEntries
+        sends = [(action, event.peer) for action, event in events if event.peer in servers]
         start = self.script.length
         while sum(is_behind(peer) and self._attempt(action) for action, peer in sends):
             self._check_length(start)

@@ -66,8 +66,9 @@ class Routine(EtcdRoutine):
         """Let a client list and act until it makes progress. Undo its steps if it makes none."""
         length, before, local = self.script.length, self._progress(), self._local(client)
         is_monitor = isinstance(local, Component) and local.role is Role.NODE_LIFECYCLE
-        is_standby = isinstance(local, Component) and not local.leads
-        lists = LISTS_TO_LEAD if is_standby else LISTS_TO_SUSPECT if is_monitor else 1
+        lists = LISTS_TO_LEAD if isinstance(local, Component) and not local.leads else 1
+        if is_monitor and not {*self._node_leases()} <= local.memory.remembered:
+            lists = max(lists, LISTS_TO_SUSPECT)
         for remaining in reversed(range(lists)):
             if is_monitor:
                 self._renew_node_leases(client)
@@ -96,10 +97,15 @@ class Routine(EtcdRoutine):
         requests = (payload.request for payload in payloads if isinstance(payload, Ask))
         return any(not (isinstance(item, Update) and isinstance(item.value, Lease)) for item in requests)
 
+    def _node_leases(self) -> list[Lease]:
+        return [
+            item for item in committed(self._local(ETCD)).values(Lease) if not isinstance(item, Leadership)
+        ]
+
     def _renew_node_leases(self, monitor: str) -> None:
         """Renew each lease that a node lifecycle controller has already seen, if its kubelet can."""
         seen, apiservers = self._local(monitor).memory.remembered, {*map(apiserver_on, self._view.serving)}
-        for lease in committed(self._local(ETCD)).values(Lease):
+        for lease in self._node_leases():
             renewals = self._at(kubelet_on(lease.name), "renew") if lease in seen else ()
             if any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals):
                 while self._take_all("replicate"):  # the abstract etcd takes one write at a time

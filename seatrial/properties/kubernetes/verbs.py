@@ -46,8 +46,10 @@ class KubernetesVerbs(Routine):
         on it. A kubelet's containers start or stop within its turn.
         """
         clients = {action.parts[0][0] for action in self.script.candidates("list")}
-        known = sorted({part for client in clients for part in client.split("-")})
+        known = [*sorted({client.partition("-")[0] for client in clients}), *self._hosts]
         for name in self._known(names, "reconcile", known):
+            if reason := self._why_unreachable(name):
+                raise self.script.impossible(f"reconcile {name}", reason)
             self._require_api(f"reconcile {name}")
             self._commit()
             for client in (client for client in self._clients() if name in client.split("-")):
@@ -166,16 +168,22 @@ class KubernetesVerbs(Routine):
         messages = [
             message
             for message in self.script.in_flight
-            if source in self._names(message.source) and to in self._names(message.destination)
+            if source in {None, message.source, self._host_of(message.source)}
+            if to in {None, message.destination, self._host_of(message.destination)}
             if kind in {None, *_kinds_of(message)}
         ]
         if not messages:
             super().deliver(source, to, kind)  # its error lists the messages in flight
         for message in messages:
-            actions = (action for action in self._deliveries() if action.message == message)
-            self.script.take_first(actions, f"deliver {message}")
+            actions = [action for action in self._deliveries() if action.message == message]
+            if any(map(self.script.try_take, actions)):
+                continue
+            ends = (self._host_of(message.destination), self._host_of(message.source))
+            if reason := next(filter(None, map(self._why_unreachable, ends)), None):
+                raise self.script.impossible(f"deliver {message}", reason)
+            self.script.take_first(actions, f"deliver {message}")  # fails with the model's reason
 
-    def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:  # noqa: ARG002  # an override
+    def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
         """Fail: the model has no step that loses a message."""
         reason = "the Kubernetes model delays messages, but loses none; use isolate(), or do not deliver it"
         raise self.script.impossible("drop a message", reason)
@@ -194,16 +202,23 @@ class KubernetesVerbs(Routine):
                     cuts[next(members).name] = [action]
         return cuts
 
-    def _names(self, process: str) -> set[str | None]:
-        """Return the arguments of `deliver` that select a process."""
+    def _host_of(self, process: str) -> str:
+        """Return the host of a process or a Raft server, or else its own name."""
         hosts = {server_of(index): member.id for index, member in enumerate(self._local(ETCD).members)}
-        return {None, process, hosts.get(process) or host_of(process) or None}  # type: ignore[call-overload]  # ids are strings
+        return hosts.get(process) or host_of(process) or process  # type: ignore[call-overload]  # ids are strings
 
     # Shared
 
     @property
     def _hosts(self) -> list[str]:
         return [host.name for host in self._view.hosts]
+
+    def _why_unreachable(self, name: str) -> str | None:
+        if name not in self._hosts:
+            return None
+        if not self._view[name].is_up:
+            return f"{name} is down; call restart({name!r}) first"
+        return f"{name} is cut off; call heal() first" if self._view[name].is_cut_off else None
 
     def _events(self, kind: str) -> Iterator[tuple[Action, Any]]:
         return ((action, event) for action in self.script.candidates(kind) for _, event in action.parts)
