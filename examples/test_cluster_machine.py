@@ -2,7 +2,7 @@
 
 from contextlib import suppress
 
-from hypothesis import settings
+from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
@@ -47,4 +47,6 @@ class ClusterMachine(RuleBasedStateMachine):
 
 
 TestCluster = ClusterMachine.TestCase
-TestCluster.settings = settings(max_examples=10, stateful_step_count=15, deadline=None)
+TestCluster.settings = settings(
+    TestCluster.settings, max_examples=10, stateful_step_count=15, phases=set(Phase) - {Phase.explain}
+)

@@ -57,14 +57,14 @@ class CountTerminatingPods(Kubernetes):
         return self.replicas - len(pods) - expected
 
 
-@pytest.mark.slow
+@pytest.mark.deep
 def test_the_machine_finds_and_shrinks_a_bug_that_no_built_in_property_sees():
     """A built-in property would raise CheckFailed from a verb, before the invariant runs."""
 
     class Planted(runpy.run_path(str(EXAMPLES / "test_cluster_machine.py"))["ClusterMachine"]):
         mutant = KeepOldBackends
 
-    chosen = settings(Planted.TestCase.settings, derandomize=True, max_examples=100, stateful_step_count=15)
+    chosen = settings(derandomize=True, deadline=None, max_examples=100, stateful_step_count=15)
     with pytest.raises(AssertionError) as failed:
         run_state_machine_as_test(Planted, settings=settings(chosen, phases=[Phase.generate, Phase.shrink]))
     assert (AssertionError, "traffic_reaches_only_running_pods") == (failed.type, failed.traceback[-1].name)
@@ -90,9 +90,9 @@ def test_a_story_is_shown_in_every_format(scenario, tmp_path, capsys):
     cluster.phase("A pod is created")
     pod = cluster.create_pod()
     cluster.phase("The leader dies")
-    cluster.crash("cp1" if scenario == "kubernetes-stacked" else "cp3")
-    cluster.settle()
-    assert pod in cluster.running
+    cluster.crash("cp1")
+    cluster.reconcile("w1")
+    assert ("cp2", "Pending") == (cluster.etcd.leader.name, cluster[pod].phase)
     cluster.save(path, title="One host is lost")
     assert 0 == run_in_process(capsys, "replay", path).code
     for options in (*(["--format", form] for form in TRACE_FORMATS), ["--summary", "--lang", "zh-TW"]):

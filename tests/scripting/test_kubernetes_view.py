@@ -117,10 +117,10 @@ def test_repr_and_lookup():
     cluster = Cluster("kubernetes-dead-worker")
     cluster.crash("w1")
     cluster.settle()
+    leaders = "scheduler (leader), replicaset (leader), nodelifecycle (leader), etcd (leader)"
     assert repr(cluster).splitlines() == [
         "<Kubernetes",
-        "  <cp1: up; apiserver, scheduler (leader), replicaset (leader), "
-        "nodelifecycle (leader), etcd (leader)>",
+        f"  <cp1: up; apiserver, {leaders}>",
         "  <w1: down>",
         "  <w2: up; kubelet; runs p2>",
         "  <etcd: 1 of 1 member is up, quorum 1, leader cp1>",
