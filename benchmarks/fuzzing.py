@@ -1,11 +1,13 @@
 """Measure how many bugs `Fuzz` finds with bounds that were not chosen for them, and how fast it runs.
 
-    python benchmarks/fuzzing.py zoo        31 built-in mutants, on which the explorer was tuned
-    python benchmarks/fuzzing.py figure-8   the hardest Raft mutant, with more seeds and more time
-    python benchmarks/fuzzing.py mistakes   the held-out Raft bugs of mistakes.py
-    python benchmarks/fuzzing.py examples   the mutants of the examples, also held out
-    python benchmarks/fuzzing.py correct    the unmutated scenarios, in which nothing may be found
-    python benchmarks/fuzzing.py speed      steps per CPU second, relative to the commit in --baseline
+    python benchmarks/fuzzing.py zoo            31 built-in mutants, on which the explorer was tuned
+    python benchmarks/fuzzing.py figure-8       the hardest Raft mutant, with more seeds and more time
+    python benchmarks/fuzzing.py mistakes       the Raft bugs of mistakes.py, with three to five servers
+    python benchmarks/fuzzing.py examples       the held-out mutants of the examples
+    python benchmarks/fuzzing.py correct        the unmutated scenarios, in which nothing may be found
+    python benchmarks/fuzzing.py correct-drawn  the same for Raft, with the sizes and the time of `mistakes`
+    python benchmarks/fuzzing.py speed          steps per CPU second, relative to the commit in --baseline
+    python benchmarks/fuzzing.py invariant      steps per CPU second, with and without a user's invariant
 
 Each trial is a fresh process with its own seed, which fuzzes until it fails or has used its CPU time. The
 times include shrinking. The output is a Markdown table.
@@ -19,15 +21,18 @@ import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
+from itertools import product
 from pathlib import Path
 from pkgutil import iter_modules
 from statistics import median
 from tempfile import TemporaryDirectory
 from time import process_time
-from typing import Any, NamedTuple
+from typing import Any, ClassVar, NamedTuple
 
 from hypothesis import Verbosity, seed, settings
+from hypothesis import strategies as st
 from hypothesis.errors import Flaky
+from hypothesis.stateful import invariant
 
 import seatrial.examples
 
@@ -40,6 +45,9 @@ RAFT_BOUNDS = {
 """Complete, because a mutant's own mutation test would supply the missing parameters."""
 
 FIVE_SERVERS = RAFT_BOUNDS | {"servers": 5}
+DRAWN_SERVERS = RAFT_BOUNDS | {"servers": [3, 5]}
+"""A list stands for ``st.integers`` with those limits."""
+
 NEED_FIVE_SERVERS = ("duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted")
 
 RAFT_SHORTEST = {
@@ -58,18 +66,21 @@ class Subject(NamedTuple):
     """What a trial fuzzes. `shortest` is the length of a known counterexample."""
 
     scenario: str
-    parameters: Mapping[str, int | None]
+    parameters: Mapping[str, int | list[int] | None]
     mutant: str | None = None
     shortest: int | None = None
     recovery_steps: int = 0
+    has_invariant: bool = False
+    examples: int = 10**6
 
 
 class Trial(NamedTuple):
-    """The result of a trial. `length` is that of its counterexample, if it found one."""
+    """The result of a trial. `length` and `servers` are those of its counterexample, if it found one."""
 
     length: int | None
     steps: int
     seconds: float
+    servers: int | None = None
 
 
 RAFT = [
@@ -105,7 +116,7 @@ def mistakes() -> list[Subject]:
     import mistakes as module  # noqa: PLC0415  # the baseline cannot import it
 
     bugs = [bug for bug in module.Raft.__subclasses__() if bug.__module__ == module.__name__]
-    return [Subject("raft", RAFT_BOUNDS, f"mistakes:{bug.__name__}") for bug in bugs]
+    return [Subject("raft", DRAWN_SERVERS, f"mistakes:{bug.__name__}") for bug in bugs]
 
 
 def examples() -> list[Subject]:
@@ -124,24 +135,39 @@ def examples() -> list[Subject]:
     return subjects
 
 
+class WithInvariant:
+    """One simple invariant."""
+
+    @invariant()
+    def commits_are_in_the_log(self: Any) -> None:
+        """No server commits more entries than it has."""
+        for server in self.cluster.servers:
+            assert server.commit_index <= len(server.log)
+
+
 def fuzz(subject: Subject, seconds: float, number: int) -> Trial:
-    """Run one trial in this process. It uses only what every release of `Fuzz` offers."""
+    """Run one trial in this process. Unless the subject asks for more, any release of `Fuzz` can do it."""
 
     def interrupt(*_: object) -> None:
-        if not isinstance(sys.exception(), AssertionError):  # otherwise a failure is being shrunk
+        # The timer may be early on a busy machine. An AssertionError means that a failure is being shrunk.
+        if process_time() - start >= seconds and not isinstance(sys.exception(), AssertionError):
             raise KeyboardInterrupt
 
     with TemporaryDirectory() as directory:
 
         @seed(number)
-        class Test(seatrial.Fuzz):
-            scenario, parameters, mutant, traces = *subject[:3], directory
+        class Test(seatrial.Fuzz, WithInvariant if subject.has_invariant else object):
+            scenario, mutant, traces = subject.scenario, subject.mutant, directory
+            parameters: ClassVar = {
+                name: st.integers(*value) if isinstance(value, list) else value
+                for name, value in subject.parameters.items()
+            }
             recovery_steps = subject.recovery_steps
 
-        Test.settings = settings(max_examples=10**6, database=None, verbosity=Verbosity.quiet)
+        Test.settings = settings(max_examples=subject.examples, database=None, verbosity=Verbosity.quiet)
         signal.signal(signal.SIGPROF, interrupt)
-        signal.setitimer(signal.ITIMER_PROF, seconds, 1)
-        start, length = process_time(), None
+        signal.setitimer(signal.ITIMER_PROF, seconds, 0.2)
+        start, length, servers = process_time(), None, None
         try:
             Test().test_keeps_its_properties()
         except (KeyboardInterrupt, Flaky):  # Flaky, if the time ran out while a failure was being replayed
@@ -149,10 +175,11 @@ def fuzz(subject: Subject, seconds: float, number: int) -> Trial:
                 raise
         except AssertionError as failure:
             length = len((getattr(failure, "violation", None) or vars(failure)["unmet"]).actions)
+            servers = (trace := getattr(failure, "trace", None)) and trace.parameters.get("servers")
         finally:
             signal.setitimer(signal.ITIMER_PROF, 0)
     statistics: Any = Test.fuzzed
-    return Trial(length, statistics["steps"], process_time() - start)
+    return Trial(length, statistics["steps"], process_time() - start, servers)
 
 
 def run_trial(subject: Subject, seconds: float, number: int, checkout: Path = ROOT) -> Trial:
@@ -165,7 +192,7 @@ def run_trial(subject: Subject, seconds: float, number: int, checkout: Path = RO
 
 def report_bugs(subjects: Sequence[Subject], seconds: float, trials: int) -> None:
     """Print how often and how fast each subject fails, and the lengths of its counterexamples."""
-    print("| subject | found | CPU seconds | shrunk length | length in the zoo |\n|---|---|---|---|---|")
+    print("| subject | found | CPU seconds | shrunk length | servers | length in the zoo |\n|" + "---|" * 6)
     total, ratios = 0, []
     for subject in subjects:
         results = [run_trial(subject, seconds, number) for number in range(trials)]
@@ -174,7 +201,15 @@ def report_bugs(subjects: Sequence[Subject], seconds: float, trials: int) -> Non
         if subject.shortest is not None:
             ratios += [length / min(subject.shortest, *lengths) for length in lengths]
         times = " ".join(f"{trial.seconds:.1f}" for trial in results)
-        cells = subject.mutant or subject.scenario, len(lengths), times, lengths, subject.shortest or ""
+        servers = [trial.servers for trial in results if trial.servers]
+        cells = (
+            subject.mutant or subject.scenario,
+            len(lengths),
+            times,
+            lengths,
+            servers,
+            subject.shortest or "",
+        )
         print(f"| {' | '.join(map(str, cells))} |", flush=True)
     print(f"\nFound {total / trials:.1f} of {len(subjects)} in the mean of {trials} trials.")
     if ratios:
@@ -197,12 +232,25 @@ def report_speed(baseline: str, seconds: float) -> None:
     print(f"\nMedian ratio on the built-in scenarios: {median(ratios[:-1]):.1f}.")
 
 
+def report_invariant(trials: int) -> None:
+    """Print the step rates of Raft with and without an invariant, for equal seeds and numbers of examples."""
+    print("| servers | steps per CPU second | with an invariant | ratio |\n|---|---|---|---|")
+    for bounds in (RAFT_BOUNDS, FIVE_SERVERS):
+        rates: dict[bool, list[float]] = {False: [], True: []}
+        for number, has_invariant in product(range(trials), rates):
+            trial = run_trial(Subject("raft", bounds, has_invariant=has_invariant, examples=15), 600, number)
+            rates[has_invariant].append(trial.steps / trial.seconds)
+        plain, checked = map(median, rates.values())
+        print(f"| {bounds['servers']} | {plain:,.0f} | {checked:,.0f} | {checked / plain:.2f} |", flush=True)
+
+
 SUITES: Mapping[str, tuple[Callable[[], Sequence[Subject]], float, int]] = {
     "zoo": (lambda: RAFT + KUBERNETES, 10, 3),
     "figure-8": (lambda: [Subject("raft", RAFT_BOUNDS, "commit-old-term-by-count", 26)], 60, 10),
-    "mistakes": (mistakes, 10, 1),
+    "mistakes": (mistakes, 30, 1),
     "examples": (examples, 10, 1),
     "correct": (lambda: CORRECT, 10, 1),
+    "correct-drawn": (lambda: [Subject("raft", DRAWN_SERVERS)], 30, 3),
 }
 """The subjects, the CPU seconds of a trial, and the number of trials."""
 
@@ -214,16 +262,22 @@ def main() -> None:
         print(json.dumps(fuzz(Subject(*subject), seconds, number)))
         return
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
-    parser.add_argument("suite", choices=[*SUITES, "speed"])
+    parser.add_argument("suite", choices=[*SUITES, "speed", "invariant"])
+    parser.add_argument(
+        "names", nargs="*", help="only the subjects whose mutant has one of these in its name"
+    )
     parser.add_argument("--seconds", type=float, help="CPU seconds for each trial")
     parser.add_argument("--trials", type=int, help="trials for each subject")
     parser.add_argument("--baseline", default="34ba862", help="a commit (default: %(default)s)")
     options = parser.parse_args()
     if options.suite == "speed":
         report_speed(options.baseline, options.seconds or 5)
+    elif options.suite == "invariant":
+        report_invariant(options.trials or 3)
     else:
         subjects, seconds, trials = SUITES[options.suite]
-        report_bugs(subjects(), options.seconds or seconds, options.trials or trials)
+        chosen = [s for s in subjects() if any(name in str(s.mutant) for name in options.names or [""])]
+        report_bugs(chosen, options.seconds or seconds, options.trials or trials)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ import inspect
 import linecache
 from collections.abc import Callable, Sequence
 from copy import copy
-from functools import cache, lru_cache
+from functools import cache, cached_property, lru_cache
 from traceback import walk_tb
 from typing import Any
 
@@ -31,6 +31,11 @@ from seatrial.objects.results import Interpreter
 
 INVARIANT = "hypothesis_stateful_invariant"
 """The attribute that Hypothesis's ``@invariant`` sets on a method."""
+
+_NOT_IN_HYPOTHESIS = (
+    "it uses Hypothesis, but properties also run outside its tests, for shrinking and replay; "
+    "use print() instead of note() or event(), and @precondition instead of assume()"
+)
 
 
 def view_property(
@@ -77,6 +82,14 @@ class ViewCheck:
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
         )
+        self._callee = function if self._test is None else _without_proxies(function.__func__)  # type: ignore[attr-defined]  # a method
+        self._cached = [
+            name
+            for base in type(self._test).__mro__
+            for name, value in vars(base).items()
+            if isinstance(value, cached_property) and name not in vars(self._test)
+        ]
+        """Attributes that could carry a result for one state over to the next."""
         self.preconditions = () if self._test is None else getattr(function, INVARIANT).preconditions
         bodies = Body.of(function, type(self._test).__mro__[:-1])
         self._interpreter = Interpreter(bodies, is_condition=False)
@@ -86,6 +99,9 @@ class ViewCheck:
         except ModelError as error:
             raise WrongUsage(located(self.name, function, error)) from None
         self._watch()
+        reached = filter(inspect.isfunction, self._external.objects.values())
+        if any(other.__module__ == "hypothesis.control" for other in reached):
+            raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
 
     def _count_views(self) -> int:
         parameters = signature(self._function).parameters.values()
@@ -100,8 +116,7 @@ class ViewCheck:
 
     def _watch(self) -> None:
         self._external = ExternalState(instruments=False)
-        function = self._function if self._test is None else self._function.__func__  # type: ignore[attr-defined]  # a method
-        self._external.add((function, self.preconditions), "")
+        self._external.add((self._callee, self.preconditions), "")
         self._external.add(self._test, "self")
         self._external.undo_changes(restore=False)
 
@@ -122,21 +137,43 @@ class ViewCheck:
         except AssertionError as error:
             return False, _describe_assertion(error)
         except Exception as error:  # noqa: BLE001  # the user's code
+            self._refuse_misuse(error)
             return False, f"{self.name} raised {describe_exception(error)}"
         return False, result if isinstance(result, str) else ""
+
+    def _refuse_misuse(self, error: Exception) -> None:
+        """Raise WrongUsage for an exception that says nothing about the state."""
+        if isinstance(error, AttributeError) and self._test is not None and error.obj is self._test:
+            problem = f"self.{error.name} is not set; an attribute from a fixture exists only under pytest"
+        elif type(error).__module__ == "hypothesis.errors":
+            problem = _NOT_IN_HYPOTHESIS
+        else:
+            return
+        raise WrongUsage(located(self.name, self._function, problem)) from None
 
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
         view = self._view_of(local_states)
-        return view is None or not all(self._call(test, [view]) for test in self.preconditions)
+        try:
+            return view is None or not all(self._call(test, [view]) for test in self.preconditions)
+        except ModelError as error:
+            problem = str(error)
+        except Exception as error:  # noqa: BLE001  # the user's code
+            problem = f"its precondition raised {describe_exception(error)}; make it return a bool"
+        raise WrongUsage(located(self.name, self._function, problem))
 
     def evaluate(self, *states: tuple[Any, ...]) -> Any:
         """Return the function's own result, or raise its exception."""
         views = [*map(self._view_of, states)]
         if any(view is None for view in views):
             return True  # the system has not started, or a step has failed, which no-failure reports
-        function = self._function if self._test is None else self._function.__func__  # type: ignore[attr-defined]  # a method
-        return self._call(function, views)
+        try:
+            return self._call(self._callee, views)
+        except BaseException as error:
+            if type(error).__name__ != "Failed" or isinstance(error, Exception):
+                raise
+            # pytest.fail and pytest.raises end a test with an exception that is not an Exception.
+            raise AssertionError(str(error)).with_traceback(error.__traceback__) from None
 
     def _view_of(self, local_states: tuple[Any, ...]) -> ClusterView | None:
         parts = tuple(map(self._project, local_states))
@@ -156,17 +193,27 @@ class ViewCheck:
             try:
                 return function(test)
             finally:
+                for name in self._cached:
+                    vars(test).pop(name, None)
                 if earlier is self:
                     vars(test).pop("cluster", None)
                 else:
                     vars(test)["cluster"] = earlier
         finally:
-            if not self._external.is_unchanged() and (name := self._external.undo_changes()):
+            if not self._external.is_unchanged() and (changed := self._external.undo_changes()):
                 raise ModelError(
-                    f"it changes {name}, but states are checked once and in any order, so a property cannot "
-                    "keep a history. To compare two states, put a function of (before, after) in properties; "
-                    "to record something, use print() or hypothesis.event()"
+                    f"it changes {changed}, but states are checked once and in any order, so a property "
+                    "cannot keep a history. To compare two states, put a function of (before, after) in "
+                    "properties; to record something, use print()"
                 )
+
+
+def _without_proxies(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Remove the wrappers of ``@invariant`` and ``@precondition``, which only pass the call on."""
+    return inspect.unwrap(  # type: ignore[no-any-return]
+        function,
+        stop=lambda outer: not getattr(outer, "__globals__", {}).get("__name__", "").startswith("hypothesis"),
+    )
 
 
 def _describe_assertion(error: AssertionError) -> str:

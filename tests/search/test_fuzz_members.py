@@ -21,7 +21,7 @@ TOKEN = Scenario("token", "Two pass a token.", (), lambda *_: passing(), (one_to
 COPIED = evolve(TOKEN, name="copied", build=lambda *_: passing(keeps=True))
 
 
-def false(*_):
+def false(_):
     return False
 
 
@@ -36,7 +36,6 @@ def make_test(*bases, **members):
 @pytest.mark.parametrize(
     ("name", "value"),
     [
-        ("never_true", invariant()(false)),
         ("test_never_true", invariant()(false)),
         ("_step", rule()(false)),
         ("begin", initialize()(false)),
@@ -44,11 +43,8 @@ def make_test(*bases, **members):
         ("static", staticmethod(invariant()(false))),
         ("bound", classmethod(invariant()(false))),
         ("computed", property(invariant()(false))),
-        ("properties", [lambda server: False]),
-        ("properties", {"mine": false}),
+        ("properties", false),
         ("properties", ["no-such-property"]),
-        ("properties", [one_token, never_back]),
-        ("properties", property(lambda self: [false])),
         ("INVARIANTS", (partial(false, 1),)),
         ("invariant", staticmethod(false)),
         ("always", false),
@@ -56,7 +52,6 @@ def make_test(*bases, **members):
         ("extra_properties", [false]),
         ("propertys", [false]),
         ("raft_properties", [false]),
-        ("properties", {"mine": false}.values()),
         ("properties", iter([false])),
         ("Invariants", type("Invariants", (), {})),
         ("violates", "no-such-property"),
@@ -75,8 +70,25 @@ def test_unchecked_property_is_refused(name, value):
     own = make_test(**{name: value})
     inherited = type("TestMine", (type(own),), {})()
     for test in (own, inherited, make_test(type("Mixin", (), {name: value})), instance):
-        with pytest.raises(WrongUsage, match=rf"would ignore {name}\b.* in TestMine; add properties to"):
+        with pytest.raises(WrongUsage, match=rf"would ignore {name}\b.* in TestMine; make each check a"):
             test.test_keeps_its_properties()
+
+
+@pytest.mark.parametrize(
+    "value",
+    [[false], (false,), {"mine": false}, {"mine": false}.values(), property(lambda self: [false])],
+)
+def test_listed_properties_are_checked_even_if_a_test_uses_them(value, tmp_path):
+    members = {"properties": value, "test_more": lambda self: self.properties, "traces": tmp_path}
+    with pytest.raises(CheckFailed, match="false returned False"):
+        make_test(**members).test_keeps_its_properties()
+
+
+def test_an_invariant_on_the_instance_is_refused():
+    test = make_test()
+    test.never_true = invariant()(false)
+    with pytest.raises(WrongUsage, match=r"would ignore never_true \(@invariant\)"):
+        test.test_keeps_its_properties()
 
 
 def test_a_method_that_nothing_runs_is_no_user():
@@ -103,6 +115,8 @@ def test_state_machine_as_a_base_is_refused_when_defined():
         {"check_invariants": false, "test_more": lambda self: self.check_invariants()},
         {"helper": asserts, "middle": lambda self: self.helper(), "setup_method": lambda self: self.middle()},
         {"checks": ["disk"], "test_more": lambda self: self.checks, "safety": "see the README"},
+        {"properties": ["one-token"], "cluster": ["a", "b"], "start_from": pytest.fixture(false)},
+        {"properties": ["disk", "http://localhost:80"], "test_more": lambda self: self.properties},
         {"scenario": lease_lock, "properties": [no_stale_write]},
     ],
 )
@@ -113,8 +127,6 @@ def test_helpers_and_the_scenarios_own_properties_are_accepted(members):
 
 
 def test_a_built_in_scenario_can_be_given_a_property(tmp_path):
-    """The remedy in docs/fuzzing.md."""
-
     @always(Shape.ONE, Server, cites="")
     def first_term(server):
         """No server passes term 1."""

@@ -1,54 +1,50 @@
 """`Fuzz`, a pytest base class that fuzzes a scenario with Hypothesis.
 
-A failing run is shrunk, printed, and saved as a trace for ``seatrial replay``.
-`seatrial.checker.fuzzing.state_machine` generates the runs.
+`seatrial.checker.fuzzing.state_machine` generates the runs, and `seatrial.checker.fuzzing.counterexample`
+reports one that fails.
 """
 
 import sys
-from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import suppress
-from difflib import get_close_matches
 from math import inf
-from os.path import isfile
 from pathlib import Path
-from typing import ClassVar, TypeVar, cast
-from warnings import warn
+from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 
-from attrs import evolve
 from hypothesis import HealthCheck, Phase, seed
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
+from hypothesis.errors import Unsatisfiable
 from hypothesis.stateful import run_state_machine_as_test
+from hypothesis.strategies import SearchStrategy
 
-from seatrial.checker.case import Case, make_case
-from seatrial.checker.check import applicable_kinds, check_never, confirm_vacuity, find_unexercised
+from seatrial.checker.added import AddedProperty
 from seatrial.checker.clock import clock
-from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights, disabled_kinds
-from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.fuzzing.state_machine import NotRecovered, Run, Violated, make_state_machine
+from seatrial.checker.fuzzing.counterexample import explain
+from seatrial.checker.fuzzing.coverage import Coverage
+from seatrial.checker.fuzzing.members import listed_properties, own_properties, starting_run
+from seatrial.checker.fuzzing.models import Model, Models, NoValidSize
+from seatrial.checker.fuzzing.sizes import Sizes
+from seatrial.checker.fuzzing.state_machine import (
+    DrawingMachine,
+    Machine,
+    NotRecovered,
+    Run,
+    Violated,
+    make_state_machine,  # noqa: F401  # released in this module
+)
 from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 from seatrial.checker.fuzzing.unchecked import refuse_state_machine, refuse_unchecked
-from seatrial.checker.render.text.recovery import render_unmet
-from seatrial.checker.render.text.trace import render_trace
-from seatrial.checker.trace.file import Trace, make_trace, serialize
+from seatrial.checker.fuzzing.validation import check_spelling, check_types
 from seatrial.checker.trace.library import TRACES
-from seatrial.checker.trace.narrator import narrate
-from seatrial.checker.trace.replay import Replay
-from seatrial.checker.trace.trust import modules_of, trust_options
-from seatrial.core.atomic import write_atomically
-from seatrial.core.catalogue import property_name
 from seatrial.core.cleanup import with_cleanup
 from seatrial.core.encoding import Json
-from seatrial.core.errors import CheckFailed, ModelError, ModelWarning, WrongUsage, unknown_name
-from seatrial.core.local import LocalName
-from seatrial.core.printable import printable
+from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
-from seatrial.core.text import listed
 
 E = TypeVar("E", bound=BaseException)
 
-SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow,)
-"""A rule executes many model steps, which Hypothesis would report as slow."""
+SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow, HealthCheck.filter_too_much)
+"""A rule executes many model steps, and rejecting an invalid combination of parameters costs little."""
 
 SKIPPED_PHASES = (Phase.shrink, Phase.explain)
 """Hypothesis phases replaced by `seatrial.checker.fuzzing.shrink`.
@@ -60,11 +56,16 @@ Hypothesis could only shrink the seeds of its rules, whereas a short trace needs
 class Fuzz:
     """Base class for a pytest test that fuzzes a scenario with Hypothesis.
 
-    Subclass it under a name that pytest collects, and set the class attributes.
+    Subclass it under a name that pytest collects, and set the class attributes. Methods with Hypothesis's
+    ``@invariant()`` are checked after every step, and read the state from ``self.cluster``.
 
     Attributes:
         scenario: The scenario to fuzz, or its name. Required.
-        parameters: Values that override the defaults of the scenario or mutant.
+        parameters: Values that override the defaults of the scenario or mutant. A value may be a Hypothesis
+            strategy, from which each example draws.
+        properties: A list of functions to check besides the scenario's properties, as for `check`.
+        start_from: A `Cluster`, a trace, its file or id, or a function that returns one of these. Every run
+            continues it. Its parameters and mutant are the defaults.
         mutant: A mutant class or name, to fuzz instead of the correct protocol.
         traces: The directory in which counterexamples are saved.
         never: Names of witnesses, properties and action kinds that need not occur.
@@ -76,12 +77,14 @@ class Fuzz:
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile.
         fuzzed: Coverage statistics, set by the test and shown in pytest's summary.
+        cluster: In an invariant, the view of the state. For your editor, annotate it with the scenario's
+            view, as in ``cluster: RaftView``.
 
     Raises:
         CheckFailed: A run violates a property or does not recover, no run reaches a witness in `reaches`, or
             a required witness, property or action cannot occur.
-        WrongUsage: A setting or the model is invalid, or the class has a property that the scenario lacks,
-            such as a method with Hypothesis's ``@invariant``.
+        WrongUsage: A setting or the model is invalid, or the class has a member that looks like a check but
+            would be ignored, such as a method with Hypothesis's ``@rule``.
 
     Example:
         >>> class TestLeaseLock(Fuzz):
@@ -89,7 +92,9 @@ class Fuzz:
     """
 
     scenario: ClassVar[Scenario | str | None] = None
-    parameters: ClassVar[Mapping[str, int | None]] = {}
+    parameters: ClassVar[Mapping[str, Any] | SearchStrategy[Mapping[str, Any]]] = {}
+    properties: ClassVar[Collection[AddedProperty]] = ()
+    start_from: ClassVar[Any] = None
     mutant: ClassVar[type | str | None] = None
     traces: ClassVar[Path | str] = TRACES
     never: ClassVar[Collection[str]] = ()
@@ -101,6 +106,9 @@ class Fuzz:
     settings: ClassVar[Settings | None] = None
     fuzzed: ClassVar[Mapping[str, Json] | None] = None
 
+    if TYPE_CHECKING:  # not a setting; a subclass may narrow the type, or use the name for something else
+        cluster: Any
+
     def __init_subclass__(cls, **kwargs: object) -> None:
         __tracebackhide__ = True
         super().__init_subclass__(**kwargs)
@@ -109,8 +117,7 @@ class Fuzz:
     def test_keeps_its_properties(self) -> None:
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
-        _check_members(self)
-        _fuzz(type(self), TIME_BUDGET.get())
+        _fuzz(self, TIME_BUDGET.get())
 
     # Makes Hypothesis's pytest plugin report statistics for this test.
     test_keeps_its_properties.is_hypothesis_test = True  # type: ignore[attr-defined]
@@ -119,38 +126,25 @@ class Fuzz:
 SETTINGS = tuple(Fuzz.__annotations__)
 """The attribute names that a subclass can set."""
 
-NEWER_SETTINGS = ("reaches", "weights", "recovery_steps")
-"""Names that resemble these only get a warning, because subclasses written for 0.1 may use them."""
-
 
 @with_cleanup
-def _check_members(test: Fuzz) -> None:
+def _fuzz(test: Fuzz, seconds: float | None) -> None:
+    """Validate a test and run it. Usage errors are re-raised without Hypothesis's notes."""
     __tracebackhide__ = True
     fuzz = type(test)
-    if (scenario := fuzz.scenario) is not None:
-        refuse_unchecked(test, SETTINGS, lambda: make_case(scenario, fuzz.parameters, fuzz.mutant))
-
-
-@with_cleanup
-def _fuzz(fuzz: type[Fuzz], seconds: float | None) -> None:
-    """Validate a test class and run it. Usage errors are re-raised without Hypothesis's notes."""
-    __tracebackhide__ = True
-    for name in vars(fuzz):
-        if name in {"max_examples", "stateful_step_count", "derandomize"}:
-            message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
-            warn(message, ModelWarning, stacklevel=1)
-        suggestions = get_close_matches(name, SETTINGS, n=1, cutoff=0.75)
-        if name in SETTINGS or not suggestions:
-            continue
-        message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
-        if suggestions[0] not in NEWER_SETTINGS:
-            raise WrongUsage(message)
-        if not callable(getattr(fuzz, name)):
-            warn(message, ModelWarning, stacklevel=1)
+    check_spelling(test, SETTINGS)
     if fuzz.scenario is None:
         raise WrongUsage(f"{fuzz.__qualname__} has nothing to fuzz; set scenario = my_scenario in the class")
+    start = starting_run(test)
     try:
-        _run(fuzz, make_case(fuzz.scenario, fuzz.parameters, fuzz.mutant), seconds)
+        sizes = Sizes(fuzz.scenario, fuzz.parameters, fuzz.mutant, own_properties(test), start)
+        listed = listed_properties(test)
+        read = [name for name in SETTINGS if name != "properties" or listed]
+        refuse_unchecked(
+            test, read, listed, lambda: sizes.scenario if sizes.strategy else sizes.case().scenario
+        )
+        check_types(fuzz)
+        _run(fuzz, Models(fuzz, sizes), seconds)
     except (WrongUsage, BaseExceptionGroup) as failure:
         # Hypothesis reports an impure rule as a flaky test, which is an exception group.
         usage_error = next(_find_exceptions(WrongUsage, failure), None)
@@ -163,38 +157,64 @@ class _OutOfTime(BaseException):
     """Ends a test at its time budget. Hypothesis would take an `Exception` for a failure."""
 
 
-def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
+def _run(fuzz: type[Fuzz], models: Models, seconds: float | None) -> None:
     """Run the state machine, and attach a shrunk trace to each violation that it raises."""
     __tracebackhide__ = True
-    _validate(fuzz, case)
-    expected = {*map(property_name, fuzz.reaches)}
-    optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *expected}  # `expected` has its own check
-    runs: list[Run] = []
+    if models.sizes.strategy is None:
+        models.select(())
+    coverage, failed = Coverage(models), dict[BaseException, Model]()
     deadline = inf if seconds is None else clock.now() + seconds
 
     def on_run_end(run: Run) -> None:
         nonlocal deadline
-        runs.append(evolve(run, actions=()))
-        if isinstance(sys.exception(), Exception | ModelError):  # Hypothesis still has to replay this failure
-            deadline = inf
+        assert models.current is not None
+        coverage.add(models.current, run)
+        if isinstance(error := sys.exception(), Exception | ModelError):
+            failed[error], deadline = models.current, inf  # Hypothesis still has to replay this failure
         if clock.now() >= deadline:
             raise _OutOfTime
 
-    machine = make_state_machine(
-        case.system,
-        case.checked,
-        name=f"{fuzz.__module__}.{fuzz.__qualname__}",
-        rests=fuzz.rests,
-        bursts=fuzz.bursts,
-        on_run_end=on_run_end,
-        weights=fuzz.weights,
-        liveness=case.liveness,
-        recovery_steps=fuzz.recovery_steps,
-    )
-    if (class_seed := getattr(fuzz, "_hypothesis_internal_use_seed", None)) is not None:  # set by `@seed`
-        machine = seed(class_seed)(machine)
+    try:
+        try:
+            with suppress(_OutOfTime, NoValidSize):
+                run_state_machine_as_test(
+                    _machine(fuzz, models, on_run_end), settings=_settings(fuzz, seconds)
+                )
+            models.check_fitted()
+            coverage.assert_not_vacuous()
+        except Exception as error:
+            if isinstance(error, Unsatisfiable):
+                models.check_fitted()
+            if not isinstance(error, WrongUsage):
+                models.check_determinism()  # an impure rule may have caused the failure
+            raise
+        models.check_determinism()
+    except (Violated, NotRecovered, BaseExceptionGroup) as failure:
+        for found in (*_find_exceptions(Violated, failure), *_find_exceptions(NotRecovered, failure)):
+            assert models.current is not None
+            explain(found, models, failed.get(found, models.current), [*coverage.sizes])
+        raise failure.with_traceback(None) from failure.__cause__
+    finally:
+        fuzz.fuzzed = coverage.statistics()
+    coverage.assert_reached()
+
+
+def _machine(fuzz: type[Fuzz], models: Models, on_run_end: Callable[[Run], None]) -> type[Machine]:
+    """Return the state machine. Hypothesis stores failing examples under its name."""
+    members = {
+        "sizes": models.sizes.strategy,
+        "select": staticmethod(models.draw),
+        "on_run_end": staticmethod(on_run_end),
+    }
+    base = Machine if models.sizes.strategy is None else DrawingMachine
+    machine = type(f"{fuzz.__module__}.{fuzz.__qualname__}", (base,), members)
+    class_seed = getattr(fuzz, "_hypothesis_internal_use_seed", None)  # set by `@seed`
+    return machine if class_seed is None else seed(class_seed)(machine)
+
+
+def _settings(fuzz: type[Fuzz], seconds: float | None) -> Settings:
     current = fuzz.settings or Settings()
-    settings = Settings(
+    return Settings(
         current,
         max_examples=current.max_examples if seconds is None else sys.maxsize,
         derandomize=current.derandomize and seconds is None,  # or each night would repeat the last
@@ -202,124 +222,6 @@ def _run(fuzz: type[Fuzz], case: Case, seconds: float | None) -> None:
         suppress_health_check={*current.suppress_health_check, *SUPPRESSED_HEALTH_CHECKS},
         phases=[phase for phase in current.phases if phase not in SKIPPED_PHASES],
     )
-    try:
-        with case.checking_determinism():
-            with suppress(_OutOfTime):
-                run_state_machine_as_test(machine, settings=settings)
-            _assert_not_vacuous(case, runs, machine.table.inspector.evaluated, optional)
-    except (Violated, NotRecovered, BaseExceptionGroup) as failure:
-        for violated in _find_exceptions(Violated, failure):
-            _attach_trace(case, violated, Path(fuzz.traces))
-        for unrecovered in _find_exceptions(NotRecovered, failure):
-            unrecovered.__notes__ = [printable(render_unmet(unrecovered.unmet))]
-        raise failure.with_traceback(None) from None
-    finally:
-        fuzz.fuzzed = _statistics(case, runs, optional, checks_liveness=fuzz.recovery_steps > 0)
-    if missed := sorted(expected - _reached(runs)):
-        raise CheckFailed(f"no run reached {listed(missed)}; fuzz for longer, or raise the scenario's bounds")
-
-
-def _validate(fuzz: type[Fuzz], case: Case) -> None:
-    """Raise WrongUsage if a setting does not fit the scenario."""
-    check_never(case, fuzz.never)
-    check_weights(case.system, fuzz.weights, case.name)
-    if not isinstance(cast("object", fuzz.settings), Settings | None):
-        raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
-    if isfile(fuzz.traces):  # noqa: PTH113  # Path.is_file raises an error in an unreadable directory
-        raise WrongUsage(f"traces must be a directory, but {fuzz.traces} is a file; choose another path")
-    if isinstance(fuzz.reaches, str):
-        raise WrongUsage(f"reaches must be a collection of names; write reaches = [{fuzz.reaches!r}]")
-    witnesses = [prop.name for prop in case.checked if prop.is_witness]
-    for name in map(property_name, fuzz.reaches):
-        if name not in witnesses:
-            raise unknown_name("witness", name, witnesses, owner=case.name)
-    if type(fuzz.recovery_steps) is not int or fuzz.recovery_steps < 0:
-        raise WrongUsage(
-            f"invalid recovery_steps: {fuzz.recovery_steps!r}; use a number of steps, such as 500"
-        )
-    if fuzz.recovery_steps:
-        check_has_liveness(case, "recovery_steps")
-
-
-def _assert_not_vacuous(
-    case: Case, runs: Sequence[Run], evaluated: Collection[str], never: Collection[str]
-) -> None:
-    """Fail if a required event cannot occur, or if searching for it finds a violation."""
-    __tracebackhide__ = True
-    unexercised = find_unexercised(
-        case, never, reached=_reached(runs), evaluated=evaluated, taken=_taken(runs)
-    )
-    missing, violation = confirm_vacuity(case, unexercised, never)
-    if violation is not None:
-        raise Violated(violation)
-    if missing:
-        raise CheckFailed(
-            f"vacuous: no run violated a property, but this never occurred: {listed(missing)}; "
-            f"if that is intended, set never = {missing[:1]}"
-        )
-
-
-def _statistics(
-    case: Case, runs: Sequence[Run], never: Collection[str], *, checks_liveness: bool
-) -> Mapping[str, Json]:
-    """Return run counts and coverage as JSON values, for the pytest plugin."""
-    witnesses = {prop.name for prop in case.checked if prop.is_witness}
-    reached, taken = _reached(runs), _taken(runs)
-    expected = set(applicable_kinds(case)) - {*never, *case.scenario.not_required(case.parameters)}
-    return {
-        "scenario": case.name if case.mutant is None else f"{case.name} with the mutant {case.mutant}",
-        "runs": len(runs),
-        "steps": taken.total(),
-        "reached": sorted(reached),
-        "not reached": sorted(witnesses - reached),
-        "taken": sorted(taken),
-        "never taken": sorted(expected - taken.keys()),
-        "not checked": [] if checks_liveness else [prop.name for prop in case.liveness],
-        "recoveries": sum(len(run.recoveries) for run in runs),
-        "inconclusive": sum(run.recoveries.count(False) for run in runs),
-    }
-
-
-def _reached(runs: Sequence[Run]) -> frozenset[str]:
-    return frozenset[str]().union(*(run.witnesses for run in runs))
-
-
-def _taken(runs: Sequence[Run]) -> Counter[str]:
-    return sum((run.taken for run in runs), Counter[str]())
-
-
-def _attach_trace(case: Case, violated: Violated, directory: Path) -> None:
-    """Shrink a violation, save its trace, and attach the trace and replay command to the exception."""
-    if violated.violation.loop is None:  # a lasso is already shrunk
-        prop = next(prop for prop in case.checked if prop.name == violated.violation.property)
-        violated.violation = shrink(case.system, prop, violated.violation, case.checked)
-    trace = make_trace(case.name, case.parameters, case.mutant, case.system, violated.violation)
-    violated.trace = trace
-    hint = _save(case, trace, directory)
-    replayed = Replay(
-        trace, case.scenario, case.system, violated.violation.actions, trace.finding, len(trace.actions)
-    )
-    rendered = render_trace(trace, case.scenario, narrate(replayed))
-    # Replace Hypothesis's notes, which describe the run before shrinking.
-    violated.__notes__ = [printable(f"\n{rendered}\n\n{hint}")]
-
-
-def _save(case: Case, trace: Trace, directory: Path) -> str:
-    """Save a trace. Return a line that says how to replay it, or why it could not be saved."""
-    path = directory / f"{trace.id}.json"
-    try:
-        directory.mkdir(parents=True, exist_ok=True)
-        write_atomically(path, serialize(trace).encode())
-    except OSError as error:
-        remedy = "set traces to a writable directory"
-        return f"The trace could not be saved in {directory}: {error.strerror}; {remedy}."
-    if isinstance(case.name, LocalName) or isinstance(case.mutant, LocalName):
-        return (
-            f"The trace is in {path}. For a file that replays, define the model at the top level of a module."
-        )
-    modules = modules_of(case.name, case.mutant)
-    where = f" (where Python can import {' and '.join(modules)})" if modules else ""
-    return f"To replay it{where}: seatrial replay {path}{trust_options(case.name, case.mutant)}"
 
 
 def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import sys
 from argparse import SUPPRESS, ArgumentTypeError
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import pairwise
 from math import inf
@@ -26,6 +26,9 @@ PROPERTY = "seatrial-fuzzed"
 """The key of the statistics in test reports and JUnit files."""
 
 OPTION, SHORT_OPTION = "--seatrial-fuzz-time", "--fuzz-time"
+
+MAX_LISTED = 10
+"""The summary gives only the range of a parameter that took more values than this."""
 
 _STARTED = pytest.StashKey[int]()
 """The number of `Fuzz` tests that this process has started."""
@@ -152,6 +155,9 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
         missed = {name for stats in group for name in stats["not reached"]} - reached
         never_taken = {name for stats in group for name in stats["never taken"]} - taken
         parts = [f"{scenario}: {runs:,} runs, {steps:,} steps"]
+        parts += _describe_sizes(group)
+        own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
+        parts += [f"own properties: {', '.join(own)}"] if own else []
         parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
         parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
         parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
@@ -162,3 +168,24 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
         if unchecked := [] if checks else group[0].get("not checked"):
             parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
         yield "; ".join(parts)
+
+
+def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the values of the drawn parameters, and the number of invalid combinations."""
+    sizes: dict[str, list[Any]] = {}
+    for stats in group:
+        for name, values in stats.get("sizes", {}).items():
+            sizes[name] = [*dict.fromkeys([*sizes.get(name, ()), *values])]
+    texts = []
+    for name, values in sizes.items():
+        numbers = sorted(value for value in values if isinstance(value, int))
+        shown = (
+            [f"{len(numbers)} values from {numbers[0]} to {numbers[-1]}"] if numbers[MAX_LISTED:] else numbers
+        )
+        others = [value for value in values if not isinstance(value, int)]
+        texts.append(f"{name} = {', '.join(map(str, [*shown, *others]))}")
+    if texts:
+        yield f"sizes tried: {' and '.join(texts)}"
+    if rejected := [stats for stats in group if stats.get("rejected")]:
+        count = sum(stats["rejected"] for stats in rejected)
+        yield f"draws rejected: {count:,}, such as {rejected[0]['first rejected']}"

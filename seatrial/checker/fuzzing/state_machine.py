@@ -8,18 +8,19 @@ example database.
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from random import Random
-from typing import ClassVar
+from typing import Any, ClassVar
 
 from attrs import Factory, frozen
-from hypothesis import event
+from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.execution import Violated as Violated  # noqa: PLC0414  # released under this name
 from seatrial.checker.fuzzing.explorer import Explorer
-from seatrial.checker.fuzzing.recovery import Unmet, check_recovery
+from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery
 from seatrial.checker.fuzzing.table import Table
+from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
@@ -58,27 +59,46 @@ class Run:
         return Counter(action.kind for action in self.actions)
 
 
-class Machine(RuleBasedStateMachine):
-    """A tree of runs of one system. `make_state_machine` sets the class attributes."""
+@frozen
+class Target:
+    """A system to fuzz, and how. `known` is a violation that needs no search."""
 
-    table: ClassVar[Table]
-    weights: ClassVar[Mapping[str, float]]
-    liveness: ClassVar[Sequence[LivenessProperty]]
-    recovery_steps: ClassVar[int]
+    table: Table
+    weights: Mapping[str, float]
+    liveness: Sequence[LivenessProperty] = ()
+    recovery_steps: int = 0
+    known: Violation | None = None
+
+    def check_recovery(self, execution: Execution, random: Random) -> Outcome | None:
+        """Run a recovery check, if there are any."""
+        steps = self.recovery_steps
+        return check_recovery(execution, self.liveness, random, steps) if steps else None
+
+
+class Machine(RuleBasedStateMachine):
+    """A tree of runs of one system. A subclass sets the class attributes."""
+
+    select: ClassVar[Callable[[Any], Target | None]]
+    """Returns the target for the drawn parameters, or None if they are invalid."""
     on_run_end: ClassVar[Callable[[Run], None]]
 
     def __init__(self) -> None:
         super().__init__()
-        type(self).table = self.table.within_capacity()
         self.random = Random(0)  # noqa: S311  # not for secrets
-        self.execution = Execution(self.table)
         self.recoveries: list[bool] = []
 
     @initialize(seed=SEEDS)
     def start(self, seed: bytes) -> None:
         """Check the initial state."""
+        self._start(seed, None)
+
+    def _start(self, seed: bytes, drawn: Any) -> None:
+        self.target = type(self).select(drawn) or reject()
+        self.execution = Execution(self.target.table)
         self.random.seed(seed)
-        self.explorer = Explorer(self.execution, self.random, self.weights)
+        self.explorer = Explorer(self.execution, self.random, self.target.weights)
+        if self.target.known is not None:
+            raise Violated(self.target.known)
 
     @rule(seed=SEEDS)
     def partition(self, seed: bytes) -> None:
@@ -123,22 +143,45 @@ class Machine(RuleBasedStateMachine):
     def _run(self, failure: Callable[[], None], seed: bytes) -> None:
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
-        if self.recovery_steps:
-            outcome = check_recovery(self.execution, self.liveness, self.random, self.recovery_steps)
+        if outcome := self.target.check_recovery(self.execution, self.random):
             self.recoveries.append(not outcome.is_inconclusive)
             if outcome.unmet is not None:
                 raise NotRecovered(outcome.unmet)
 
     def teardown(self) -> None:
+        if not hasattr(self, "execution"):  # the example ended before it had a valid size
+            return
         execution = self.execution
         actions = tuple(move.action for move in execution.moves())
         taken = +Counter(execution.taken_by_name())
-        run = Run(actions, self.table.witnesses(execution.ever_reached), taken, tuple(self.recoveries))
+        run = Run(actions, execution.table.witnesses(execution.ever_reached), taken, tuple(self.recoveries))
         for witness in sorted(run.witnesses):
             event(f"reached: {witness}")
         for kind in sorted(run.taken):
             event(f"taken: {kind}")
         type(self).on_run_end(run)
+
+
+class DrawingMachine(Machine):
+    """A machine in which each example draws its parameters from `sizes`."""
+
+    sizes: ClassVar[st.SearchStrategy[Any]]
+
+    @initialize(seed=SEEDS, data=st.data())
+    def start(self, seed: bytes, data: st.DataObject) -> None:
+        """Draw the parameters, and check the initial state."""
+        self._start(seed, data.draw(self.sizes, label="parameters"))
+
+
+def combined_weights(
+    system: System, rests: Mapping[str, int], bursts: Mapping[str, int], weights: Mapping[str, float]
+) -> dict[str, float]:
+    """Return the weight of each action kind. `weights` override what `rests` and `bursts` imply."""
+    implied = {
+        kind.name: bursts.get(kind.name, 1) ** 0.5 / (1 + rests.get(kind.name, 0) / 4) or 1.0
+        for kind in system.kinds
+    }
+    return implied | dict(weights)
 
 
 @renamed(ended="on_run_end")
@@ -167,15 +210,12 @@ def make_state_machine(
         liveness: The properties to check after a recovery.
         recovery_steps: The maximum length of the recovery after each rule, or 0 for none.
     """
-    implied = {
-        kind.name: (bursts or {}).get(kind.name, 1) ** 0.5 / (1 + (rests or {}).get(kind.name, 0) / 4) or 1.0
-        for kind in system.kinds
-    }
-    members = {
-        "table": Table(system, properties),
-        "weights": implied | dict(weights or {}),
-        "liveness": liveness,
-        "recovery_steps": recovery_steps,
-        "on_run_end": staticmethod(on_run_end),
-    }
-    return type(name, (Machine,), members)
+    combined = combined_weights(system, rests or {}, bursts or {}, weights or {})
+
+    def select(_: None) -> Target:
+        machine.table = machine.table.within_capacity()
+        return Target(machine.table, combined, liveness, recovery_steps)
+
+    members = {"select": staticmethod(select), "on_run_end": staticmethod(on_run_end)}
+    machine: Any = type(name, (Machine,), {"table": Table(system, properties), **members})
+    return machine  # type: ignore[no-any-return]

@@ -1,4 +1,4 @@
-"""Refuse members of a `Fuzz` class that look like properties. Only the scenario's properties are checked."""
+"""Refuse members of a `Fuzz` class that look like checks, but that no run would evaluate."""
 
 import dis
 import re
@@ -9,13 +9,15 @@ from types import CodeType
 
 from hypothesis.stateful import RuleBasedStateMachine
 
-from seatrial.checker.case import Case
 from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
+from seatrial.core.scenario import Scenario
+
+_INVARIANT = "hypothesis_stateful_invariant"
 
 _DECORATORS = {
-    "hypothesis_stateful_invariant": "@invariant",
+    _INVARIANT: "@invariant",
     "hypothesis_stateful_rule": "@rule",
     "hypothesis_stateful_initialize_rule": "@initialize",
     "hypothesis_stateful_preconditions": "@precondition",
@@ -38,48 +40,72 @@ _RUN_BY_PYTEST = re.compile(r"test|pytest|(setup|teardown)_(method|class)$")
 _FIXTURE_MARKS = ("_fixture_function_marker", "_pytestfixturefunction")
 
 _REMEDY = (
-    "add properties to the scenario, with @my_scenario.always, and actions to its processes, with @may; "
-    "for a built-in scenario, see “Your own properties” in docs/fuzzing.md"
+    "make each check a plain method with @invariant() and a name that does not start with test, or list its "
+    "function in properties = [...]. For rules of your own, drive a Cluster from a RuleBasedStateMachine; "
+    "see docs/scripting.md"
 )
+
+
+def is_invariant(test: object, name: str) -> bool:
+    """Return whether a member is a method with ``@invariant``, which pytest would not take for a test."""
+    value = getattr_static(test, name, None)
+    is_method = isfunction(value) and name not in vars(test)
+    return is_method and _has(value, _INVARIANT) and not name.startswith("test")
+
+
+def is_fixture(value: object) -> bool:
+    """Return whether a value is a pytest fixture."""
+    return any(_has(value, key) for key in _FIXTURE_MARKS)
 
 
 def refuse_state_machine(cls: type) -> None:
     """Raise WrongUsage for a Hypothesis state machine, which pytest would skip because of its constructor."""
     if issubclass(cls, RuleBasedStateMachine):
         raise WrongUsage(
-            f"{cls.__name__} is also a RuleBasedStateMachine, whose rules and invariants Fuzz does not run; "
+            f"{cls.__name__} is also a RuleBasedStateMachine, whose rules Fuzz does not run; "
             f"remove that base class, and {_REMEDY}"
         )
 
 
-def refuse_unchecked(test: object, settings: Collection[str], make_case: Callable[[], Case]) -> None:
-    """Raise WrongUsage if a test, or a class that it inherits from, has a property that no run checks."""
+def refuse_unchecked(
+    test: object, settings: Collection[str], listed: Collection[object], scenario: Callable[[], Scenario]
+) -> None:
+    """Raise WrongUsage if a test, or a class that it inherits from, has a property that no run checks.
+
+    `settings` are the members that the test reads, and `listed` the items of its ``properties``.
+    """
     __tracebackhide__ = True
-    members = {
-        name: list(_contents(getattr_static(test, name)))
-        for name in dir(test)
-        if name not in settings and not name.startswith("__")
-    }
-    used, unchecked = _used_names(type(test), members), []
-    for name, items in members.items():
+    used, unchecked = used_names(test), []
+    for name, items in _members(test).items():
+        if name in settings or is_invariant(test, name):
+            continue
         marks = [mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)]
         suspects = [item for item in items if name not in used and _is_suspect(name, item)]
-        if marks or (suspects and not _are_checked(suspects, make_case())):
+        if marks or (suspects and not _are_checked(suspects, listed, scenario())):
             unchecked.append(f"{name} ({marks[0]})" if marks else name)
     if unchecked:
         raise WrongUsage(
-            f"Fuzz checks only the scenario's properties, and would ignore {', '.join(unchecked)} in "
-            f"{type(test).__name__}; {_REMEDY}. If it is a helper, rename it or move it out of the class"
+            f"Fuzz would ignore {', '.join(unchecked)} in {type(test).__name__}; {_REMEDY}. "
+            "If it is a helper, rename it or move it out of the class"
         )
 
 
-def _used_names(cls: type, members: Mapping[str, list[object]]) -> set[str]:
-    """Return the members that pytest runs, and the names that those or the tests of related classes use."""
+def _members(test: object) -> dict[str, list[object]]:
+    return {name: [*_contents(getattr_static(test, name))] for name in dir(test) if not name.startswith("__")}
+
+
+def used_names(test: object) -> set[str]:
+    """Return the members that pytest or the fuzzer runs, and the names that those or related tests use."""
+    cls, members = type(test), _members(test)
     names = [
-        name
-        for name, items in members.items()
-        if _RUN_BY_PYTEST.match(name) or any(_has(item, key) for item in items for key in _FIXTURE_MARKS)
+        name for name, items in members.items() if _RUN_BY_PYTEST.match(name) or any(map(is_fixture, items))
     ]
+    for name in members:
+        if is_invariant(test, name):
+            names.append(name)
+            members[name] += getattr(getattr_static(test, name), _INVARIANT).preconditions
+    for start in filter(isfunction, members["start_from"]):
+        names += _attributes_in(start.__code__)
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
         is_own = not base.__module__.startswith(("seatrial.", "builtins"))
         siblings: list[type] = type.__subclasses__(base) if is_own else []
@@ -140,12 +166,12 @@ def _is_suspect(name: str, item: object) -> bool:
     return is_code and bool(_FUNCTION_NAME.search(name))
 
 
-def _are_checked(items: list[object], case: Case) -> bool:
-    """Return whether every item is one of the scenario's own properties, or its name or function."""
-    properties: list[Property | LivenessProperty] = [*case.checked, *case.liveness]
-    definitions = getattr(getattr(case.scenario, "source", None), "definitions", ())
+def _are_checked(items: list[object], listed: Collection[object], scenario: Scenario) -> bool:
+    """Return whether every item is `listed`, or is a property of the scenario, or its name or function."""
+    properties = scenario.all_properties
+    definitions = getattr(getattr(scenario, "source", None), "definitions", ())
     functions = [
         function for definition in definitions for function in (definition.function, definition.after)
     ]
-    known = [*properties, *(prop.name for prop in properties), *functions]
+    known = [*properties, *(prop.name for prop in properties), *functions, *_contents([*listed])]
     return all(item in known for item in items)

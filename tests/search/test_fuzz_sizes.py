@@ -1,0 +1,225 @@
+"""`Fuzz` with parameters that are drawn from Hypothesis strategies."""
+
+import os
+import subprocess
+import sys
+import tarfile
+from io import BytesIO
+from itertools import count
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from hypothesis import Phase, seed, settings
+from hypothesis import strategies as st
+from hypothesis.database import InMemoryExampleDatabase
+from toys import below, counters
+
+from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
+from seatrial.checker.fuzzing import models, shrink_size
+from seatrial.checker.fuzzing.pytest_plugin import summary
+from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
+from seatrial.core import Parameter, Scenario
+from seatrial.model.raft.rules import Raft
+
+ROOT = Path(__file__).parents[2]
+QUICK = settings(max_examples=20, stateful_step_count=5, derandomize=True, database=None)
+
+COUNTERS = Scenario(
+    "counters",
+    "Some counters count up to a limit, and must stay below 4.",
+    (Parameter("group-size", "counters", 1, minimum=1), Parameter("limit", "the highest count", 3)),
+    lambda values, _: counters(*[values["limit"]] * values["group-size"]),
+    (below(4),),
+    check_parameters=lambda values: "--group-size is too large" if values["group-size"] > 20 else None,
+)
+
+
+@pytest.fixture(autouse=True)
+def _small_effort_in_a_temporary_directory(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(shrink_size, "STEPS_PER_SIZE", 1000)
+
+
+def run(parameters, decorator=lambda cls: cls, **members):
+    members = {"scenario": COUNTERS, "parameters": parameters, "settings": QUICK, **members}
+    test = decorator(type("TestMine", (Fuzz,), members))()
+    test.test_keeps_its_properties()
+    return test.fuzzed
+
+
+def failure_of(parameters, **members):
+    with pytest.raises(CheckFailed) as failed:
+        run(parameters, **members)
+    return failed.value
+
+
+def test_the_summary_lists_the_sizes_and_the_rejected_draws():
+    (line,) = summary([run({"group_size": st.sampled_from([2, 21, 1]), "limit": 2})])
+    assert "; sizes tried: group_size = 1, 2; draws rejected: " in line
+    assert line.endswith("such as group_size=21 (group_size is too large)")
+
+
+def test_the_summary_gives_a_range_for_many_values():
+    stats = run({}) | {"sizes": {"terms": [*range(3, 30), None]}}
+    assert "sizes tried: terms = 27 values from 3 to 29, None" in next(iter(summary([stats])))
+
+
+@pytest.mark.parametrize(
+    ("parameters", "message"),
+    [
+        ({"group_size": st.integers(0, 3)}, "invalid group_size: 0; use an integer ≥ 1"),
+        ({"group-size": st.integers(0, 3)}, "invalid group-size: 0; use an integer ≥ 1"),
+        ({"group_size": 0}, "invalid group_size: 0; use an integer ≥ 1"),
+        ({"group_size": st.just(1), "limit": -1}, "invalid limit: -1; use an integer ≥ 0"),
+        ({"limit": st.just([1])}, "invalid limit: [1]; use a strategy for integers or text"),
+        ({"limt": st.just(1)}, "counters has no parameter 'limt'; did you mean limit?"),
+        ({"group_size": 1, "group-size": st.just(1)}, "group_size and group-size are the same parameter"),
+        ({"group_size": st.integers(21, 22)}, "no valid parameters were drawn; the first were group_size=21"),
+        (st.integers(), "invalid parameters: 0; use a dictionary"),
+    ],
+)
+def test_an_invalid_value_is_one_error(parameters, message):
+    with pytest.raises(WrongUsage) as failed:
+        run(parameters)
+    assert str(failed.value).startswith(message)
+    assert not hasattr(failed.value, "__notes__")
+
+
+def test_a_misspelled_name_is_an_error_at_every_size():
+    with pytest.raises(WrongUsage, match="no witness 'nothing'"):
+        run({"limit": st.integers(1, 3)}, reaches=["nothing"])
+
+
+@pytest.mark.parametrize(
+    ("parameters", "smallest"),
+    [
+        ({"group_size": st.sampled_from([7, 5, 3]), "limit": st.sampled_from([9, 6, 2])}, (3, 6)),
+        ({"limit": st.integers(0, 40).map(lambda number: 40 - number)}, (1, 4)),
+        (st.sampled_from([6, 5, 2]).map(lambda number: {"group_size": number, "limit": number}), (5, 5)),
+    ],
+)
+def test_a_failure_shrinks_within_the_strategies(parameters, smallest):
+    failure = failure_of(parameters)
+    assert smallest == tuple(failure.trace.parameters.values())
+    assert 4 == len(failure.violation.actions) == replay(failure.trace).seen_after
+    assert "(first found with " in failure.__notes__[0]
+
+
+class HalfIsEnough(Raft):
+    def vote_quorum(self):
+        return (len(self.servers) + 1) // 2
+
+
+@pytest.mark.slow
+def test_a_failure_moves_to_a_group_that_needs_another_run():
+    """The bug needs an even number of servers."""
+    parameters = {"servers": st.sampled_from([6, 4, 3]), "terms": 1, "in_flight": None}
+    longer = settings(QUICK, stateful_step_count=300, max_examples=1)  # the first example has the first value
+    failure = failure_of(parameters, scenario="raft", mutant=HalfIsEnough, settings=longer)
+    assert "Drawn parameters: servers=4 (first found with servers=6)" == failure.__notes__[0]
+
+
+def test_a_seed_determines_the_sizes():
+    random = settings(QUICK, derandomize=False, max_examples=4)
+    first, again, other = (
+        run({"group_size": st.integers(1, 20)}, seed(n), settings=random) for n in (1, 1, 2)
+    )
+    assert first == again != other
+
+
+def test_the_database_replays_the_size():
+    stored = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=500)
+    first, again = (
+        failure_of({"limit": st.integers(0, 50)}, settings=settings(stored, phases=[phase])).__notes__
+        for phase in (Phase.generate, Phase.reuse)
+    )
+    assert first == again
+
+
+def test_a_long_test_keeps_few_models(monkeypatch):
+    """The clock advances by a second with each example."""
+    monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    monkeypatch.setattr(models, "MAX_MODELS", 2)
+    kept, select = [], models.Models.select
+
+    def recording(self, size):
+        model = select(self, size)
+        kept.append(len(self._kept))
+        return model
+
+    monkeypatch.setattr(models.Models, "select", recording)
+    token = TIME_BUDGET.set(40)
+    try:
+        stats = run({"group_size": st.integers(1, 20)})
+        with pytest.raises(WrongUsage, match="no valid parameters"):
+            run({"group_size": st.integers(min_value=21)})
+    finally:
+        TIME_BUDGET.reset(token)
+    assert (40, 2) == (stats["runs"], max(kept))
+    assert len(stats["sizes"]["group_size"]) > 2
+
+
+def test_a_test_is_vacuous_only_if_it_is_at_every_size():
+    assert ["add"] == run({"limit": st.integers(0, 1)})["taken"]
+    assert "this never occurred: add" in str(failure_of({"limit": 0, "group_size": st.integers(1, 2)}))
+
+
+def test_a_bound_that_the_starting_run_exceeds_is_rejected():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.elect("n2")
+    few = settings(QUICK, max_examples=3)
+    stats = run({"terms": st.integers(1, 2)}, scenario="raft", start_from=cluster, settings=few)
+    assert {"terms": [2]} == stats["sizes"]
+    assert "exceeds the bound" in stats["first rejected"]
+
+
+WITHOUT_STRATEGIES = """
+from hypothesis import seed, settings
+from hypothesis.database import InMemoryExampleDatabase
+from seatrial import CheckFailed, Fuzz
+
+for decorator, derandomize in ((seed(7), False), (lambda cls: cls, True)):
+    for members in (
+        {"scenario": "raft", "parameters": {"servers": 4, "crashes": 1}, "weights": {"crash": 3}},
+        {"scenario": "raft", "mutant": "vote-not-persisted", "parameters": {"in-flight": None}},
+        {"scenario": "raft-progress", "recovery_steps": 50, "rests": {"time-out": 4}},
+        {"scenario": "lease-lock", "mutant": "trusting"},
+    ):
+        chosen = settings(max_examples=3, stateful_step_count=25, derandomize=derandomize, database=None)
+        test = decorator(type("TestMine", (Fuzz,), {"settings": chosen, **members}))()
+        try:
+            test.test_keeps_its_properties()
+        except CheckFailed as failure:
+            print(failure.trace and failure.trace.id)
+        print(test.fuzzed)
+
+class TestStored(Fuzz):
+    scenario, mutant = "lease-lock", "trusting"
+    settings = settings(database=InMemoryExampleDatabase(), derandomize=False)
+
+try:
+    TestStored().test_keeps_its_properties()
+except CheckFailed:
+    print(min(TestStored.settings.database.data))
+"""
+
+
+@pytest.mark.slow
+def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
+    """The release is run, because the runs for a seed also depend on the version of Hypothesis."""
+    archive = ["git", "archive", "2a64200", "seatrial"]
+    git = subprocess.run(archive, cwd=ROOT, capture_output=True, check=False)
+    if git.returncode:
+        pytest.skip("needs the history of the repository")
+    with tarfile.open(fileobj=BytesIO(git.stdout)) as archive:
+        archive.extractall(tmp_path / "release", filter="data")
+    released, current = (
+        subprocess.check_output(
+            [sys.executable, "-c", WITHOUT_STRATEGIES], env=os.environ | {"PYTHONPATH": str(path)}, text=True
+        )
+        for path in (tmp_path / "release", ROOT)
+    )
+    assert "ST-" in released
+    assert released == current
