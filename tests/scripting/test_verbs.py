@@ -302,7 +302,7 @@ def test_clients_are_on_no_side_of_a_partition():
 
 @pytest.mark.slow
 def test_a_story_ends_alike_on_the_model_and_on_etcd():
-    """etcd's Raft library shares no code with the model, and is driven by the same verbs."""
+    """The Raft library of etcd shares no code with the model, and is driven by the same verbs."""
     etcd_driver_command()
     views = []
     for name in ("raft-etcd", "raft@etcd"):

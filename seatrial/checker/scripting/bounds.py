@@ -12,6 +12,7 @@ from attrs import evolve
 from seatrial.checker.case import Case
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
+from seatrial.core.scenario import Scenario
 from seatrial.core.system import GlobalState, System
 
 Values = Mapping[str, int | None]
@@ -28,6 +29,15 @@ def without_bounds(system: System) -> System:
         system.network, capacity=None, copies=None if system.network.bag else system.network.copies
     )
     return evolve(system, bounds=(), network=network)
+
+
+def with_capacity(scenario: Scenario, values: Values) -> Values:
+    """Return the values, with a larger network if its default is too small for the size that they give."""
+    for capacity in ({}, *({IN_FLIGHT: 2**power} for power in range(2, 6))):
+        with suppress(WrongUsage):
+            scenario.complete({**capacity, **values})
+            return {**capacity, **values}
+    return values
 
 
 def budgets_of(case: Case) -> list[str]:

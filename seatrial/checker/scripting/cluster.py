@@ -11,6 +11,7 @@ from attrs import evolve
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting.bounds import with_capacity
 from seatrial.checker.scripting.run import MAX_LISTED, Impossible, Run
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
@@ -73,7 +74,7 @@ class Cluster:
         properties = [*properties] if isinstance(properties, Iterator) else properties
         build = partial(make_case, scenario, mutant=mutant, properties=properties)
         with parameter_values(resolved, parameters) as values:
-            self._run = Run(build(defaults | values), build)
+            self._run = Run(build(with_capacity(resolved, defaults | values)), build)
         self._verbs, self._captions = verbs(self._run), list[Caption]()
 
     # The state
