@@ -29,7 +29,7 @@ METHODS = {
     "History": ("call", "returns"),
     "Cluster": (
         *("view", "in_flight", "steps", "crash", "restart", "partition", "heal", "deliver", "drop", "settle"),
-        *("enabled", "take", "phase", "trace", "save"),
+        *("enabled", "take", "copy", "phase", "trace", "save"),
     ),
     "Report": ("verdict", "exit_code", "property_statuses", "as_json"),
     "AuditReport": ("verdict", "cases", "trace", "assert_survives", "as_json"),
