@@ -12,11 +12,11 @@ HOSTS = st.sampled_from(["w1", "w2", "w3", "cp1", "cp2", "cp3"])
 
 
 class ClusterMachine(RuleBasedStateMachine):
-    mutant = None  # or a bug to plant
+    start = Cluster("kubernetes-stacked")  # plant a bug with mutant=
 
     def __init__(self):
         super().__init__()
-        self.cluster = Cluster("kubernetes-stacked", mutant=self.mutant)
+        self.cluster = self.start.copy()
         self.settled = None
 
     @rule(verb=st.sampled_from(["crash", "restart", "isolate"]), host=HOSTS)

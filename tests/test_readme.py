@@ -65,6 +65,10 @@ def test_commands_work_in_an_empty_directory(tmp_path):
         )
 
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
+    (empty / "test_first.py").write_text(
+        re.search(r"```python\n(.*?)```", README, re.DOTALL)[1], encoding="utf-8"
+    )
+    assert "2 passed" in run("pytest test_first.py --fuzz-time 1s").stdout
     commands = usage_commands()
     assert {command.split()[0] for command in commands} == {"pytest", "seatrial"}
     for command in commands:

@@ -57,12 +57,12 @@ class CountTerminatingPods(Kubernetes):
         return self.replicas - len(pods) - expected
 
 
-@pytest.mark.deep
+@pytest.mark.slow
 def test_the_machine_finds_and_shrinks_a_bug_that_no_built_in_property_sees():
     """A built-in property would raise CheckFailed from a verb, before the invariant runs."""
 
     class Planted(runpy.run_path(str(EXAMPLES / "test_cluster_machine.py"))["ClusterMachine"]):
-        mutant = KeepOldBackends
+        start = Cluster("kubernetes-stacked", mutant=KeepOldBackends)
 
     chosen = settings(derandomize=True, deadline=None, max_examples=100, stateful_step_count=15)
     with pytest.raises(AssertionError) as failed:
@@ -157,6 +157,19 @@ def test_reconcile_follows_a_pod_through_the_components():
     assert (("Pending", "w1"), (pod,)) == (phases(cluster)[pod], cluster.running)
     cluster.reconcile("w1")
     assert ("Running", "w1") == phases(cluster)[pod]
+
+
+def test_a_copy_goes_its_own_way():
+    original = Cluster("kubernetes")
+    original.phase("A pod is created")
+    pod = original.create_pod()
+    steps, other = original.steps, original.copy()
+    other.phase("It starts")
+    other.settle()
+    assert (steps, (), 1) == (original.steps, original.running, len(original.trace.captions))
+    original.crash("cp1")
+    assert ((pod,), True) == (other.running, other["cp1"].is_up)
+    assert len(other.steps) == len(replay(other.trace).run)
 
 
 def test_request_and_deliver():

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import partial, wraps
 from os import PathLike
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from attrs import evolve
 
@@ -76,6 +76,18 @@ class Cluster:
         with parameter_values(resolved, parameters) as values:
             self._run = Run(build(with_capacity(resolved, defaults | values)), build)
         self._verbs, self._captions = verbs(self._run), list[Caption]()
+
+    def copy(self) -> Self:
+        """Return an independent run with the same steps and phases.
+
+        Copies share the model and the results of its steps, so they are much faster than new clusters.
+        """
+        other = object.__new__(type(self))
+        other._run, other._captions = self._run.fork(), [*self._captions]
+        other._verbs = type(self._verbs)(other._run)
+        return other
+
+    __copy__ = copy
 
     # The state
 

@@ -1,7 +1,8 @@
 """The steps of a scripted run, taken on an `Execution`. This implements `seatrial.core.verbs.Script`."""
 
 from collections.abc import Callable, Collection, Iterable, Sequence
-from typing import Any
+from copy import copy
+from typing import Any, Self
 
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
@@ -53,6 +54,13 @@ class Run:
         for action in self.actions:
             self._execution.take(self._move(action))
             self._snapshots.append(self._execution.snapshot())
+
+    def fork(self) -> Self:
+        """Return an independent run with the same steps. The two share the system and its caches."""
+        other = copy(self)
+        other.actions, other._snapshots = [*self.actions], [*self._snapshots]  # noqa: SLF001  # our own class
+        other._execution = copy(self._execution)  # noqa: SLF001
+        return other
 
     def _move(self, action: Action) -> Move:
         is_static = action.branch is None and action in self._static
