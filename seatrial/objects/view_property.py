@@ -64,7 +64,7 @@ def view_property(
 
 
 @cache
-def _projection(view: type[ClusterView]) -> Callable[[Any], Any]:
+def _projection(view: Any) -> Callable[[Any], Any]:
     """Return a memoized projection. Properties that share one are evaluated together."""
     return lru_cache(PROJECTION_CACHE_SIZE)(
         lambda local: local if isinstance(local, Failure) else view.project(local)

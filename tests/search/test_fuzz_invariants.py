@@ -113,6 +113,15 @@ def test_a_listed_function_is_checked_and_its_file_replays(function, steps):
     assert steps == replay(file).seen_after == len(failure.trace.actions)
 
 
+def test_a_mixin_that_is_listed_after_fuzz_counts():
+    mixin = type("Mixin", (), {"properties": [only_n2_leads], "start_from": elected})
+    with pytest.raises(CheckFailed, match="only-n2-leads") as failed:
+        type(
+            "TestMine", (Fuzz, mixin), {"scenario": "raft", "settings": LONGER}
+        )().test_keeps_its_properties()
+    assert 4 == failed.value.trace.parameters["servers"]
+
+
 def test_an_invariant_reads_attributes_of_the_instance():
     test = make_test(FirstTerm, cluster="something else")
     test.limit = 2
@@ -240,6 +249,11 @@ def test_a_violation_in_the_starting_run_is_not_left_to_chance():
     no_steps = {"deliver": 0, "time-out": 0}
     failure = failure_of(start_from=elected, properties=[nobody_leads], weights=no_steps, settings=QUICK)
     assert "nobody-leads" == failure.trace.property
+
+
+def test_a_violation_before_the_starting_run_has_no_steps():
+    failure = failure_of(start_from=elected, properties=[lambda cluster: cluster["n2"].term > 0])
+    assert not failure.trace.actions
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import tarfile
 from io import BytesIO
 from itertools import count
 from pathlib import Path
+from random import Random
 from types import SimpleNamespace
 
 import pytest
@@ -16,8 +17,12 @@ from hypothesis.database import InMemoryExampleDatabase
 from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
+from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing import models, shrink_size
+from seatrial.checker.fuzzing.execution import Execution
+from seatrial.checker.fuzzing.explorer import Explorer
 from seatrial.checker.fuzzing.pytest_plugin import summary
+from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.time_budget import TIME_BUDGET
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft
@@ -137,6 +142,7 @@ def test_the_database_replays_the_size():
     assert first == again
 
 
+@pytest.mark.slow
 def test_a_long_test_keeps_few_models(monkeypatch):
     """The clock advances by a second with each example."""
     monkeypatch.setattr("seatrial.checker.fuzzing.fuzz.clock", SimpleNamespace(now=count().__next__))
@@ -223,3 +229,17 @@ def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
     )
     assert "ST-" in released
     assert released == current
+
+
+def test_duels_take_only_steps_of_the_model_and_find_no_false_alarm():
+    case = make_case("raft", {"servers": 5, "terms": 4, "crashes": 2, "duplicates": 2, "in-flight": None})
+    execution = Execution(Table(case.system, case.checked))
+    explorer = Explorer(execution, Random(1))  # noqa: S311  # not for secrets
+    for _ in range(8):
+        explorer.duel()
+        state, actions = case.system.initial(), [move.action for move in execution.moves()]
+        for action in actions:
+            state, exceeded = case.system.step(state, action)
+            assert not exceeded
+        assert len({action.parts[0][0] for action in actions if action.kind == "time-out"}) <= 2
+    assert "entry-committed" in execution.table.witnesses(execution.ever_reached)

@@ -67,6 +67,7 @@ class Explorer:
         unusual = {*self._faults, *self._repairs, *self._starts}
         self._actors = [process for process, own in enumerate(table.owned) if own.keys() - unusual]
         self._actor = len(table.owned) - 1
+        self._rivals: list[int] = []
         self._peers: dict[int, None] = {}
         """The processes that have been sent a message, in a reproducible order."""
         self._snapshots = [execution.snapshot()]
@@ -138,6 +139,24 @@ class Explorer:
             self._scheduler.deliver_all(self.execution.in_flight)
         self._play(self.random.choice((self._prompt_turn, self._round_robin_turn)))
 
+    def duel(self) -> None:
+        """Like `isolate`, but the same two processes take all turns, under any mixture of failures.
+
+        In a large group, a random process rarely gets to act again, and to meet what it has left behind.
+        """
+        random, actors = self.random, self._actors
+        self._begin(swarm=False)
+        self._rivals = self._rivals or random.sample(actors, min(2, len(actors)))
+        self._uneven_rate, self._flap_rate = random.choice((0, 0.4)), random.choice((0, 0.3))
+        self._fault_rate, self._probe_rate = random.choice((0, 0, 0.4)), random.choice((0.15, 1))
+        self._scheduler.delay_rate = random.choice((0, 0.1, 0.25))
+        self._scheduler.duplicate_rate = random.choice((0, 0.4))
+        self._actors = self._rivals
+        try:
+            self._play(self._isolated_turn, probes_healing=random.random() < 0.5)
+        finally:
+            self._actors = actors
+
     # Runs
 
     def _begin(self, *, swarm: bool = True, advance_rate: float = 0.0) -> None:
@@ -163,7 +182,7 @@ class Explorer:
         if self._starts and not self.execution.depth:
             self._scheduler.take(self._table.static[self._starts[0]][0])
 
-    def _play(self, turn: Turn, length: int = 1) -> None:
+    def _play(self, turn: Turn, length: int = 1, *, probes_healing: bool = False) -> None:
         """Take turns, keeping a snapshot after each. A turn that achieves little counts for less."""
         random, execution = self.random, self.execution
         turns_left = length * max(MIN_TURNS, TURNS_FROM_START + 1.0 - len(self._snapshots))
@@ -174,6 +193,8 @@ class Explorer:
                     self._drain()
                 before = execution.snapshot()
                 has_fault = random.random() < fault_rate and self._inject_fault()
+                if probes_healing and (has_fault or random.random() < 0.3):
+                    self._probe_healing()
                 turn()
                 if execution.nodes != before.nodes and random.random() < self._probe_rate:
                     self._probe()
@@ -304,6 +325,15 @@ class Explorer:
         for packet in random.sample(waiting, min(6, len(waiting))):
             self._scheduler.deliver(packet)
         execution.restore(here)
+
+    def _probe_healing(self) -> None:
+        """Repair all faults, deliver every waiting message with its replies, and undo that."""
+        scheduler, here = self._scheduler, self.execution.snapshot()
+        delayed, scheduler.delayed = scheduler.delayed, set()
+        self._repair()
+        scheduler.deliver_all(here.in_flight)
+        scheduler.delayed = delayed
+        self.execution.restore(here)
 
     def _probe_sometimes(self) -> None:
         if self._scheduler.delayed and self.random.random() < 0.3:

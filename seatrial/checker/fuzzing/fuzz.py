@@ -93,8 +93,6 @@ class Fuzz:
 
     scenario: ClassVar[Scenario | str | None] = None
     parameters: ClassVar[Mapping[str, Any] | SearchStrategy[Mapping[str, Any]]] = {}
-    properties: ClassVar[Collection[AddedProperty]] = ()
-    start_from: ClassVar[Any] = None
     mutant: ClassVar[type | str | None] = None
     traces: ClassVar[Path | str] = TRACES
     never: ClassVar[Collection[str]] = ()
@@ -105,6 +103,10 @@ class Fuzz:
     bursts: ClassVar[Mapping[str, int]] = {}
     settings: ClassVar[Settings | None] = None
     fuzzed: ClassVar[Mapping[str, Json] | None] = None
+
+    # These have no default, which would hide the value in a mixin that is listed after `Fuzz`.
+    properties: ClassVar[Collection[AddedProperty]]
+    start_from: ClassVar[Any]
 
     if TYPE_CHECKING:  # not a setting; a subclass may narrow the type, or use the name for something else
         cluster: Any
@@ -190,7 +192,9 @@ def _run(fuzz: type[Fuzz], models: Models, seconds: float | None) -> None:
             raise
         models.check_determinism()
     except (Violated, NotRecovered, BaseExceptionGroup) as failure:
-        for found in (*_find_exceptions(Violated, failure), *_find_exceptions(NotRecovered, failure)):
+        failures: list[Violated | NotRecovered] = [*_find_exceptions(Violated, failure)]
+        failures += _find_exceptions(NotRecovered, failure)
+        for found in failures:
             assert models.current is not None
             explain(found, models, failed.get(found, models.current), [*coverage.sizes])
         raise failure.with_traceback(None) from failure.__cause__

@@ -15,7 +15,8 @@ from warnings import warn
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing.unchecked import is_fixture, is_invariant, used_names
 from seatrial.checker.start import recorded_run
-from seatrial.checker.trace.file import Trace, is_trace_id
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.library import is_trace_id
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.liveness import LivenessProperty
 
@@ -55,7 +56,7 @@ def own_properties(test: object) -> list[AddedProperty]:
 def starting_run(test: object) -> Trace | None:
     """Return the trace of ``start_from``, calling it if it is a function."""
     __tracebackhide__ = True
-    given = getattr_static(test, "start_from")
+    given = getattr_static(test, "start_from", None)
     if given is None or is_fixture(given):
         return None
     value = given if isfunction(given) and _takes_nothing(given) else test.start_from  # type: ignore[attr-defined]  # a setting

@@ -130,9 +130,10 @@ def _known_violation(case: Case) -> Violation | None:
     if case.start is None or len(case.start.actions) == len(case.start.trace.actions):
         return None
     rest = follow(case.start.system, recorded_run(case.start.trace).run)[len(case.start.actions) :]
-    violation = replayed(case.system, Inspector(case.checked), rest)
-    if violation is None:
-        raise WrongUsage(
+    inspector = Inspector(case.checked)
+    violation = replayed(case.system, inspector, rest)
+    if violation is None and not any(found.is_violation for found in inspector.of_run(case.system, ())):
+        raise InvalidCombination(
             f"{case.start.trace.id} violates a property in a step beyond a bound; use its own parameters"
         )
     return violation

@@ -13,7 +13,7 @@ from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
 from seatrial.checker.fuzzing.models import Model, Models
 from seatrial.checker.fuzzing.shrink import replayed, shrink
 from seatrial.checker.fuzzing.sizes import Size
-from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
@@ -25,6 +25,8 @@ STEPS_PER_SIZE, TOTAL_STEPS = 15_000, 60_000
 """The effort of fuzzing them. It is not a time, so that the result is the same on every machine."""
 
 RULES_PER_EXAMPLE = 50
+
+RUNS = (*FAILURES, *["duel"] * DUELS)
 
 Failure = Violated | NotRecovered
 
@@ -76,7 +78,7 @@ class _SizeShrinker:
         violation = replayed(
             system, Inspector(model.case.checked), follow(system, self.failure.violation.actions)
         )
-        return violation and Violated(violation)
+        return None if violation is None else Violated(violation)
 
     def _fuzz(self, model: Model) -> Failure | None:
         random, target = Random(0), model.target  # noqa: S311  # not for secrets
@@ -87,7 +89,7 @@ class _SizeShrinker:
                 explorer = Explorer(execution, random, target.weights)
                 for _ in range(RULES_PER_EXAMPLE):
                     before = execution.steps
-                    getattr(explorer, random.choice(FAILURES))()
+                    getattr(explorer, random.choice(RUNS))()
                     if (outcome := target.check_recovery(execution, random)) and outcome.unmet:
                         return NotRecovered(outcome.unmet) if isinstance(self.failure, NotRecovered) else None
                     self._steps_left -= max(10, execution.steps - before)  # a tiny model may take no step

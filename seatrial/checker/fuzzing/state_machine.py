@@ -29,6 +29,9 @@ from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)
 
+DUELS = 4
+"""The runs in one ``duel`` rule. Duels mix all failures, so they get about a third of all runs."""
+
 
 class NotRecovered(CheckFailed):
     """A liveness property was still unmet at the end of a recovery check."""
@@ -171,6 +174,13 @@ class DrawingMachine(Machine):
     def start(self, seed: bytes, data: st.DataObject) -> None:
         """Draw the parameters, and check the initial state."""
         self._start(seed, data.draw(self.sizes, label="parameters"))
+
+    # `Machine` lacks this rule, so that its seeds give the same runs in every release.
+    @rule(seed=SEEDS)
+    def duel(self, seed: bytes) -> None:
+        """Two processes keep taking over from each other."""
+        for _ in range(DUELS):
+            self._run(self.explorer.duel, seed)
 
 
 def combined_weights(

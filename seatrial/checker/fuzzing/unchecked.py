@@ -104,7 +104,7 @@ def used_names(test: object) -> set[str]:
         if is_invariant(test, name):
             names.append(name)
             members[name] += getattr(getattr_static(test, name), _INVARIANT).preconditions
-    for start in filter(isfunction, members["start_from"]):
+    for start in filter(isfunction, members.get("start_from", ())):
         names += _attributes_in(start.__code__)
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
         is_own = not base.__module__.startswith(("seatrial.", "builtins"))
