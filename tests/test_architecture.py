@@ -227,7 +227,12 @@ PROTOCOL_WORDS = {
 }
 """Words of Raft and of Kubernetes, in the singular."""
 
-EXEMPT_WORDS = {"seatrial/checker/__init__.py": {"raft", "kubernetes"}}
+EXEMPT_WORDS = {
+    "seatrial/checker/__init__.py": {"raft", "kubernetes"},
+    "seatrial/checker/fuzzing/fuzz.py": {"raft"},
+    "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "raft", "voted"},
+}
+"""Words in the examples of public docstrings."""
 
 
 def words_of(text: str) -> set[str]:
