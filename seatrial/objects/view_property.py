@@ -57,14 +57,14 @@ def view_property(
         Shape.TRANSITION if is_step else Shape.ALL,
         object,
         check,
-        None if is_step else _projection(view),
+        None if is_step else _projection(view),  # type: ignore[arg-type]  # a class is hashable
         skips=check.skips if check.preconditions else None,
         source=source,
     )
 
 
 @cache
-def _projection(view: Any) -> Callable[[Any], Any]:
+def _projection(view: type[ClusterView]) -> Callable[[Any], Any]:
     """Return a memoized projection. Properties that share one are evaluated together."""
     return lru_cache(PROJECTION_CACHE_SIZE)(
         lambda local: local if isinstance(local, Failure) else view.project(local)
@@ -78,7 +78,7 @@ class ViewCheck:
         self, function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str]
     ) -> None:
         self.name, self._function = property_name(function), function
-        self._view, self._project, self._processes = view, _projection(view), processes
+        self._view, self._project, self._processes = view, _projection(view), processes  # type: ignore[arg-type]  # a class is hashable
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
         )

@@ -120,9 +120,16 @@ class HalfIsEnough(Raft):
 def test_a_failure_moves_to_a_group_that_needs_another_run():
     """The bug needs an even number of servers."""
     parameters = {"servers": st.sampled_from([6, 4, 3]), "terms": 1, "in_flight": None}
-    longer = settings(QUICK, stateful_step_count=300, max_examples=1)  # the first example has the first value
-    failure = failure_of(parameters, scenario="raft", mutant=HalfIsEnough, settings=longer)
-    assert "Drawn parameters: servers=4 (first found with servers=6)" == failure.__notes__[0]
+    members = {
+        "scenario": "raft",
+        "mutant": HalfIsEnough,
+        "settings": settings(QUICK, stateful_step_count=50),
+    }
+    for number in range(20):
+        (note, _) = failure_of(parameters, decorator=seed(number), **members).__notes__
+        if note != "Drawn parameters: servers=4":
+            break
+    assert "Drawn parameters: servers=4 (first found with servers=6)" == note
 
 
 def test_a_seed_determines_the_sizes():
