@@ -1,5 +1,6 @@
 """`Fuzz` as in release f8a2c34, where only a violation failed the test."""
 
+from collections.abc import Mapping
 from functools import wraps
 
 from seatrial.checker.case import make_case
@@ -13,6 +14,6 @@ class Fuzz(fuzz.Fuzz):
     @wraps(fuzz.Fuzz.test_keeps_its_properties)
     def test_keeps_its_properties(self) -> None:  # type: ignore[override]  # wraps keeps its marks
         __tracebackhide__ = True
-        if self.scenario is not None:
+        if self.scenario is not None and isinstance(self.parameters, Mapping):
             type(self).never = optional_names(make_case(self.scenario, self.parameters, self.mutant))
         super().test_keeps_its_properties()

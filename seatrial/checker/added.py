@@ -25,18 +25,65 @@ AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
 """A function of the cluster, a property of the low-level API, or ``module:name`` for either."""
 
 
-def with_properties(scenario: Scenario, system: System, added: Iterable[AddedProperty]) -> Scenario:
-    """Return a scenario with more properties. Those that it already has are not added again."""
+_allowed: set[str] = set()
+"""The modules and the ``module:name`` references that the user has named as properties in this process."""
+
+
+def allow_module(module: str) -> None:
+    """Let traces name any function of a module as their property."""
+    _allowed.add(module)
+
+
+def allow_properties(added: Iterable[AddedProperty]) -> list[AddedProperty]:
+    """Let traces name some properties, and return them. Raises WrongUsage if they are not a collection."""
     if isinstance(added, str | Property | LivenessProperty) or not isinstance(added, Iterable):
         name = getattr(added, "__name__", "my_property")
         raise WrongUsage(f"properties must be a list; write properties=[{name}]")
+    items = [*(added.values() if isinstance(added, dict) else added)]
+    _allowed.update(reference_name(item) for item in items if isinstance(item, str) and ":" in item)
+    _allowed.update(f"{item.__module__}:{item.__qualname__}" for item in items if isfunction(item))
+    return items
+
+
+def recorded_property(reference: str) -> Any:
+    """Return the property that a trace names.
+
+    Nothing marks a plain function as a property, so the user must have allowed it: a file must not be able to
+    call some other function of the program.
+    """
+    value = find_function(reference)
+    is_allowed = isinstance(reference, LocalName) or not _allowed.isdisjoint(
+        {reference, reference.partition(":")[0]}
+    )
+    if isfunction(value) and not is_allowed:
+        raise WrongUsage(
+            f"it would call {reference}; if that is your property, pass properties=[{value.__name__}], or on "
+            "the command line, name its module with --import"
+        )
+    return value
+
+
+def with_properties(
+    scenario: Scenario,
+    system: System,
+    added: Iterable[AddedProperty],
+    inherited: Iterable[AddedProperty] = (),
+) -> Scenario:
+    """Return a scenario with more properties. Those that it already has are not added again.
+
+    A property in `added` replaces an `inherited` one with the same name.
+    """
+    added = allow_properties(added)
+    names = {str(item).rpartition(":")[2].replace("_", "-") for item in added if isinstance(item, str)}
+    names |= {property_name(item) for item in added if callable(item) and not _is_anonymous(item)}
+    added += [item for item in inherited if property_name(item) not in names]
     definitions = getattr(getattr(scenario, "source", None), "definitions", ())
     own = [
         *scenario.all_properties,
         *(function for item in definitions for function in (item.function, item.after)),
     ]
     properties, liveness = [*scenario.properties], [*scenario.liveness]
-    for item in added.values() if isinstance(added, dict) else added:
+    for item in added:
         if isinstance(item, str) and ":" not in item and scenario.named(item):
             continue
         value = find_function(reference_name(item)) if isinstance(item, str) else item
@@ -61,10 +108,14 @@ def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) ->
     if not callable(value) or isinstance(value, type):
         raise WrongUsage(f"{value!r} is not a property; pass a function that takes the cluster")
     prop = view_property(value, scenario.description.cluster_view, system.processes, _reference(value))
-    if getattr(value, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
+    if _is_anonymous(value):  # number the repeats
         names = (prop.name, *(f"{prop.name}-{number}" for number in range(2, len(taken) + 3)))
         return evolve(prop, name=next(name for name in names if name not in taken))
     return prop
+
+
+def _is_anonymous(function: object) -> bool:
+    return getattr(function, "__name__", "<lambda>") == "<lambda>"
 
 
 def _reference(value: Any) -> LocalName:

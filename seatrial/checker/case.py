@@ -10,13 +10,13 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.added import AddedProperty, with_properties
+from seatrial.checker.added import AddedProperty, allow_properties, with_properties
 from seatrial.checker.mutation.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.mutation.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.start import Start, recorded_run, start_of
+from seatrial.checker.start import Start, inherited_properties, recorded_run, start_of
 from seatrial.checker.trace.file import Caption, Trace, make_trace
 from seatrial.core.catalogue import (
     find_listed,
@@ -152,7 +152,7 @@ def make_case(
     `given` overrides the default parameters. With a mutant, the defaults are those of its mutation test.
     `count_calls` counts the calls of each rule, which slows the search. `properties` are added to the
     scenario's. With `start_from`, a `Cluster` or a trace, the case begins where that run ends; its parameters
-    and its mutant are the defaults.
+    and its mutant are the defaults, and its added properties are checked too.
 
     Raises WrongUsage for unknown names and out-of-range parameters.
     """
@@ -162,15 +162,17 @@ def make_case(
     else:
         found = resolve_scenario(scenario)
         name = _importable_name(scenario, find_listed(found.name), found.name)
+    properties = allow_properties(properties)
     build = partial(case_of, found, name, property=property, count_calls=count_calls, properties=properties)
     if start_from is None:
         return build(given, mutant)
     run = recorded_run(start_from)
     if run.scenario.name != found.name:
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
-    case = build({**run.trace.parameters, **given}, mutant or run.trace.mutant)
+    inherited = inherited_properties(start_from, run.trace)
+    case = build({**run.trace.parameters, **given}, mutant or run.trace.mutant, inherited=inherited)
     start = start_of(run, case.system, case.without_secondary().checked)
-    liveness = tuple(prop for prop in case.liveness if not start.is_decided(prop))
+    liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
     return evolve(case, system=start.rest(), liveness=liveness, start=start)
 
 
@@ -230,6 +232,7 @@ def case_of(
     *,
     count_calls: bool = False,
     properties: Iterable[AddedProperty] = (),
+    inherited: Iterable[AddedProperty] = (),
 ) -> Case:
     """Like `make_case`, for a scenario that is already resolved."""
     unchecked_mutant: object = mutant
@@ -250,15 +253,22 @@ def case_of(
     else:
         system, rule_monitor = build_system(scenario, parameters, mutation)
     _validate_properties(scenario, name, system)
-    if (extended := with_properties(scenario, system, properties)) is not scenario:
+    if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if property is not None:
         selected = find_properties(scenario, property)
-        liveness = tuple(prop for prop in liveness if prop in selected)
-        checked = tuple(prop for prop in checked if prop in {*selected, no_failure} or prop.is_witness)
         only = selected[0]
+        added = [prop for prop in scenario.all_properties if prop.source and not only.source]
+        liveness = tuple(prop for prop in liveness if prop in {*selected, *added})
+        checked = tuple(
+            prop for prop in checked if prop in {*selected, *added, no_failure} or prop.is_witness
+        )
         if isinstance(only, Property) and only.is_witness:
+            if added:
+                raise WrongUsage(
+                    f"a search for the witness {only.name} would not check {added[0].name}; run two checks"
+                )
             witness, is_step = only, only.shape in {Shape.STEP, Shape.TRANSITION}
             checked = (
                 evolve(only, kind=PropertyKind.STEP if is_step else PropertyKind.ALWAYS),

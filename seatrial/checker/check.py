@@ -284,10 +284,10 @@ def assert_replays(trace: Trace) -> None:
 def _is_fair(case: Case, violation: Violation) -> bool:
     """Return whether a counterexample found without fairness also satisfies the fairness assumptions."""
     prop = next((prop for prop in case.scenario.liveness if prop.name == violation.property), None)
-    return (
-        prop is None
-        or validate_lasso(case.system, prop, violation.actions, violation.loop).status is not None
-    )
+    if prop is None:
+        return True
+    parts = (prop,) if case.start is None else case.start.remaining(prop)
+    return any(validate_lasso(case.system, part, violation.actions, violation.loop).status for part in parts)
 
 
 @renamed(tell="on_progress")

@@ -11,8 +11,10 @@ from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker.added import AddedProperty, recorded_property
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import WrongUsage
@@ -23,11 +25,15 @@ from seatrial.core.system import Action, GlobalState, System
 
 @frozen
 class Start:
-    """The run that leads to the state in which a search begins, and the `system` before it."""
+    """The run that leads to the state in which a search begins, and the `system` before it.
+
+    If the run violates a property, `actions` end just before that, and `violation` continues them.
+    """
 
     trace: Trace
     system: System
     actions: tuple[Action, ...]
+    violation: Violation | None = None
 
     @property
     def states(self) -> Sequence[GlobalState]:
@@ -47,10 +53,28 @@ class Start:
             symmetries=(),
         )
 
-    def is_decided(self, prop: LivenessProperty) -> bool:
-        """Return whether the run has already reached a goal that needs to be reached only once."""
-        is_met = (prop.unmet_goal(goal_argument(prop, state.locals)) is None for state in self.states)
-        return prop.when is TemporalOperator.EVENTUALLY and any(is_met)
+    def remaining(self, prop: LivenessProperty) -> tuple[LivenessProperty, ...]:
+        """Return what a liveness property still requires of the runs that begin at the end of this one.
+
+        A goal that this run has triggered but not reached is a further part, with the same name.
+        """
+        arguments = [goal_argument(prop, state.locals) for state in self.states]
+        met = [index for index, argument in enumerate(arguments) if prop.unmet_goal(argument) is None]
+        if prop.when is TemporalOperator.EVENTUALLY and met:
+            return ()
+        if prop.trigger is not None:
+            triggered = [
+                prop.trigger(argument) is not None for argument in arguments[max(met, default=-1) + 1 :]
+            ]
+            if any(triggered) and not triggered[-1]:
+                return evolve(prop, when=TemporalOperator.EVENTUALLY, trigger=None), prop
+        return (prop,)
+
+
+def inherited_properties(value: Any, trace: Trace) -> list[AddedProperty]:
+    """Return the properties that the user added to a `Cluster`, or the one that its trace violates."""
+    recorded = [] if trace.property_source is None else [recorded_property(trace.property_source)]
+    return [*getattr(value, "added_properties", recorded)]
 
 
 def recorded_run(value: Any) -> Replay:
@@ -73,12 +97,11 @@ def start_of(replayed: Replay, system: System, properties: Sequence[Property]) -
             f"{what}: step {number} ({replayed.run[number - 1]}) is not possible; use the trace's own "
             "parameters and mutant"
         )
-    inspector, states = Inspector(properties), states_of(system, actions)
+    inspector, states, found = Inspector(properties), states_of(system, actions), None
     for index, (before, after) in enumerate(pairwise([states[0], *states])):
-        if any(
-            found.is_violation for found in (*inspector.of_step(before, after), *inspector.of_state(after))
-        ):
-            actions = actions[: max(index - 1, 0)]
+        observations = (*inspector.of_step(before, after), *inspector.of_state(after))
+        if found := next((item for item in observations if item.is_violation), None):
+            actions = actions[:index]
             break
     for number, (action, state) in enumerate(zip(actions, states, strict=False), start=1):
         if exceeded := system.step(state, action)[1]:  # type: ignore[index]  # it is enabled
@@ -86,7 +109,11 @@ def start_of(replayed: Replay, system: System, properties: Sequence[Property]) -
                 f"{what}: step {number} ({action}) exceeds the bound on {' and '.join(exceeded)}; raise it, "
                 "since bounds include the steps of the starting run"
             )
-    return Start(replayed.trace, system, actions)
+    if found is None:
+        return Start(replayed.trace, system, actions)
+    return Start(
+        replayed.trace, system, actions[:-1], Violation(found.prop.name, found.message, actions[-1:])
+    )
 
 
 def follow(system: System, run: Sequence[Action]) -> tuple[Action, ...]:

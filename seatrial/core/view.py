@@ -1,9 +1,12 @@
 """`ClusterView`, the read-only form of a state that users' properties and scripts read."""
 
+from abc import ABC
 from collections.abc import Hashable, Mapping, Sequence
-from typing import Any, Self
+from typing import Any, ClassVar, Self, TypeVar
 
-from seatrial.core.errors import unknown_name
+from seatrial.core.errors import WrongUsage, unknown_name
+
+T = TypeVar("T")
 
 
 class ClusterView:
@@ -49,4 +52,45 @@ class ClusterView:
     __iter__ = None  # or Python would iterate with view[0], view[1], …
 
     def __repr__(self) -> str:
-        return "\n".join(f"{name}: {member}" for name, member in self.members().items())
+        return "\n".join(f"{name}: {item}" for name, item in self.members().items())
+
+
+class Label(str):
+    """A string with few possible `values`. Comparing it with another string is an error, and not just false.
+
+    Otherwise, a misspelt value would make a property hold in every state.
+    """
+
+    __slots__ = ()
+
+    noun: ClassVar[str]
+    values: ClassVar[Sequence[str]]
+
+    def __eq__(self, other: object) -> bool:
+        if type(other) is str and other not in self.values:
+            raise unknown_name(self.noun, other, self.values, owner="the model")
+        return str.__eq__(self, other)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    __hash__ = str.__hash__
+
+
+class Member(ABC):  # `as_member` registers the subclasses
+    """The view of something with a `name`. Verbs accept it instead of that name."""
+
+    name: str
+
+
+def as_member(cls: type[T]) -> type[T]:
+    """Make a class a `Member`, and make it an error to compare one with a string, which is never equal."""
+    equals = cls.__eq__
+
+    def compare(self: Any, other: object) -> bool:
+        if isinstance(other, str):
+            raise WrongUsage(f"{self!r} is compared with {other!r}, but is not a string; compare its .name")
+        return equals(self, other)
+
+    cls.__eq__ = compare  # type: ignore[method-assign]  # attrs has generated it
+    return Member.register(cls)

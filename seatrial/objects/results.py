@@ -66,6 +66,11 @@ class Interpreter:
         )
 
     @cached_property
+    def is_procedure(self) -> bool:
+        """Whether the function neither returns a verdict nor computes one that it ignores."""
+        return self._returns <= {_Value.NONE} and not any(map(_discards_condition, self._bodies[-1:]))
+
+    @cached_property
     def _returns(self) -> set[_Value]:
         return {value for body in self._bodies[-1:] for _, value in _returns(body, ())}
 

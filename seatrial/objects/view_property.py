@@ -5,6 +5,7 @@ else. The full determinism guard would cost several times more than a step; this
 objects outside the state, which is how an invariant would keep a history.
 """
 
+import ast
 import inspect
 import linecache
 from collections.abc import Callable, Sequence
@@ -90,6 +91,12 @@ class ViewCheck:
             if isinstance(value, cached_property) and name not in vars(self._test)
         ]
         """Attributes that could carry a result for one state over to the next."""
+        self._clear_caches = [
+            clear
+            for base in type(self._test).__mro__
+            for value in vars(base).values()
+            if (clear := getattr(getattr(value, "fget", value), "cache_clear", None))
+        ]
         self.preconditions = () if self._test is None else getattr(function, INVARIANT).preconditions
         bodies = Body.of(function, type(self._test).__mro__[:-1])
         self._interpreter = Interpreter(bodies, is_condition=False)
@@ -128,7 +135,8 @@ class ViewCheck:
         try:
             result = self.evaluate(*states)
             # As in Hypothesis, an invariant that returns nothing has passed.
-            if (result is None and self._test is not None) or self._interpreter.is_satisfied(result):
+            is_plain = result is None and self._test is not None and self._interpreter.is_procedure
+            if is_plain or self._interpreter.is_satisfied(result):
                 return True, ""
         except ModelError as error:
             raise WrongUsage(located(self.name, self._function, error)) from None
@@ -195,6 +203,8 @@ class ViewCheck:
             finally:
                 for name in self._cached:
                     vars(test).pop(name, None)
+                for clear in self._clear_caches:
+                    clear()
                 if earlier is self:
                     vars(test).pop("cluster", None)
                 else:
@@ -225,12 +235,24 @@ def _describe_assertion(error: AssertionError) -> str:
         (frame, line) for frame, line in walk_tb(error.__traceback__) if is_user_module(frame.f_globals)
     ]
     for frame, line in frames[-1:]:
-        statement = ""
-        for number in range(line, max(line - 10, 0), -1):  # the failing part may be on a continuation line
-            statement = linecache.getline(frame.f_code.co_filename, number).strip()
-            if statement.startswith("assert"):
-                break
-        if statement.startswith("assert") and not statement.endswith(("(", "[", "{", "\\")):
+        if statement := _assertions_in("".join(linecache.getlines(frame.f_code.co_filename))).get(line):
             return f"failed: {statement}"
         return f"an assertion in {frame.f_code.co_name} failed"
     return "an assertion failed"
+
+
+@lru_cache(16)
+def _assertions_in(source: str) -> dict[int, str]:
+    """Return the assert statement on each line of a module."""
+    try:
+        nodes = [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Assert)]
+    except SyntaxError:  # the file has changed
+        return {}
+    lines, statements = source.encode().split(b"\n"), dict[int, str]()
+    for node in nodes:
+        text = f"assert {ast.unparse(node.test)}"
+        if node.lineno == node.end_lineno:
+            text = lines[node.lineno - 1][node.col_offset : node.end_col_offset].decode()
+        for line in range(node.lineno, (node.end_lineno or node.lineno) + 1):
+            statements[line] = f"{statements[line]}; {text}" if line in statements else text
+    return statements

@@ -48,6 +48,8 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     module = trace["scenario"].partition(":")[0]
     monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
     del sys.modules[module]
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    monkeypatch.setattr("seatrial.core.modules._directories", [])
     load_module(str(PROGRAMS / f"{module}.py"), module)
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 

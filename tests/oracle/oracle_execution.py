@@ -108,12 +108,14 @@ class Execution:
                 self.budgets[fault] = inf if any(self._has_quota(fault, name) for name in processes) else 0
         self.messages, self.stopped, self.down, self.threads = [], set(), set(), {}
         self.running, self.has_sent, self.picks = None, False, []
+        self.without_peers = {name: [] for name in self.members}
         for name, member in self.members.items():
             member._name, member._execution = name, self
             for field, hint in hints(type(member)).items():
                 if member_class(hint) and field not in vars(member):
                     others = [other for other in self.instances(member_class(hint)) if other is not member]
                     setattr(member, field, get_origin(hint)(others) if get_origin(hint) else others[0])
+                    self.without_peers[name] += [] if others else [field]
             self._start_thread(member)
         if self.budgets["crashes"]:
             self.initial = {name: clone(attributes(member)) for name, member in self.members.items()}
@@ -234,6 +236,11 @@ class Execution:
                 )
                 values.append([(parameter, value) for value in domain])
         return product(product(*processes), product(*values))
+
+    def lacks_peers(self, name, action):
+        """Return whether an action mentions a field that was filled in with no process."""
+        source = inspect.getsource(getattr(type(self.members[name]), action))
+        return any(re.search(rf"self\.{field}\b", source) for field in self.without_peers[name])
 
     def pick(self, options):
         """Return the option that the path selects. Equal options count once, unless they are mutable."""

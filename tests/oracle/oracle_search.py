@@ -176,7 +176,7 @@ class Search:
             expected |= {
                 (name, mode == "timeout")
                 for name, mode in actions(type(member)).items()
-                if any(execution.choices(process, name))
+                if any(execution.choices(process, name)) and not execution.lacks_peers(process, name)
             }
         expected |= {fault for fault in FAULTS if execution.budgets[fault]}
         missing = expected - self.occurred - set(self.scenario.never)

@@ -2,11 +2,12 @@
 
 import json
 import sys
+from importlib import import_module
 
 import pytest
 from console import assert_usage_error, run_in_process
 
-from seatrial import CheckFailed, Process, System, WrongUsage, check, replay, scenario
+from seatrial import CheckFailed, Cluster, Process, System, WrongUsage, check, replay, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import Engine
@@ -179,3 +180,88 @@ def test_a_parameter_may_have_the_name_of_an_argument():
     model = scenario(lambda properties=0, start_from=0: System(idle=Idle(n=properties + start_from)))
     model.always(lambda idle: idle.n == 5)
     assert check(model, properties=2, start_from=3).verdict == "holds"
+
+
+def helper(value):
+    SEEN.append(value)
+
+
+def test_a_trace_calls_only_functions_that_the_user_has_named_as_properties(mine):
+    trace = json.loads(serialize(search("raft", properties=[nothing_commits]).trace))
+    with pytest.raises(WrongUsage, match=r"it would call .*helper; .* properties=\[helper\]"):
+        replay(trace | {"property_source": f"{__name__}:helper"})
+    assert SEEN == []
+    mine.with_name("theirs.py").write_text("def commits(cluster):\n    return not cluster.leaders\n")
+    trace["property_source"] = "theirs:commits"
+    assert replay(trace, properties=[import_module("theirs").commits]).finding == "commits returned False"
+
+
+def test_a_generated_test_names_the_property(mine, capsys):
+    run_in_process(capsys, "check", "raft", "--add-property", "mine.py:leaderless", "-o", "t.json")
+    result = run_in_process(capsys, "show", "t.json", "--import", "mine.py", "--format", "pytest")
+    assert "replay(TRACE, properties=['mine:leaderless'])" in result.out
+
+
+def test_selecting_a_property_keeps_the_added_ones():
+    report = search("raft", property="election-safety", properties=[nothing_commits])
+    assert report.trace.property == "nothing-commits"
+    both = [nothing_commits, commits_are_in_the_log]
+    assert search("raft", property="commits-are-in-the-log", properties=both).trace is None
+    with pytest.raises(WrongUsage, match="would not check nothing-commits"):
+        search("raft", property="leader-replaced", properties=both)
+
+
+def on_one_line(cluster):
+    assert cluster.servers
+    for server in cluster.servers: assert not server.is_leader  # noqa: E701  # fmt: skip
+
+
+def on_several_lines(cluster):
+    assert not [
+        server for server in cluster.servers if server.is_leader
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("prop", "text"),
+    [
+        (on_one_line, "assert not server.is_leader"),
+        (on_several_lines, "assert not [server for server in cluster.servers if server.is_leader]"),
+    ],
+)
+def test_the_finding_quotes_the_assertion_that_failed(prop, text):
+    assert search("raft", properties=[prop]).trace.finding == f"failed: {text}"
+
+
+@pytest.mark.parametrize(
+    ("name", "prop", "message"),
+    [
+        ("raft", lambda cluster: cluster["n1"].role != "Leader", "no role 'Leader'.*leader"),
+        ("raft", lambda cluster: cluster["n1"].role not in ("down", "master"), "no role 'master'"),
+        ("raft", lambda cluster: cluster.leader != "n1", r"compare its \.name"),
+        ("raft", lambda cluster: "n1" not in cluster.servers, r"compare its \.name"),
+        (
+            "kubernetes-stacked",
+            lambda cluster: not cluster["cp1"].runs("api-server"),
+            "did you mean apiserver",
+        ),
+        ("kubernetes-stacked", lambda cluster: cluster.etcd.members[0] != "cp1", r"compare its \.name"),
+        (
+            "kubernetes-stacked",
+            lambda cluster: all(pod.phase != "running" for pod in cluster.pods),
+            "no pod phase",
+        ),
+        (
+            "kubernetes-stacked",
+            lambda cluster: all(box.state != "dead" for box in cluster.sandboxes),
+            "no sandbox",
+        ),
+    ],
+)
+def test_a_comparison_that_is_never_true_is_refused(name, prop, message):
+    def story():
+        cluster = Cluster(name, properties=[prop])
+        cluster.elect("n1") if name == "raft" else cluster.settle()
+
+    with pytest.raises(WrongUsage, match=message):
+        story()

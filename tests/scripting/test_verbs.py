@@ -321,3 +321,14 @@ def test_a_story_ends_alike_on_the_model_and_on_etcd():
             tuple(entry.value for entry in server.committed) for server in cluster.servers
         }
     assert views[0] == views[1]
+
+
+def test_isolate_accepts_a_view_and_keeps_other_cuts():
+    cluster = Cluster("raft", servers=4)
+    cluster.elect("n1")
+    cluster.isolate(cluster.leader)
+    assert cluster.cut_links == (("n1", "n2"), ("n1", "n3"), ("n1", "n4"))
+    cluster.isolate("n2")
+    assert cluster.cut_links[3:] == (("n2", "n3"), ("n2", "n4"))
+    cluster.partition(cluster.servers[:3])
+    assert cluster.cut_links == (("n1", "n4"), ("n2", "n4"), ("n3", "n4"))

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 import click
 from attrs import evolve
 
+from seatrial.checker.added import allow_module
 from seatrial.checker.cli.quantities import parse_integer, parse_mebibytes, parse_seconds
 from seatrial.checker.render import TRACE_FORMATS
 from seatrial.core.catalogue import (
@@ -136,6 +137,7 @@ def _import_modules(context: click.Context, option: click.Parameter, modules: tu
     loaded: dict[str, object] = {}
     for reference in modules:
         module = load_module(reference, reference)
+        allow_module(module.__name__)
         if loaded.setdefault(module.__name__, module) is not module:
             raise WrongUsage(
                 f"--import names two modules called {module.__name__}, and a trace cannot tell them apart; "

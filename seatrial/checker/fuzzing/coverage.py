@@ -110,7 +110,9 @@ class Coverage:
             "not reached": sorted(self._witnesses - self._reached),
             "taken": sorted(self._taken),
             "never taken": sorted(self._kinds - self._optional - self._taken.keys()),
-            "not checked": [] if models.fuzz.recovery_steps else [prop.name for prop in case.liveness],
+            "not checked": []
+            if models.fuzz.recovery_steps
+            else [*dict.fromkeys(prop.name for prop in case.liveness)],
             "recoveries": self._recoveries.total(),
             "inconclusive": self._recoveries[False],
             **{key: value for key, value in optional.items() if value},

@@ -14,8 +14,7 @@ from warnings import warn
 
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing.unchecked import is_fixture, is_invariant, used_names
-from seatrial.checker.start import recorded_run
-from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.library import is_trace_id
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.liveness import LivenessProperty
@@ -53,8 +52,8 @@ def own_properties(test: object) -> list[AddedProperty]:
     return [*methods, *(item for item in listed if getattr(item, "__func__", item) not in functions)]
 
 
-def starting_run(test: object) -> Trace | None:
-    """Return the trace of ``start_from``, calling it if it is a function."""
+def starting_run(test: object) -> Any:
+    """Return the trace or `Cluster` of ``start_from``, calling it if it is a function, or else None."""
     __tracebackhide__ = True
     given = getattr_static(test, "start_from", None)
     if given is None or is_fixture(given):
@@ -65,9 +64,9 @@ def starting_run(test: object) -> Trace | None:
     if isinstance(value, str | PathLike):
         path = fspath(value)
         if not isinstance(value, str) or path.endswith(".json") or is_trace_id(path) or Path(path).exists():
-            return recorded_run(Path(path)).trace
-    elif isinstance(trace := getattr(value, "trace", value), Trace):
-        return trace
+            return load(Path(path))
+    elif isinstance(getattr(value, "trace", value), Trace):
+        return value
     problem = (
         f"{type(test).__name__}.start_from {'returned' if is_function else 'is'} {value!r}; "
         "use a Cluster, a trace, its file or id, or a function without arguments that returns one"

@@ -7,14 +7,10 @@ from attrs import frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.plan import check_weights
-from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.sizes import InvalidCombination, Size, Sizes, describe
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
 from seatrial.checker.fuzzing.validation import check_fits
-from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.verdict import Violation
-from seatrial.checker.start import follow, recorded_run
 from seatrial.core.errors import WrongUsage
 
 if TYPE_CHECKING:
@@ -93,7 +89,15 @@ class Models:
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
         table = Table(case.system, case.checked)
         return Model(
-            size, case, Target(table, weights, case.liveness, fuzz.recovery_steps, _known_violation(case))
+            size,
+            case,
+            Target(
+                table,
+                weights,
+                case.liveness,
+                fuzz.recovery_steps,
+                case.start.violation if case.start else None,
+            ),
         )
 
     def _check_fits(self, case: Case) -> None:
@@ -123,17 +127,3 @@ class Models:
 def _check_determinism(model: Model) -> None:
     if model.case.rule_monitor is not None:
         model.case.rule_monitor.check_determinism()
-
-
-def _known_violation(case: Case) -> Violation | None:
-    """Return the violation before which the starting run was cut short. Random runs might miss it."""
-    if case.start is None or len(case.start.actions) == len(case.start.trace.actions):
-        return None
-    rest = follow(case.start.system, recorded_run(case.start.trace).run)[len(case.start.actions) :]
-    inspector = Inspector(case.checked)
-    violation = replayed(case.system, inspector, rest)
-    if violation is None and not any(found.is_violation for found in inspector.of_run(case.system, ())):
-        raise InvalidCombination(
-            f"{case.start.trace.id} violates a property in a step beyond a bound; use its own parameters"
-        )
-    return violation

@@ -1,7 +1,7 @@
 """Move a failure to smaller values of the drawn parameters.
 
 A run is first replayed on a smaller model. That is enough for a bound that it does not use up. But a smaller
-group has other quorums, and needs another run, so the model is then fuzzed briefly.
+group has other majorities, and needs another run, so the model is then fuzzed briefly.
 """
 
 from collections.abc import Sequence

@@ -235,6 +235,7 @@ def simulate(
     ):
         simulation, searches = _explore(case, plan, on_progress, checkpoint, budget)
         found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
+        found = (case.start.violation if case.start else None) or found
         missing: tuple[str, ...] = ()
         reached = {name for name, runs in simulation.witnesses.items() if runs}
         unexercised = find_unexercised(

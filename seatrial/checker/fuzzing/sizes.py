@@ -8,9 +8,9 @@ from typing import Any
 from hypothesis import HealthCheck, Phase, Verbosity, given, seed, settings
 from hypothesis import strategies as st
 
-from seatrial.checker.added import AddedProperty
+from seatrial.checker.added import AddedProperty, allow_properties
 from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
-from seatrial.checker.trace.file import Trace
+from seatrial.checker.start import recorded_run
 from seatrial.core.catalogue import reference_name
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter
@@ -40,9 +40,11 @@ class Sizes:
         parameters: Any,
         mutant: type | str | None,
         properties: Sequence[AddedProperty] = (),
-        start: Trace | None = None,
+        start: Any = None,
     ) -> None:
-        self._given, self._mutant, self._properties, self.start = scenario, mutant, properties, start
+        self._given, self._mutant, self._origin = scenario, mutant, start
+        self._properties = allow_properties(properties)
+        self.start = None if start is None else recorded_run(start).trace
         self.scenario = resolve_scenario(scenario)
         self.strategy: st.SearchStrategy[Any] | None = None
         self._fixed: dict[str, Any] = {}
@@ -78,14 +80,14 @@ class Sizes:
             if self.strategy is not None:
                 self._check_values(values)
             try:
-                return self._build(values, self.start)
+                return self._build(values, self._origin)
             except WrongUsage as error:
                 if self.strategy is None or self.start is None:
                     raise
                 self._build({**self.start.parameters, **values}, None)  # or else the start is not the cause
                 raise InvalidCombination(str(error)) from None
 
-    def _build(self, values: Mapping[str, Any], start: Trace | None) -> Case:
+    def _build(self, values: Mapping[str, Any], start: Any) -> Case:
         return make_case(self._given, values, self._mutant, properties=self._properties, start_from=start)
 
     def _check_values(self, values: Mapping[str, Any]) -> None:

@@ -11,7 +11,8 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from seatrial.checker.case import Case
 from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness, check_weights
-from seatrial.checker.fuzzing.unchecked import used_names
+from seatrial.checker.fuzzing.unchecked import is_invariant, used_names
+from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.catalogue import property_name
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 
@@ -32,16 +33,26 @@ def check_spelling(test: "Fuzz", settings: Collection[str]) -> None:
             message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
             warn(message, ModelWarning, stacklevel=1)
         suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
-        if name in settings or not suggestions:
+        if name in settings or not suggestions or is_invariant(test, name):
             continue
         message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
-        if suggestions[0] not in NEWER_SETTINGS:
+        if suggestions[0] not in NEWER_SETTINGS or (
+            suggestions == ["start_from"] and _is_script(vars(fuzz)[name])
+        ):
             raise WrongUsage(message)
         is_helper = (
             name in used_names(test) if suggestions == ["start_from"] else callable(getattr(fuzz, name))
         )
         if not is_helper:
             warn(message, ModelWarning, stacklevel=1)
+
+
+def _is_script(value: object) -> bool:
+    """Return whether a value is a `Cluster`, or a function that creates one. No earlier release had them."""
+    code = getattr(getattr(value, "__func__", value), "__code__", None)
+    return isinstance(value, Cluster) or (
+        code is not None and not code.co_argcount and "Cluster" in code.co_names
+    )
 
 
 def check_types(fuzz: "type[Fuzz]") -> None:

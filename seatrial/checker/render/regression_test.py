@@ -24,7 +24,7 @@ TRACE = {trace}
 def test_{name}() -> None:
     """{sentence}"""
     try:
-        finding = replay(TRACE{driver}).finding
+        finding = replay(TRACE{driver}{properties}).finding
     except NotPossible:  # a step is no longer enabled
         finding = None
     assert finding == ({finding} if STILL_THERE else None)
@@ -49,6 +49,7 @@ def trace_pytest(replayed: Replay) -> str:
     driver = driver_of(trace.scenario)
     return TEMPLATE.format(
         driver=f", driver={driver!r}" if driver else "",
+        properties=f", properties={[str(trace.property_source)]!r}" if trace.property_source else "",
         imports="\n".join(
             [
                 *(["from importlib import import_module", ""] if "import_module" in loaders else []),

@@ -1,14 +1,16 @@
 """`Cluster`, a run of a scenario that a test directs step by step."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+import sys
+from collections.abc import Callable, Collection, Iterable, Sequence
 from functools import partial, wraps
 from os import PathLike
 from pathlib import Path
+from types import ModuleType
 from typing import Any, Self, TypeVar
 
 from attrs import evolve
 
-from seatrial.checker.added import AddedProperty
+from seatrial.checker.added import AddedProperty, allow_properties, find_function
 from seatrial.checker.case import make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.bounds import with_capacity
@@ -22,6 +24,7 @@ from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.modules import prefer_current_directory
 from seatrial.core.process import Message
 from seatrial.core.system import Action
+from seatrial.core.view import Member
 
 T = TypeVar("T")
 
@@ -71,8 +74,8 @@ class Cluster:
         resolved = resolve_scenario(scenario)
         verbs, names = resolved.description.cluster_verbs, {item.name for item in resolved.parameters}
         defaults = {name: value for name, value in verbs.parameters.items() if name in names}
-        properties = [*properties] if isinstance(properties, Iterator) else properties
-        build = partial(make_case, scenario, mutant=mutant, properties=properties)
+        scenario, mutant = _outside_main(scenario), _outside_main(mutant)
+        build = partial(make_case, scenario, mutant=mutant, properties=allow_properties(properties))
         with parameter_values(resolved, parameters) as values:
             self._run = Run(build(with_capacity(resolved, defaults | values)), build)
         self._verbs, self._captions = verbs(self._run), list[Caption]()
@@ -105,6 +108,11 @@ class Cluster:
     def steps(self) -> list[str]:
         """The description of each step so far."""
         return [str.__str__(str(action)) for action in self._run.actions]
+
+    @property
+    def added_properties(self) -> list[AddedProperty]:
+        """The further properties. A search that starts from this run checks them too."""
+        return [find_function(prop.source) for prop in self._run.given.scenario.all_properties if prop.source]
 
     def __getitem__(self, name: str) -> Any:
         return self.view[name]
@@ -216,7 +224,7 @@ class Cluster:
         __tracebackhide__ = True
         length = self._run.length
         try:
-            return verb(*args, **kwargs)
+            return verb(*map(_named, args), **{key: _named(value) for key, value in kwargs.items()})
         except Violated as error:
             error.trace = self.trace
             raise error.with_traceback(None) from error.__cause__
@@ -259,6 +267,32 @@ class Cluster:
     def _repr_svg_(self) -> str | None:
         """Return the figure that Jupyter displays."""
         return figure_of(self.trace)
+
+
+def _named(value: Any) -> Any:
+    """Replace the views of members by their names, also within a collection."""
+    if type(value) in {list, tuple, set, frozenset}:
+        return type(value)(map(_named, value))
+    return value.name if isinstance(value, Member) else value
+
+
+def _outside_main(value: Any) -> Any:
+    """Return ``module:name`` for an object that a script has imported, so that its traces open without it."""
+    if isinstance(value, str | None) or not any(
+        item is value for item in vars(sys.modules["__main__"]).values()
+    ):
+        return value
+    modules = {
+        name: vars(module) for name, module in [*sys.modules.items()] if isinstance(module, ModuleType)
+    }
+    references = (
+        f"{module}:{name}"
+        for module, space in modules.items()
+        if space.get("__name__") != "__main__" and module.partition(".")[0] != "seatrial"
+        for name, item in [*space.items()]
+        if item is value
+    )
+    return next(references, value)
 
 
 def _text(noun: str, value: object) -> str:

@@ -1,13 +1,13 @@
 """Replay a trace on the current model, and check whether its violation still occurs."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.added import find_function, with_properties
+from seatrial.checker.added import AddedProperty, allow_properties, recorded_property, with_properties
 from seatrial.checker.mutation.monitor import build_system
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
@@ -89,7 +89,12 @@ def kind_of(scenario: Scenario, name: str) -> PropertyKind | None:
     return PropertyKind.SOMETIMES if name == SCRIPTED else scenario.kind_of(name)
 
 
-def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Collection[str] = ()) -> Replay:
+def replay(
+    trace: Trace | Path | str | Mapping[str, Any],
+    *,
+    driver: str | Collection[str] = (),
+    properties: Iterable[AddedProperty] = (),
+) -> Replay:
     """Run a recorded trace on the current model.
 
     A trace file never runs code by itself. Import the module of your own model before replaying its traces.
@@ -97,6 +102,7 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
     Args:
         trace: A trace id, a path, the parsed JSON of a trace, or ``report.trace``.
         driver: The driver command, or commands, that the trace is allowed to start.
+        properties: The functions that the trace is allowed to call, if it violates an added property.
 
     Returns:
         A `Replay`. Its ``finding`` is the violation message, or None if the violation no longer occurs.
@@ -109,6 +115,7 @@ def replay(trace: Trace | Path | str | Mapping[str, Any], *, driver: str | Colle
         >>> replay("ST-2PAWDJDPDQ").finding is not None
         True
     """
+    allow_properties(properties)
     if not isinstance(trace, Trace):
         drivers = (driver,) if isinstance(driver, str) else driver
         is_embedded = isinstance(trace, Mapping)
@@ -182,7 +189,7 @@ def _replay(trace: Trace, *, as_released: bool = False) -> Replay:
     if trace.property == SCRIPTED:
         return _replay_script(trace, scenario, system)
     if trace.property_source is not None:
-        scenario = with_properties(scenario, system, [find_function(trace.property_source)])
+        scenario = with_properties(scenario, system, [recorded_property(trace.property_source)])
         added = (prop for prop in scenario.all_properties if prop.source is not None)
         trace = evolve(trace, property=next((prop.name for prop in added), trace.property))
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)

@@ -1,7 +1,7 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, Self
+from typing import Any, NamedTuple, Self, cast
 
 from attrs import frozen
 
@@ -26,9 +26,11 @@ from seatrial.properties.kubernetes.view_parts import (
     MemberView,
     NodeView,
     Phase,
+    PhaseLabel,
     PodView,
     SandboxState,
     SandboxView,
+    StateLabel,
 )
 
 
@@ -254,13 +256,13 @@ def _node(node: Node) -> NodeView:
 def _pod(pod: Pod) -> PodView:
     phase: Phase = "Terminating" if pod.deleting else "Running" if pod.address else "Pending"
     node, address = pod.node and str(pod.node), pod.address and str(pod.address)
-    return PodView(pod.name, node, phase, address, isinstance(pod, BarePod))
+    return PodView(pod.name, node, cast("Phase", PhaseLabel(phase)), address, isinstance(pod, BarePod))
 
 
 def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
     state: SandboxState = "running" if sandbox.is_running else "starting"
     state = "stopping" if sandbox.is_ending else "failed" if State.FAILED in sandbox.containers else state
-    return SandboxView(sandbox.pod, str(host), state, str(sandbox.address))
+    return SandboxView(sandbox.pod, str(host), cast("SandboxState", StateLabel(state)), str(sandbox.address))
 
 
 def _sorted(addresses: Iterable[str]) -> tuple[str, ...]:

@@ -1,15 +1,44 @@
 """The parts of a `KubernetesView`: hosts, components, etcd and API objects."""
 
-from typing import Literal
+from typing import Literal, get_args
 
 from attrs import frozen
 
+from seatrial.core.errors import unknown_name
+from seatrial.core.view import Label, as_member
 from seatrial.model.raft.quorum import majority
 
 Phase = Literal["Pending", "Running", "Terminating"]
 SandboxState = Literal["starting", "running", "failed", "stopping"]
 
+COMPONENTS = (
+    "apiserver",
+    "etcd",
+    "scheduler",
+    "kubelet",
+    "proxy",
+    "replicaset",
+    "statefulset",
+    "nodelifecycle",
+    "endpoints",
+)
 
+
+class PhaseLabel(Label):
+    """A `Phase`."""
+
+    __slots__ = ()
+    noun, values = "pod phase", get_args(Phase)
+
+
+class StateLabel(Label):
+    """A `SandboxState`."""
+
+    __slots__ = ()
+    noun, values = "sandbox state", get_args(SandboxState)
+
+
+@as_member
 @frozen(repr=False, cache_hash=True)
 class ComponentView:
     """A program on a host.
@@ -31,6 +60,7 @@ class ComponentView:
         return f"<{self.name} on {self.host}: {'leader' if self.is_leader else _status(is_up=self.is_up)}>"
 
 
+@as_member
 @frozen(repr=False, cache_hash=True)
 class MemberView:
     """An etcd member.
@@ -102,6 +132,7 @@ class EtcdView:
         return f"<etcd: {self.health}, quorum {self.quorum}, {leader}>"
 
 
+@as_member
 @frozen(repr=False, cache_hash=True)
 class NodeView:
     """A Node object.
@@ -125,6 +156,7 @@ class NodeView:
         return f"<node {self.name}: {', '.join(('NotReady', *self.taints)) if self.taints else 'Ready'}>"
 
 
+@as_member
 @frozen(repr=False, cache_hash=True)
 class PodView:
     """A Pod object. It has what was last reported; `SandboxView` has what really runs.
@@ -167,6 +199,7 @@ class SandboxView:
         return f"<sandbox of {self.pod} on {self.host}: {self.state}>"
 
 
+@as_member
 @frozen(repr=False)
 class HostView:
     """A machine.
@@ -194,6 +227,8 @@ class HostView:
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""
+        if name not in COMPONENTS and not name[-1:].isdigit():  # the name of every pod has a number
+            raise unknown_name("component", name, COMPONENTS, owner="the model")
         return any(component.name == name and component.is_up for component in self.components) or any(
             sandbox.pod == name and sandbox.state == "running" for sandbox in self.sandboxes
         )

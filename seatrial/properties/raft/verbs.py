@@ -74,6 +74,16 @@ class RaftVerbs(Verbs):
         while sum(self._attempt(action, is_selected) for action in sends):
             self._check_length(start)
 
+    def isolate(self, *names: str) -> None:
+        """Cut every link of some servers. Links that are cut already stay so."""
+        servers = self._linked()
+        if len(self._known(names, "isolate", servers)) == 1 and not self.script.cuts:
+            self.partition(names)  # some scenarios can only split the cluster in two
+        for name in names:
+            for other in servers:
+                if other != name and frozenset((name, other)) not in self.script.cuts:
+                    self.cut(name, other)
+
     @property
     def _view(self) -> RaftView:
         return self.script.view  # type: ignore[no-any-return]

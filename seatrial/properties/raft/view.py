@@ -1,14 +1,19 @@
 """The state of a Raft cluster, as users' properties and scripts see it."""
 
 from collections.abc import Hashable, Mapping, Sequence
-from typing import Any, Literal, Self
+from typing import Any, Literal, Self, cast, get_args
 
 from attrs import frozen
 
 from seatrial.core.faults import Environment
-from seatrial.core.view import ClusterView
+from seatrial.core.view import ClusterView, Label, as_member
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
+
+
+class _Role(Label):
+    __slots__ = ()
+    noun, values = "role", get_args(RoleName)
 
 
 @frozen(repr=False, cache_hash=True)
@@ -27,6 +32,7 @@ class EntryView:
         return f"{self.term}:{self.value}"
 
 
+@as_member
 @frozen(repr=False, cache_hash=True)
 class ServerView:
     """A Raft server. One that is down has what is on its disk, and the commit index 0.
@@ -50,12 +56,12 @@ class ServerView:
     @property
     def is_up(self) -> bool:
         """Whether it is running."""
-        return self.role != "down"
+        return str.__ne__(self.role, "down")
 
     @property
     def is_leader(self) -> bool:
         """Whether it acts as a leader, even if a later term has another."""
-        return self.role == "leader"
+        return str.__eq__(self.role, "leader")
 
     @property
     def committed(self) -> tuple[EntryView, ...]:
@@ -83,7 +89,7 @@ class RaftView(ClusterView):
     @property
     def leaders(self) -> tuple[ServerView, ...]:
         """The servers that act as leaders. One that was replaced may not know it yet."""
-        return tuple([server for server in self.servers if server.role == "leader"])
+        return tuple([server for server in self.servers if server.is_leader])
 
     @property
     def leader(self) -> ServerView | None:
@@ -122,7 +128,7 @@ def server_view(server: Any) -> ServerView:
     durable, volatile = server.durable, server.volatile
     return ServerView(
         name=str.__str__(server.id),
-        role="down" if volatile is None else volatile.role.value,
+        role=cast("RoleName", _Role("down" if volatile is None else volatile.role.value)),
         term=durable.current_term,
         vote=durable.voted_for and str.__str__(durable.voted_for),
         log=tuple(EntryView(entry.term, str.__str__(str(entry.value))) for entry in durable.log),

@@ -52,7 +52,7 @@ def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[st
             "  ",
         )
     if report.case.liveness and report.trace is None and simulation.unmet is None:
-        names = ", ".join(prop.name for prop in report.case.liveness)
+        names = ", ".join(dict.fromkeys(prop.name for prop in report.case.liveness))
         status = "not checked (liveness properties are about infinite runs; see --recovery-steps)"
         if report.plan.recovery_steps:
             met = simulation.runs - simulation.inconclusive

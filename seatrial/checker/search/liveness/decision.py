@@ -52,19 +52,22 @@ def check_liveness(
     """Add the status of each liveness property to the result of a complete search.
 
     The reported run is for the first violated property, or else the first undetermined one. Without either, a
-    property that cannot be decided makes the result incomplete.
+    property that cannot be decided makes the result incomplete. Those with the same name count as one.
     """
     started = monotonic()
     counterexamples: dict[str, Violation] = {}
-    outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {
-        prop.name: (LivenessResult("unchecked"), None) for prop in liveness
-    }
+    parts: list[tuple[LivenessResult, Violation | None]] = [(LivenessResult("unchecked"), None)] * len(
+        liveness
+    )
     budget, stopped_by = Budget(limits), None
     try:
-        for prop in liveness:
-            outcomes[prop.name] = budget.call(partial(_check_property, graph, prop))
+        for index, prop in enumerate(liveness):
+            parts[index] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
         stopped_by = f"{error}, during liveness analysis"
+    outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {}
+    for prop, part in zip(liveness, parts, strict=True):
+        outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=lambda pair: pair[0].rank)
     for outcome, violation in outcomes.values():
         if violation is not None:
             counterexamples.setdefault(outcome.status, violation)
@@ -100,6 +103,11 @@ class LivenessResult:
     run: tuple[int, ...] = ()
     loop: int | None = None
     was_triggered: bool = True
+
+    @property
+    def rank(self) -> tuple[int, bool]:
+        """Orders the results for the parts of a property. The lowest is that of the whole."""
+        return ("violated", "undetermined", "unchecked", "holds").index(self.status), not self.was_triggered
 
 
 def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[LivenessResult, Violation | None]:
