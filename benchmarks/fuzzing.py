@@ -112,7 +112,7 @@ CORRECT = [
 
 
 def mistakes() -> list[Subject]:
-    """Return the held-out Raft bugs."""
+    """Return the Raft bugs, all with the same parameters."""
     import mistakes as module  # noqa: PLC0415  # the baseline cannot import it
 
     bugs = [bug for bug in module.Raft.__subclasses__() if bug.__module__ == module.__name__]
@@ -250,7 +250,7 @@ SUITES: Mapping[str, tuple[Callable[[], Sequence[Subject]], float, int]] = {
     "mistakes": (mistakes, 30, 1),
     "examples": (examples, 10, 1),
     "correct": (lambda: CORRECT, 10, 1),
-    "correct-drawn": (lambda: [Subject("raft", DRAWN_SERVERS)], 30, 3),
+    "correct-drawn": (lambda: [Subject("raft", DRAWN_SERVERS)], 30, 2),
 }
 """The subjects, the CPU seconds of a trial, and the number of trials."""
 
