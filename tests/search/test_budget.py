@@ -260,5 +260,5 @@ def test_size_limits():
         seatrial.check(crowd, count=1025)
     with pytest.raises(WrongUsage, match="partitions support at most 16"):
         seatrial.check(crowd, count=17)
-    with pytest.raises(WrongUsage, match="invalid --requests: 100000"):
+    with pytest.raises(WrongUsage, match="invalid requests: 100000"):
         seatrial.check("raft", requests=100_000)

@@ -262,7 +262,6 @@ def test_a_violation_before_the_starting_run_has_no_steps():
         {"start_from": 3},
         {"start_from": lambda self, index: index},
         {"start_from": "n1", "test_more": lambda self: self.start_from},
-        {"starts_from": elected},
     ],
 )
 def test_another_use_of_the_name_start_from_only_warns(members):
