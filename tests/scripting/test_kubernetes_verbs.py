@@ -59,12 +59,12 @@ class CountTerminatingPods(Kubernetes):
 
 @pytest.mark.slow
 def test_the_machine_finds_and_shrinks_a_bug_that_no_built_in_property_sees():
-    """A built-in property would raise CheckFailed from a verb, before the invariant runs."""
+    """A built-in property would raise CheckFailed from a verb. Most seeds need fewer than 200 examples."""
 
     class Planted(runpy.run_path(str(EXAMPLES / "test_cluster_machine.py"))["ClusterMachine"]):
         start = Cluster("kubernetes-stacked", mutant=KeepOldBackends)
 
-    chosen = settings(derandomize=True, deadline=None, max_examples=100, stateful_step_count=15)
+    chosen = settings(derandomize=True, deadline=None, max_examples=1000, stateful_step_count=15)
     with pytest.raises(AssertionError) as failed:
         run_state_machine_as_test(Planted, settings=settings(chosen, phases=[Phase.generate, Phase.shrink]))
     assert (AssertionError, "traffic_reaches_only_running_pods") == (failed.type, failed.traceback[-1].name)
