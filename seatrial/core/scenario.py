@@ -12,6 +12,7 @@ from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
+from seatrial.core.picture import Picture
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.renamed import renamed
 from seatrial.core.rule import Mutant, mutant_of
@@ -134,6 +135,10 @@ class Description:
     def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
         """Return the components of a process with their hosts. By default, it is drawn separately."""
         return ()
+
+    def picture(self, local_states: tuple[Any, ...]) -> Picture | None:
+        """Return the drawing of a whole state as rows of hosts. By default, each process is drawn alone."""
+        return None
 
     def epoch(self, message: Any) -> int:
         """Return the number that selects the colour of a message, or 0 for none."""

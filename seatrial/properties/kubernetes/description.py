@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from seatrial.core.picture import Picture
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description, Fields, Hosted
 from seatrial.core.text import clauses, joined, say
@@ -20,6 +21,7 @@ from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
 from seatrial.properties.kubernetes.figures import hosted
+from seatrial.properties.kubernetes.picture import picture_of
 from seatrial.properties.kubernetes.verbs import KubernetesVerbs
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.raft.description import RaftDescription
@@ -84,6 +86,9 @@ class KubernetesDescription(Description):
 
     def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
         return [*hosted(identity, local)]
+
+    def picture(self, local_states: tuple[Any, ...]) -> Picture:
+        return picture_of(local_states)
 
     def is_down(self, local: Any) -> bool:
         match local:

@@ -69,6 +69,21 @@ def rectangle(width: float, height: float, kind: str, **attributes: float | str)
     return Block(width, height, (_element("rect", kind, width=width, height=height, **attributes),))
 
 
+def line(x1: float, y1: float, x2: float, y2: float, kind: str) -> Block:
+    """Draw a straight line."""
+    return Block(max(x1, x2), max(y1, y2), (_element("line", kind, x1=x1, y1=y1, x2=x2, y2=y2),))
+
+
+def cross(width: float, height: float, kind: str) -> Block:
+    """Draw both diagonals of a rectangle."""
+    return overlay(line(0, 0, width, height, kind), line(0, height, width, 0, kind))
+
+
+def circle(x: float, y: float, radius: float, kind: str) -> Block:
+    """Draw a circle around a point."""
+    return Block(x + radius, y + radius, (_element("circle", kind, cx=x, cy=y, r=radius),))
+
+
 def markup(source: str, width: float, height: float) -> Block:
     """Parse the output of a template macro."""
     return Block(width, height, tuple(fromstring(f"<g>{source}</g>")))  # noqa: S314  # escaped by the template
@@ -110,6 +125,14 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
             rows.append([])
         rows[-1].append(block)
     return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
+
+
+def draw_legend(entries: Iterable[tuple[Block, str]], width: float) -> Block:
+    """Draw samples with their meanings, in as many rows as the width requires."""
+    pairs = (
+        beside((sample, text(meaning, width - 60, SMALL)), 6, centred=True) for sample, meaning in entries
+    )
+    return flow(pairs, width, 16, 4).grouped("legend")
 
 
 def document(content: Block, title: str, language: str) -> str:

@@ -11,9 +11,8 @@ from seatrial.checker.render.svg.blocks import (
     SMALL,
     TITLE,
     Block,
-    beside,
     document,
-    flow,
+    draw_legend,
     markup,
     stack,
     text,
@@ -75,9 +74,6 @@ def framed(
         )
         heading = stack((text(narrative.title, width, TITLE, "bold"), outcome))
     notice = text(localize(phrases.stale_notice(narrative) or "", language), width)
-    entries = (
-        beside((sample, text(meaning, width / 2, SMALL)), 6, centred=True) for sample, meaning in legend
-    )
     subject: str = Identifier(narrative.scenario)
     if narrative.mutant is not None:
         subject = say("{} with the mutant {}", subject, Identifier(narrative.mutant))
@@ -85,7 +81,7 @@ def framed(
     parts = (
         stack((heading, notice)).grouped("heading"),
         body,
-        flow(entries, width, 16, 4).grouped("legend"),
+        draw_legend(legend, width),
         text(caption, width, SMALL, "quiet").grouped("caption"),
     )
     return document(stack(parts, 10), narrative.id, language)

@@ -8,6 +8,7 @@ from xml.etree.ElementTree import Element
 
 PAPER, INK, QUIET, LANE, STRIPE = "#ffffff", "#1d2125", "#525a63", "#9a968c", "#f5f4f0"
 BAD, BAD_SOFT, GOOD, LOOP, LOOP_SOFT = "#a3271c", "#fbe4e0", "#2a6740", "#694a9c", "#e9e2f5"
+DEAD, FRESH = "#c4c4c4", "#fff0b3"
 
 EPOCHS = ("#eceae4", "#cfe3f3", "#fbe0a3", "#d3eacb", "#e5d5f5", "#f7d3c2")
 """The fill of a box without an epoch, and then the fills that the epochs cycle through."""
@@ -35,6 +36,22 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "repeats": {"fill": LOOP},
     "box": {"stroke": QUIET, "stroke-width": "0.8"},
     "final": {"stroke": INK, "stroke-width": "2.6"},
+    # Pictures of hosts.
+    "host": {**_stroke(INK, 1.2), "fill": STRIPE},
+    "dead": {"fill": DEAD},
+    "apart": {**_stroke(BAD, 2.6, "7 4"), "fill": STRIPE},
+    "banner": {"fill": INK},
+    "inverse": {"fill": PAPER},
+    "struck": _stroke(INK, 2),
+    "strike": _stroke(QUIET, 1.2),
+    "part": {**_stroke(QUIET, 0.8), "fill": PAPER},
+    "workload": {"fill": EPOCHS[1], "stroke": INK},
+    "absent": {"stroke": INK, "stroke-dasharray": "4 3"},
+    "fresh": {"fill": FRESH, "stroke": INK, "stroke-width": "2"},
+    "mark": {"fill": INK, "stroke": PAPER, "stroke-width": "1"},
+    "wire": _stroke(INK, 1.4),
+    "fatal": _stroke(BAD, 3),
+    "recurring": _stroke(LOOP, 2, "8 4"),
     # The classes of diagram.svg.jinja.
     "lane": _stroke(LANE, 1.5),
     "down": _stroke(BAD, 1.5, "2 5"),

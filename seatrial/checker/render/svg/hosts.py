@@ -1,0 +1,205 @@
+"""Draw a `Picture`: rows of hosts, the wires between them, and what changed since an earlier picture."""
+
+from collections.abc import Iterator, Sequence
+
+from attrs import evolve, frozen
+
+from seatrial.checker.render.language import localize
+from seatrial.checker.render.svg.blocks import (
+    NORMAL,
+    SMALL,
+    Block,
+    beside,
+    circle,
+    cross,
+    line,
+    overlay,
+    rectangle,
+    stack,
+    text,
+)
+from seatrial.checker.render.svg.measure import text_width
+from seatrial.core.picture import Fact, Host, Part, Picture, Wire
+from seatrial.core.text import say
+
+MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 118, 200
+GAP, INSET, HEADER = 8, 5, 22
+WIRE = 14
+"""The length of the wire from a host to the line that joins its row."""
+
+STAR = "★"
+
+
+def picture_width(picture: Picture) -> float:
+    """Return the width that a picture needs."""
+    return max(MIN_WIDTH, max(map(len, picture.rows), default=0) * (MIN_HOST_WIDTH + GAP) - GAP)
+
+
+def draw_pictures(
+    pictures: Sequence[Picture], previous: Picture | None, language: str, width: float = 0
+) -> list[Block]:
+    """Draw successive states, with their rows level, and mark what differs from the state before each."""
+    width = max([width, *map(picture_width, pictures)])
+    painters = [
+        _Painter(picture, before, width, language)
+        for picture, before in zip(pictures, [previous, *pictures], strict=False)
+    ]
+    heights = [painter.heights() for painter in painters]
+    if len({len(row) for row in heights}) == 1:
+        heights = [list(map(max, zip(*heights, strict=True)))] * len(painters)
+    return [painter.draw(rows) for painter, rows in zip(painters, heights, strict=True)]
+
+
+def picture_legend(
+    pictures: Sequence[Picture], language: str, *, has_changes: bool
+) -> Iterator[tuple[Block, str]]:
+    """Yield a sample and the meaning of each symbol in the pictures that is not labelled in place."""
+    hosts = [host for picture in pictures for row in picture.rows for host in row]
+    parts, first = [part for host in hosts for part in host.parts], pictures[0]
+    shapes = {part.shape for part in parts}
+    entries = (
+        (any(part.stands_out for part in parts), text(STAR, 20, SMALL), first.star),
+        ("workload" in shapes, rectangle(26, 14, "part workload", rx=7), first.workload),
+        ("absent" in shapes, rectangle(26, 14, "part absent", rx=7), first.absent),
+        (any(host.is_cut_off for host in hosts), cross(10, 10, "cross"), say("cut link")),
+        (
+            has_changes,
+            _marked(rectangle(26, 14, "part fresh")).at(0, 2),
+            say("changed since the previous panel"),
+        ),
+    )
+    return ((sample, localize(meaning, language)) for is_used, sample, meaning in entries if is_used)
+
+
+@frozen
+class _Painter:
+    picture: Picture
+    previous: Picture | None
+    width: float
+    language: str
+
+    def heights(self) -> list[float]:
+        """Return the least height of each row."""
+        return [max(self._host(host, self._width(row)).height for host in row) for row in self.picture.rows]
+
+    def draw(self, heights: Sequence[float]) -> Block:
+        rows, blocks = self.picture.rows, list[Block]()
+        for index, (row, height) in enumerate(zip(rows, heights, strict=True)):
+            hosts = beside((self._host(host, self._width(row), height) for host in row), GAP)
+            following = rows[index + 1] if index + 1 < len(rows) else ()
+            blocks += (hosts.at((self.width - hosts.width) / 2, 0), self._wires(row, following))
+        facts = stack(map(self._fact, self.picture.facts), 2)
+        return overlay(stack((stack(blocks), facts), 6), Block(self.width)).grouped("picture")
+
+    def _width(self, row: Sequence[Host]) -> float:
+        widest = MAX_HOST_WIDTH if any(host.parts for host in row) else self.width
+        return min(widest, (self.width + GAP) / len(row) - GAP)
+
+    def _text(self, message: str, width: float, size: float = SMALL, kind: str = "") -> Block:
+        return text(localize(message, self.language), width, size, kind)
+
+    def _before(self, host: Host) -> Host:
+        """Return a host as it was in the previous picture, or itself if there is none."""
+        rows = self.previous.rows if self.previous else ()
+        return next((old for row in rows for old in row if old.name == host.name), host)
+
+    def _host(self, host: Host, width: float, height: float = 0) -> Block:
+        old, inner = self._before(host), width - 2 * INSET
+        is_changed = (old.is_down, old.is_cut_off, old.note) != (host.is_down, host.is_cut_off, host.note)
+        if not host.parts and not host.is_down:
+            return self._label(host, width, is_changed=is_changed)
+        header = self._header(host, width)
+        note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()
+        body = stack((note, *self._parts(host, old, inner)), 3).at(INSET, header.height + 3)
+        height = max(height, body.height + INSET)
+        kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
+        strokes = cross(width, height - header.height, "struck").at(0, header.height)
+        box = overlay(rectangle(width, height, kind), strokes if host.is_down else Block(), header, body)
+        return (_marked(box) if is_changed else box).grouped("machine")
+
+    def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
+        """Draw a host without parts on one line."""
+        name = self._text(host.name, width - 2 * GAP, SMALL, "bold")
+        content = beside((name, self._text(host.note, width - name.width - 3 * GAP)), GAP).at(GAP, 2)
+        kind = "host fresh" if is_changed else "host"
+        box = overlay(rectangle(content.width + GAP, content.height + 3, kind), content)
+        return (_marked(box) if is_changed else box).grouped("machine")
+
+    def _header(self, host: Host, width: float) -> Block:
+        """Write the name and the status. A host that is down has them in white on black."""
+        status = say("DOWN") if host.is_down else say("CUT OFF") if host.is_cut_off else ""
+        kind = "bold inverse" if host.is_down else "bold"
+        name = self._text(host.name, width - 2 * INSET, NORMAL, kind).at(INSET, 1)
+        word = self._text(status, width, SMALL, kind if host.is_down else "bold bad")
+        label = overlay(name, word.at(width - word.width - INSET, 3), Block(0, HEADER))
+        return overlay(rectangle(width, label.height, "banner") if host.is_down else Block(), label)
+
+    def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
+        """Draw the parts, and those that have just gone. A host that fails or returns is marked as a whole."""
+        is_comparable, names = old.is_down == host.is_down, {part.name for part in host.parts}
+        for part in host.parts:
+            is_changed = part not in old.parts and (is_comparable or part.shape != "program")
+            yield self._part(part, width, is_changed=is_changed)
+        for part in old.parts:
+            if part.name not in names and part.shape != "program":
+                gone = evolve(part, notes=(say("gone"),), shape="absent", is_down=True, is_alarming=False)
+                yield self._part(gone, width, is_changed=True)
+
+    def _part(self, part: Part, width: float, *, is_changed: bool) -> Block:
+        is_program = part.shape == "program"
+        margin = 4 if is_program else 7
+        inner = width - 2 * margin
+        kind = "quiet" if part.is_down else "" if is_program else "bold"
+        name = self._text(part.name, inner, SMALL, kind)
+        if part.is_down:
+            name = overlay(name, line(0, 9, name.width, 9, "strike"))
+        if part.stands_out:
+            star = text(STAR, 20, SMALL)
+            name = overlay(name, star.at(inner - text_width(STAR, SMALL) + 6, 0))
+        notes = [
+            self._text(note, inner, SMALL, "bad bold" if part.is_alarming else "") for note in part.notes
+        ]
+        if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
+            name = beside((name, notes.pop(0)), GAP)
+        content = stack((name, *notes)).at(margin, 0 if is_program else 1)
+        style = f"part {part.shape}{' fresh' * is_changed}"
+        border = rectangle(width, content.height + 2, style, rx=0 if is_program else 9)
+        box = Block(width, border.height, (*border.elements, *content.elements))
+        return (_marked(box) if is_changed else box).grouped("component")
+
+    def _wires(self, upper: Sequence[Host], lower: Sequence[Host]) -> Block:
+        """Join two rows, or the hosts of the last row, to one horizontal line."""
+        down = [(x, host.below) for x, host in self._centres(upper) if host.below]
+        up = [(x, host.above) for x, host in self._centres(lower) if host.above]
+        ends = [x for x, _ in (*down, *up)]
+        if not ends:
+            return Block(0, GAP if lower else 0)
+        return overlay(
+            line(min(ends), WIRE, max(ends), WIRE, "wire"),
+            *(_wire(x, wire) for x, wire in down),
+            *(_wire(x, wire).at(0, WIRE) for x, wire in up),
+            Block(0, 2 * WIRE if lower else WIRE),
+        )
+
+    def _centres(self, row: Sequence[Host]) -> Iterator[tuple[float, Host]]:
+        for index, host in enumerate(row):
+            yield self.width / 2 + (index - (len(row) - 1) / 2) * (self._width(row) + GAP), host
+
+    def _fact(self, fact: Fact) -> Block:
+        is_changed = self.previous is not None and fact not in self.previous.facts
+        content = self._text(fact.text, self.width - 2 * GAP, SMALL, "bad bold" if fact.is_alarming else "")
+        kind = "part fresh" if is_changed else "broken" if fact.is_alarming else ""
+        border = rectangle(self.width, content.height + 3, kind) if kind else Block(0, content.height + 3)
+        box = overlay(border, content.at(GAP, 1))
+        return (_marked(box) if is_changed else box).grouped("fact")
+
+
+def _wire(x: float, wire: Wire) -> Block:
+    if wire == "cut":
+        return cross(11, 11, "cross").at(x - 5.5, (WIRE - 11) / 2).grouped("severed")
+    return line(x, 0, x, WIRE, "wire") if wire == "connected" else Block()
+
+
+def _marked(block: Block) -> Block:
+    """Put the dot that marks a change on the top left corner, without changing the size."""
+    return Block(block.width, block.height, (*block.elements, *circle(0, 1, 4.5, "mark").elements))

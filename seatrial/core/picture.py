@@ -1,0 +1,86 @@
+"""`Picture`, the drawing of a whole state as rows of hosts, which `Description.picture` returns."""
+
+from typing import Literal
+
+from attrs import frozen
+
+Wire = Literal["connected", "cut", "unused"]
+"""The state of a host's connection to the row above or below it."""
+
+
+@frozen
+class Part:
+    """A program or a workload within a `Host`.
+
+    Args:
+        name: The label, which identifies it on its host from one state to the next.
+        notes: Short lines below the name.
+        shape: A ``workload`` is rounded. One that is ``absent``, because it is only on record, is dashed.
+        is_down: Whether to strike it out.
+        stands_out: Whether to mark it with a star; see `Picture.star`.
+        is_alarming: Whether to emphasize the notes.
+    """
+
+    name: str
+    notes: tuple[str, ...] = ()
+    shape: Literal["program", "workload", "absent"] = "program"
+    is_down: bool = False
+    stands_out: bool = False
+    is_alarming: bool = False
+
+
+@frozen
+class Host:
+    """A box with the parts that run on one machine.
+
+    Args:
+        name: The label, which identifies it from one state to the next.
+        parts: Its contents, from top to bottom.
+        note: A line below the name.
+        is_down: Whether to cross it out.
+        above: Its connection to the row above, if any.
+        below: Its connection to the row below, or in the last row to its neighbours.
+    """
+
+    name: str
+    parts: tuple[Part, ...] = ()
+    note: str = ""
+    is_down: bool = False
+    above: Wire | None = None
+    below: Wire | None = None
+
+    @property
+    def is_cut_off(self) -> bool:
+        """Whether one of its connections is cut."""
+        return "cut" in {self.above, self.below}
+
+
+@frozen
+class Fact:
+    """A line below the hosts, which is emphasized if it `is_alarming`."""
+
+    text: str
+    is_alarming: bool = False
+
+
+@frozen
+class Picture:
+    """A state of a whole system.
+
+    Args:
+        rows: The hosts, from top to bottom.
+        facts: Statements about the whole state.
+        star: The meaning of `Part.stands_out`, for the legend.
+        workload: The name for a part of that shape, for the legend.
+        absent: The meaning of that shape, for the legend.
+
+    Example:
+        >>> client, server = Host("client", below="cut"), Host("server", (Part("db"),), above="connected")
+        >>> picture = Picture(((client,), (server,)), (Fact("the client gets no answer", is_alarming=True),))
+    """
+
+    rows: tuple[tuple[Host, ...], ...]
+    facts: tuple[Fact, ...] = ()
+    star: str = ""
+    workload: str = ""
+    absent: str = ""

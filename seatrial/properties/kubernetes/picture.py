@@ -1,0 +1,212 @@
+"""Arrange a state like the diagrams of highly available topologies in the Kubernetes documentation.
+
+From top to bottom: the workers, the load balancer, the control-plane nodes and the external etcd hosts.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.core.picture import Fact, Host, Part, Picture, Wire
+from seatrial.core.text import Identifier, clauses, joined, say
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.control_plane.requests import Result
+from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.store.objects import Thing
+from seatrial.model.kubernetes.store.state import Member, Store
+from seatrial.model.kubernetes.user import User
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view_parts import ComponentView, EtcdView, HostView, PodView, SandboxView
+
+CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
+
+
+def picture_of(local_states: Sequence[Any]) -> Picture:
+    """Return the picture of a state."""
+    return _Cluster(local_states).picture()
+
+
+class _Cluster:
+    """The view of a state, and the local states for the details that the view omits."""
+
+    def __init__(self, local_states: Sequence[Any]) -> None:
+        self.view = KubernetesView.of((), [KubernetesView.project(local) for local in local_states])
+        self.store = next(local for local in local_states if isinstance(local, Store))
+        self.users = [local for local in local_states if isinstance(local, User)]
+        self.processes = {local.id: local for local in local_states if isinstance(local, Apiserver | Kubelet)}
+        self.workers = [host for host in self.view.workers if host not in self.view.control_planes]
+        others = [host for host in self.view.hosts if host not in self.workers]
+        self.external = [host for host in others if [item.name for item in host.components] == ["etcd"]]
+        self.control_planes = [host for host in others if host not in self.external]
+
+    def picture(self) -> Picture:
+        rows = (
+            [self._host(host, below=_wire(host)) for host in self.workers],
+            [*self._balancer()],
+            [*map(self._control_plane, self.control_planes)],
+            [self._host(host, above=_wire(host)) for host in self.external],
+        )
+        return Picture(
+            tuple(tuple(row) for row in rows if row),
+            (_etcd(self.view.etcd), *self._outage(), *self._objects(), *self._requests()),
+            star=say("acts as the leader"),
+            workload=say("a pod on its node"),
+            absent=say("a pod that is only in the API"),
+        )
+
+    def _balancer(self) -> Iterator[Host]:
+        if (pool := self.view.balancer) is not None:
+            note = say("forwards to {}", joined(", ", pool) or say("nobody"))
+            above: Wire | None = "connected" if self.workers else None
+            yield Host(say("load balancer"), note=note, above=above, below="connected")
+
+    def _control_plane(self, host: HostView) -> Host:
+        pool = self.view.balancer
+        above: Wire | None = "connected" if self.workers or pool is not None else None
+        if pool is not None and host.name not in pool:
+            above = "unused"
+        has_peers = self.external or (host.member is not None and len(self.view.etcd.members) > 1)
+        return self._host(host, above, _wire(host) if has_peers or host.is_cut_off else None)
+
+    def _host(self, host: HostView, above: Wire | None = None, below: Wire | None = None) -> Host:
+        note = "" if host.node is None or host.node.is_ready else say("API: {}", Identifier("NotReady"))
+        parts = (*self._components(host), *self._pods(host))
+        return Host(Identifier(host.name), parts, note, not host.is_up, above, below)
+
+    def _components(self, host: HostView) -> Iterator[Part]:
+        """Yield the components, with three or more controllers in the same state as one."""
+        controllers = [item for item in host.components if item.name in CONTROLLERS]
+        are_alike = len(controllers) > 2 and len({(item.is_up, item.is_leader) for item in controllers}) == 1
+        for item in host.components:
+            name = "kube-proxy" if item.name == "proxy" else item.name
+            notes = tuple(self._notes(host, item)) if host.is_up else ()
+            part = Part(
+                Identifier(name), notes, is_down=not item.is_up, stands_out=item.is_leader and item.is_up
+            )
+            if not are_alike or item not in controllers:
+                yield part
+            elif item is controllers[0]:
+                yield evolve(part, name=Identifier("controllers"))
+
+    def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
+        """Yield a component's routes or data, and its revision if a backup may turn that back."""
+        has_backup = self.store.snapshot is not None
+        match self.processes.get(f"{component.name}-{host.name}"):
+            case Apiserver(is_hung=True):
+                yield say("hung")
+            case Apiserver(cache=cache) if cache is not None and has_backup:
+                yield say("revision {}", cache.revision)
+            case Kubelet(memory=memory) if memory is not None and has_backup:
+                yield say("revision {}", memory.seen)
+        if component.name == "proxy" and component.is_up:
+            yield say("sends to {}", joined(", ", host.routes) or say("nobody"))
+        if component.name == "etcd":
+            member = next(member for member in self.store.members if member.id == host.name)
+            if has_backup:
+                yield say("revision {}", member.data.revision)
+            if any(map(_things, self.store.members)):
+                yield say("stores {}", joined(", ", _things(member)) or say("nothing"))
+
+    def _pods(self, host: HostView) -> Iterator[Part]:
+        """Yield what really runs on a host, and the pods that only the API places there."""
+        pods = {pod.name: pod for pod in self.view.pods}
+        for sandbox in host.sandboxes:
+            yield self._sandbox(sandbox, pods.get(sandbox.pod))
+        present = {sandbox.pod for sandbox in host.sandboxes}
+        for pod in self.view.pods:
+            if pod.node == host.name and pod.name not in present:
+                notes = (say("not running"), say("API: {}", Identifier(pod.phase)))
+                yield Part(Identifier(pod.name), notes, "absent", is_alarming=pod.phase == "Running")
+
+    def _sandbox(self, sandbox: SandboxView, pod: PodView | None) -> Part:
+        states = {
+            "starting": (say("starting"), "Pending"),
+            "running": (say("running"), "Running"),
+            "stopping": (say("stopping"), "Terminating"),
+            "failed": (say("failed"), None),
+        }
+        state, expected = states[str(sandbox.state)]
+        others = [other for other in self.view.sandboxes if other is not sandbox]
+        shares_address = any(other.address == sandbox.address for other in others)
+        is_routed = any(component.name == "proxy" for host in self.workers for component in host.components)
+        notes = [clauses(state, Identifier(sandbox.address) if is_routed or shares_address else None)]
+        if pod is None:
+            notes.append(say("not in the API"))
+        elif pod.node != sandbox.host:
+            notes.append(say("API: on {}", pod.node) if pod.node else say("API: on no node"))
+        elif pod.phase != expected:
+            notes.append(say("API: {}", Identifier(pod.phase)))
+        is_astray = (pod is None or pod.node != sandbox.host) and sandbox.pod != "static"
+        is_twice = any(other.pod == sandbox.pod for other in others)
+        is_alarming = is_astray or is_twice or shares_address or sandbox.state == "failed"
+        return Part(Identifier(sandbox.pod), tuple(notes), "workload", is_alarming=is_alarming)
+
+    def _outage(self) -> Iterator[Fact]:
+        """Say why the API is unavailable, unless the line on etcd already does."""
+        if self.view.serving:
+            return
+        if not any(host.runs("apiserver") for host in self.view.control_planes):
+            yield Fact(say("no API server is up"), is_alarming=True)
+        elif self.view.etcd.has_quorum:
+            yield Fact(say("no API server that is up reaches a quorum of etcd"), is_alarming=True)
+
+    def _objects(self) -> Iterator[Fact]:
+        """Yield the API objects that belong to no host in the picture."""
+        view, hosts = self.view, {host.name for host in self.view.hosts}
+        pods = [
+            say("{} {} on {}", pod.name, Identifier(pod.phase), pod.node)
+            if pod.node
+            else say("{} {}, on no node", pod.name, Identifier(pod.phase))
+            for pod in view.pods
+            if pod.node not in hosts
+        ]
+        nodes = [
+            Identifier(f"{node.name} NotReady")
+            for node in view.nodes
+            if not node.is_ready and node.name not in hosts
+        ]
+        if pods or nodes:
+            yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
+        if view.endpoints:
+            yield Fact(say("Service endpoints: {}", joined(", ", view.endpoints)))
+        if (snapshot := self.store.snapshot) is not None:
+            names = joined(", ", (thing.name for thing in snapshot.values(Thing)))
+            yield Fact(say("backup: {}", clauses(say("revision {}", snapshot.revision), names)))
+
+    def _requests(self) -> Iterator[Fact]:
+        """Yield the user's latest request, and the acknowledged objects that a read omitted."""
+        for user in self.users:
+            if user.waits is not None:
+                yield Fact(say("kubectl: {}", say("{}: {}", user.waits, say("no answer yet"))))
+            elif user.outcomes:
+                request, result = user.outcomes[-1]
+                text = say("kubectl: {}", say("{}: {}", request, result))
+                yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED)
+            if missed := sorted({name for name, _ in user.missed}):
+                yield Fact(say("kubectl: a later read omits {}", missed), is_alarming=True)
+
+
+def _wire(host: HostView) -> Wire:
+    return "cut" if host.is_cut_off else "connected"
+
+
+def _things(member: Member) -> list[str]:
+    """Return the names of the generic objects on a member's disk, committed or not."""
+    names: list[str] = [Identifier(thing.name) for thing in member.data.values(Thing)]
+    if member.tail is not None and isinstance(member.tail.value, Thing):
+        names.append(say("{} (uncommitted)", member.tail.value.name))
+    return names
+
+
+def _etcd(etcd: EtcdView) -> Fact:
+    up, total = sum(member.is_up for member in etcd.members), len(etcd.members)
+    health = clauses(
+        say("{} of {} up", up, total),
+        say("{} cut off", up - len(etcd.connected)) if len(etcd.connected) < up else None,
+        say("quorum {}", etcd.quorum),
+    )
+    if not etcd.has_quorum:
+        return Fact(say("etcd has no quorum: {}", health), is_alarming=True)
+    leader = say("leader {}", etcd.leader.name) if etcd.leader else say("no leader")
+    return Fact(say("etcd: {}", clauses(health, leader)))
