@@ -1,0 +1,284 @@
+"""The stories of the Kubernetes course, as scripted runs. Each asserts what its lesson says.
+
+Run this file to write their traces to ``seatrial/traces/course``. See docs/course.md.
+"""
+
+import sys
+from pathlib import Path
+
+import pytest
+
+from seatrial import Cluster, NotPossible
+
+LESSONS = "seatrial.properties.kubernetes.lessons"
+
+STORIES = {}
+"""The stories by the names of their traces. A story's docstring is the title of its trace."""
+
+
+def story(function):
+    STORIES[function.__name__.replace("_", "-")] = function
+    return function
+
+
+def assert_no_quorum(cluster, up, members):
+    with pytest.raises(NotPossible, match=f"etcd has no quorum: {up} of {members} members"):
+        cluster.create_pod()
+
+
+def run_a_pod(cluster):
+    cluster.settle()
+    pod = cluster.create_pod()
+    cluster.settle()
+    assert cluster[pod].phase == "Running"
+    assert pod in cluster.running
+
+
+@story
+def pods_and_nodes():
+    """Three pods, and room for two"""
+    cluster = Cluster(f"{LESSONS}:three_pods")
+    assert [(pod.phase, pod.node, pod.address) for pod in cluster.pods] == [("Pending", None, None)] * 3
+    cluster.phase("The scheduler assigns p1 to w1")
+    cluster.reconcile("scheduler")
+    assert (cluster["p1"].node, cluster["p1"].address, cluster.running) == ("w1", None, ())
+    cluster.phase("The kubelet on w1 starts p1")
+    cluster.reconcile("w1")
+    assert cluster.running == ("p1",)
+    assert cluster.sandboxes[0].address == "w1/1"
+    cluster.phase("p2 runs on w2, and p3 stays Pending")
+    cluster.settle()
+    assert [pod.node for pod in cluster.pods] == ["w1", "w2", None]
+    assert cluster.running == ("p1", "p2")
+    return cluster
+
+
+@story
+def kubectl_apply():
+    """The path of one kubectl apply"""
+    cluster = Cluster(f"{LESSONS}:kubectl_apply")
+    cluster.phase("etcd stores p1, and kubectl gets its answer")
+    cluster.create_pod()
+    assert (cluster["p1"].phase, cluster["p1"].node, cluster.running) == ("Pending", None, ())
+    cluster.phase("The scheduler assigns p1 to w1")
+    cluster.reconcile("scheduler")
+    assert (cluster["p1"].node, cluster.running) == ("w1", ())
+    cluster.phase("The kubelet starts p1")
+    cluster.reconcile("kubelet")
+    assert (cluster["p1"].phase, cluster.running) == ("Pending", ("p1",))
+    cluster.phase("The kubelet reports p1 as Running")
+    cluster.reconcile("kubelet")
+    assert (cluster["p1"].phase, cluster["p1"].address) == ("Running", "w1/1")
+    assert not cluster.endpoints
+    cluster.phase("A controller adds p1 to the Service")
+    cluster.reconcile("endpoints")
+    assert [*cluster.endpoints] == ["w1/1"]
+    assert not cluster["w1"].routes
+    cluster.phase("kube-proxy routes the Service to p1")
+    cluster.reconcile("proxy")
+    assert [*cluster["w1"].routes] == ["w1/1"]
+    return cluster
+
+
+@story
+def worker_dies():
+    """A worker dies, and a new pod replaces its pod"""
+    cluster = Cluster(f"{LESSONS}:one_replica")
+    assert cluster.running == ("p1",)
+    cluster.phase("w1 dies, and etcd still lists p1 as Running")
+    cluster.crash("w1")
+    assert (cluster["p1"].phase, cluster["w1"].node.is_ready, cluster.running) == ("Running", True, ())
+    cluster.phase("The node controller taints w1 and evicts p1")
+    cluster.reconcile("nodelifecycle")
+    assert (cluster["p1"].phase, cluster["w1"].node.is_ready) == ("Terminating", False)
+    cluster.phase("The ReplicaSet controller creates p2")
+    cluster.reconcile("replicaset")
+    assert cluster["p2"].phase == "Pending"
+    cluster.phase("p2 runs on w2")
+    cluster.settle()
+    assert (cluster["p2"].node, cluster["p1"].phase, cluster.running) == ("w2", "Terminating", ("p2",))
+    return cluster
+
+
+@story
+def control_plane_dies():
+    """Pods outlive the only control plane, but nothing replaces them"""
+    cluster = Cluster(f"{LESSONS}:one_replica")
+    cluster.phase("cp1 dies, and p1 keeps running")
+    cluster.crash("cp1")
+    cluster.settle()
+    assert (cluster.serving, cluster.running) == ((), ("p1",))
+    cluster.phase("The container of p1 fails")
+    cluster.take("the container of p1 fails on w1")
+    assert cluster.running == ()
+    cluster.phase("The kubelet restarts the container")
+    cluster.settle()
+    assert (cluster.serving, cluster.running) == ((), ("p1",))
+    cluster.phase("w1 dies, and nothing replaces p1")
+    cluster.crash("w1")
+    cluster.settle()
+    assert cluster["w2"].is_up
+    assert ([pod.name for pod in cluster.pods], cluster.running) == (["p1"], ())
+    cluster.phase("cp1 returns, and p2 replaces p1")
+    cluster.restart("cp1")
+    cluster.settle()
+    assert (cluster["p2"].node, cluster.running) == ("w2", ("p2",))
+    return cluster
+
+
+def time_out(cluster):
+    """Send a request that the load balancer forwards to the dead cp1."""
+    cluster.take("user asks balancer")
+    cluster.take("balancer forwards")
+    cluster.take("gives up")
+    assert cluster["cp2"].runs("apiserver")
+    assert not cluster.objects
+
+
+@story
+def balancer_without_checks():
+    """A load balancer without health checks keeps using a dead API server"""
+    cluster = Cluster("kubernetes-balancer-unchecked")
+    for caption in ("The request goes to cp1 and times out", "The retry times out too"):
+        cluster.phase(caption)
+        time_out(cluster)
+        assert "cp1" in cluster.balancer
+    return cluster
+
+
+@story
+def balancer_with_checks():
+    """A health check takes a dead API server out of the load balancer"""
+    cluster = Cluster("kubernetes-balancer", hangs=0)
+    cluster.phase("The request goes to cp1 and times out")
+    time_out(cluster)
+    cluster.phase("cp1 fails the health check")
+    cluster.take("apiserver-cp1 fails the check")
+    assert [*cluster.balancer] == ["cp2"]
+    cluster.phase("The retry succeeds through cp2")
+    assert cluster.request() == "acknowledged"
+    assert [*cluster.objects] == ["a"]
+    return cluster
+
+
+def healthy(**sizes):
+    cluster = Cluster(f"{LESSONS}:failover", **sizes)
+    cluster.phase("All hosts are up")
+    cluster.settle()
+    assert cluster["cp1"].components[1].is_leader
+    return cluster
+
+
+@story
+def stacked_etcd():
+    """Stacked etcd survives one lost host, but not two"""
+    cluster = healthy(control_planes=3)
+    cluster.phase("cp1 dies, and a new pod still runs")
+    cluster.crash("cp1")
+    run_a_pod(cluster)
+    assert cluster.etcd.leader.name == "cp2"
+    assert cluster["cp2"].components[1].is_leader
+    cluster.phase("cp2 dies, and etcd has no quorum")
+    cluster.crash("cp2")
+    cluster.settle()
+    assert_no_quorum(cluster, 1, 3)
+    assert cluster["cp3"].runs("apiserver")
+    assert cluster.running == ("p1",)
+    return cluster
+
+
+@story
+def external_etcd():
+    """External etcd survives two lost control-plane nodes, but not two lost members"""
+    cluster = healthy(control_planes=3, members=3)
+    cluster.phase("cp1 and cp2 die, and a new pod still runs")
+    cluster.crash("cp1", "cp2")
+    run_a_pod(cluster)
+    assert all(member.is_up for member in cluster.etcd.members)
+    cluster.phase("db1 dies, and etcd keeps its quorum")
+    cluster.crash("db1")
+    cluster.settle()
+    assert cluster.serving == ("cp3",)
+    cluster.phase("db2 dies, and etcd has no quorum")
+    cluster.crash("db2")
+    assert_no_quorum(cluster, 1, 3)
+    assert cluster.running == ("p1",)
+    return cluster
+
+
+@story
+def two_members():
+    """Two etcd members tolerate no failure"""
+    cluster = healthy(control_planes=2)
+    assert cluster.etcd.quorum == 2
+    cluster.phase("cp1 dies, and etcd has no quorum")
+    cluster.crash("cp1")
+    cluster.settle()
+    assert_no_quorum(cluster, 1, 2)
+    return cluster
+
+
+@story
+def four_members():
+    """Four etcd members tolerate one failure, as three do"""
+    cluster = Cluster(f"{LESSONS}:failover", control_planes=4)
+    cluster.phase("cp1 dies, and a new pod still runs")
+    cluster.crash("cp1")
+    run_a_pod(cluster)
+    assert cluster.etcd.quorum == 3
+    cluster.phase("cp2 dies, and etcd has no quorum")
+    cluster.crash("cp2")
+    cluster.settle()
+    assert_no_quorum(cluster, 2, 4)
+    return cluster
+
+
+@story
+def backup_and_restore():
+    """A restore brings back the snapshot, and loses later writes"""
+    cluster = Cluster("kubernetes-restore")
+    cluster.phase("The user creates a, and the operator saves a snapshot")
+    assert cluster.request() == "acknowledged"
+    cluster.take("the operator saves a snapshot")
+    cluster.phase("The user creates b")
+    assert cluster.request() == "acknowledged"
+    assert [*cluster.objects] == ["a", "b"]
+    cluster.phase("The operator stops the API server and the kubelet")
+    cluster.take("the operator stops apiserver-cp1")
+    cluster.take("the operator stops kubelet-w1")
+    assert not cluster["cp1"].runs("apiserver")
+    cluster.phase("The operator restores the snapshot, and b is gone")
+    cluster.take("the operator restores")
+    assert [*cluster.objects] == ["a"]
+    cluster.phase("The components start again, and the user creates c")
+    cluster.take("apiserver-cp1", "starts")
+    cluster.take("kubelet-w1", "starts")
+    cluster.settle()
+    assert cluster.request() == "acknowledged"
+    assert [*cluster.objects] == ["a", "c"]
+    return cluster
+
+
+@story
+def five_hosts():
+    """Two control-plane nodes and three etcd members survive the loss of any one host"""
+    cluster = healthy(control_planes=2, members=3)
+    for host in ("cp1", "cp2", "db1", "db2", "db3"):
+        other = cluster.copy()
+        other.crash(host)
+        run_a_pod(other)
+    cluster.phase("cp1 dies, and a new pod still runs")
+    cluster.crash("cp1")
+    run_a_pod(cluster)
+    return cluster
+
+
+def save(name, directory):
+    """Run a story, and write its trace to a directory."""
+    return STORIES[name]().save(Path(directory, f"{name}.json"), title=STORIES[name].__doc__)
+
+
+if __name__ == "__main__":
+    target = sys.argv[1] if len(sys.argv) > 1 else Path(__file__).parents[1] / "seatrial/traces/course"
+    for name in STORIES:
+        print(save(name, target).id, name)
