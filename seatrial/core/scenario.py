@@ -191,6 +191,21 @@ class Description:
         """
         return None
 
+    def explain_stall(self, prop: str, local_states: tuple[Any, ...]) -> str | None:
+        """Return what keeps the goal of the liveness property `prop` from being met in a state.
+
+        A trace shows this clause if it is the same in all the states that a fair run stays in forever.
+        """
+        return None
+
+    def faults(self, local_states: tuple[Any, ...]) -> Sequence[str] | None:
+        """Return a clause for each fault in force. By default, these follow from `is_down` and `cuts`."""
+        return None
+
+    def aliases(self, identity: str) -> Collection[str]:
+        """Return further words by which the message of a violation may refer to a process."""
+        return ()
+
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         """Return why an event is disabled in a local state, without a final period."""
         return None

@@ -53,7 +53,7 @@ def _loop(narrative: Narrative) -> Iterator[str]:
     if narrative.loop is None:
         return
     last, entry = narrative.moments[-1], narrative.moments[narrative.loop]
-    label = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns) or ""
+    label = phrases.describe_ending(narrative) or ""
     if _node(last) != _node(entry) or last is entry:
         yield f"    {_node(last)} -> {_node(entry)} [label={quoted(label)}, style=dashed];"
 

@@ -100,6 +100,8 @@ def _summary(narrative: Narrative) -> Iterator[str]:
         yield phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
     if narrative.explanation:
         yield narrative.explanation
+    if narrative.initial_faults:
+        yield narrative.initial_faults
     yield phrases.describe_property(
         narrative.property,
         narrative.property_description,
@@ -135,7 +137,7 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
 
 
 def _end(narrative: Narrative, language: str) -> Iterator[str]:
-    loop_text = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns)
+    loop_text = phrases.describe_ending(narrative)
     if loop_text is not None:
         yield ""
         yield escaped(phrases.sentence(loop_text, language))

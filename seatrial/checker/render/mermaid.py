@@ -49,7 +49,7 @@ def _lines(narrative: Narrative, language: str) -> Iterator[str]:
             indent = "        "
     if len(indent) > 4:  # a loop block is open
         yield "    end"
-    loop_text = phrases.describe_loop(narrative.loop, len(narrative.steps()), narrative.returns)
+    loop_text = phrases.describe_ending(narrative)
     if loop_text is not None:
         yield f"    Note over {full_span}: {escaped(loop_text, language)}"
 

@@ -85,10 +85,19 @@ def describe_correct_run(narrative: Narrative) -> str | None:
     )
 
 
-def describe_loop(loop: int | None, steps: int, shift: str | None) -> Text | None:
+def describe_ending(narrative: Narrative) -> Text | None:
+    """Describe how a lasso continues and why it misses its goal, or return None for a finite run."""
+    return describe_loop(narrative.loop, len(narrative.steps()), narrative.returns, narrative.cause)
+
+
+def describe_loop(loop: int | None, steps: int, shift: str | None, cause: str = "") -> Text | None:
     """Describe how a lasso continues after its last step, or return None for a finite run."""
     if loop is None:
         return None
+    if cause and loop == steps:
+        return say("the system stops here: {}", cause)
+    if cause:
+        return joined("; ", (describe_loop(loop, steps, shift), cause))
     if loop == steps:
         return say("the system stops here: no fairness assumption requires another step")
     where, exception = "after step {}" if loop else "at the start", " but for {}" if shift else ""
@@ -117,9 +126,14 @@ def message_label(kind: PropertyKind | None, loop: int | None, *, reproduces: bo
     return say("Undetermined" if kind is PropertyKind.LIVENESS and loop is None else "Counterexample")
 
 
+def headline(message: str) -> str:
+    """Return a trace's message in the words for display."""
+    return message
+
+
 def trace_message(message: str, *, reproduces: bool) -> str:
     """Return a trace's message, marked as historical if it no longer reproduces."""
-    return message if reproduces else say("originally recorded: {}", Text(message))
+    return headline(message) if reproduces else say("originally recorded: {}", Text(message))
 
 
 def title(narrative: Narrative) -> str:

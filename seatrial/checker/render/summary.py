@@ -54,6 +54,7 @@ def _headings(summary: Summary) -> Iterator[Text]:
     if summary.title and summary.property != SCRIPTED:
         yield Identifier(summary.title)
     yield outcome(summary)
+    yield from map(Text, filter(None, (summary.explanation, summary.initial_faults)))
 
 
 def outcome(summary: Summary) -> Text:
@@ -114,11 +115,15 @@ def number_ranges(numbers: Sequence[int]) -> Text:
 
 
 def _loop_notes(summary: Summary) -> Iterator[Text]:
-    if summary.loop == summary.length:
+    if summary.loop == summary.length and summary.cause:
+        yield say("The system stops here: {}.", summary.cause)
+    elif summary.loop == summary.length:
         yield say("The system stops here: no fairness assumption requires another step.")
     elif summary.loop is not None:
         loop = number_ranges(range(summary.loop + 1, summary.length + 1))
         yield say("Steps that repeat forever: {}.", loop)
+        if summary.cause:
+            yield say("In all of them, {}.", summary.cause)
         if summary.returns:
             yield say("Each repetition ends in the same state but for {}.", Text(summary.returns))
 

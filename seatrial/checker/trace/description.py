@@ -1,5 +1,6 @@
 """Format a scenario's states, messages and actions with its `Description`, or by their fields."""
 
+import re
 from collections.abc import Iterator, Sequence
 from typing import Any, get_args
 
@@ -11,10 +12,11 @@ from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.trace.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.encoding import contains_value, format_value
+from seatrial.core.picture import Picture
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
-from seatrial.core.text import Text, say, verbatim
+from seatrial.core.text import Text, joined, say, verbatim
 
 MAX_LABEL_LENGTH = 32
 """The maximum length of a default message label, which must fit on an arrow in a diagram."""
@@ -93,6 +95,10 @@ class Describer:
         """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""
         return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
 
+    def picture(self, local_states: tuple[Local, ...]) -> Picture | None:
+        """Return the scenario's drawing of a whole state, if it has one."""
+        return self._description.picture(local_states)
+
     def message_status(self, action: Action) -> str | None:
         """Return the effect of an action on its message, or None if it has no message.
 
@@ -138,6 +144,38 @@ class Describer:
     def explain_violation(self, prop: str, states: Sequence[GlobalState], run: Sequence[Action]) -> str:
         """Return the scenario's explanation of a violation, or an empty string."""
         return self._description.explain_violation(prop, [state.locals for state in states], run) or ""
+
+    def explain_stall(self, prop: str, loop: Sequence[GlobalState]) -> str:
+        """Return what blocks a liveness goal in all the states of a loop, or an empty string."""
+        first, *others = dict.fromkeys(self._description.explain_stall(prop, state.locals) for state in loop)
+        return "" if others else first or ""
+
+    def initial_faults(self, system: System) -> str:
+        """Describe the faults that are in force before the first step, or return an empty string."""
+        local_states = system.initial().locals
+        faults = self._description.faults(local_states)
+        if faults is None:
+            pairs = zip(system.processes, local_states, strict=True)
+            down = [
+                self.process(process).name for process, local in pairs if self._description.is_down(local)
+            ]
+            faults = [say("{} is down" if len(down) == 1 else "{} are down", down)] if down else []
+            for ends in self.cuts(local_states):
+                template = "{} and {} cannot reach each other" if len(ends) > 1 else "{} cannot reach anybody"
+                faults.append(say(template, *(self.process(ProcessId(end)).name for end in ends)))
+        return say("from the start, {}", joined("; ", faults)) if faults else ""
+
+    def named_in(self, message: str, processes: Sequence[ProcessId]) -> tuple[str, ...]:
+        """Return the foreground processes that a message refers to."""
+        return tuple(
+            str(process)
+            for process in processes
+            if not self._description.is_background(process)
+            if any(
+                re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", message)
+                for name in (process, self._description.process(process), *self._description.aliases(process))
+            )
+        )
 
     def disabled_reason(self, system: System, state: GlobalState, action: Action) -> str | None:
         """Return why an action is disabled, or None if it is enabled."""

@@ -11,6 +11,7 @@ from attrs import frozen
 
 from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.trace.file import Caption
+from seatrial.core.picture import Picture
 from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
 
@@ -121,6 +122,7 @@ class Moment:
         same_as: The first moment with the same global state, or None if the state is new.
         summary: A short summary of the step's effect.
         nonconformance: On the first step that the protocol's proof does not allow, the reason.
+        picture: The scenario's drawing of the whole state, if it has one.
     """
 
     number: int
@@ -141,6 +143,7 @@ class Moment:
     same_as: int | None = None
     summary: str = ""
     nonconformance: str = ""
+    picture: Picture | None = None
 
     def state(self, process: str) -> StateView:
         """Return the local state of a process."""
@@ -196,6 +199,9 @@ class Narrative:
     Attributes:
         property_cites: The source of the property. The rule and the bug each have one too.
         explanation: The scenario's explanation of the violation.
+        cause: What keeps a run that repeats forever from its goal, if the scenario can tell.
+        initial_faults: The faults that are in force before the first step.
+        named: The ids of the processes that `message` refers to.
         timeline: The lines of the scenario's drawing of the run, if it has one.
         reproduces: Whether the current model still shows the violation. If not, see `stale_reason`.
         undetermined: Whether a bound prevents a verdict on the liveness property.
@@ -236,6 +242,9 @@ class Narrative:
     timeline: tuple[str, ...] = ()
     title: str | None = None
     captions: tuple[Caption, ...] = ()
+    cause: str = ""
+    initial_faults: str = ""
+    named: tuple[str, ...] = ()
 
     def steps(self) -> tuple[Moment, ...]:
         """Return the moments that a step led to: all but the initial one."""

@@ -71,7 +71,6 @@ def narrate(replayed: Replay) -> Narrative:
         property_cites=prop.cites if prop else "",
         property_kind=replayed.kind,
         message=trace.finding,
-        explanation=describer.explain_violation(trace.property, states, replayed.run) if reproduces else "",
         timeline=tuple(scenario.description.timeline([state.locals for state in states])),
         reproduces=reproduces,
         stale_reason=replayed.why_gone,
@@ -85,8 +84,25 @@ def narrate(replayed: Replay) -> Narrative:
         command=command_of(trace, scenario),
         title=trace.title,
         captions=trace.captions,
+        **explanations(replayed, replayed.run, states),
         **mutant_fields,
     )
+
+
+def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[GlobalState]) -> dict[str, Any]:
+    """Return the fields of a `Narrative` or a summary that explain the outcome. `run` may be a slice."""
+    trace, describer, explanation, cause = replayed.trace, Describer(replayed.scenario), "", ""
+    if replayed.finding is not None:
+        explanation = describer.explain_violation(trace.property, states, run)
+        if trace.loop is not None and trace.fair:  # without fairness, a run may stop for no reason
+            length = len(replayed.run) - trace.loop
+            cause = describer.explain_stall(trace.property, states[len(run) - length :])
+    return {
+        "explanation": explanation or cause,
+        "cause": cause,
+        "initial_faults": describer.initial_faults(replayed.system),
+        "named": describer.named_in(trace.finding, replayed.system.processes),
+    }
 
 
 def _describe_mutant(mutant: Mutant) -> dict[str, Any]:
@@ -131,6 +147,7 @@ class Narrator:
                 statuses=statuses,
                 cuts=self.describer.cuts(state.locals),
                 same_as=first_visit.get(state),
+                picture=self.describer.picture(state.locals),
             )
             first_visit.setdefault(state, number)
             if number:

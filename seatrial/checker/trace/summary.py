@@ -15,10 +15,11 @@ from seatrial.checker.mutation.monitor import build_system
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.narrative import Moment, ProcessView, StateView
-from seatrial.checker.trace.narrator import Narrator
+from seatrial.checker.trace.narrator import Narrator, explanations
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.slicing import slice_of, take_unbounded
 from seatrial.core.catalogue import find_mutant
+from seatrial.core.picture import Picture
 from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind
 from seatrial.core.system import Action, GlobalState, System
@@ -73,6 +74,7 @@ class Phase:
     local_states: tuple[Local, ...]
     cuts: tuple[tuple[str, ...], ...] = ()
     repeats: bool = False
+    picture: Picture | None = None
 
     @property
     def numbers(self) -> tuple[int, ...]:
@@ -93,6 +95,8 @@ class Summary:
         length: The number of steps of the full trace.
         kept: The numbers of the steps in `phases`.
         omitted: The numbers of all other steps.
+        initial_states: The local states before the first phase.
+        is_folded: Whether the scenario's headlines tell the run, in place of its steps.
     """
 
     id: str
@@ -112,6 +116,12 @@ class Summary:
     is_verified: bool
     is_minimal: bool
     title: str | None = None
+    explanation: str = ""
+    cause: str = ""
+    initial_faults: str = ""
+    named: tuple[str, ...] = ()
+    initial_states: tuple[Local, ...] = ()
+    is_folded: bool = False
 
 
 def summarize(replayed: Replay) -> Summary:
@@ -125,6 +135,7 @@ def summarize(replayed: Replay) -> Summary:
     """
     trace, reduced, reproduces = replayed.trace, slice_of(replayed), replayed.finding is not None
     loop = trace.loop if reproduces else None
+    states = states_of(replayed.system, reduced.run)
     return Summary(
         id=trace.id,
         property=trace.property,
@@ -143,6 +154,8 @@ def summarize(replayed: Replay) -> Summary:
         is_verified=reduced.is_verified,
         is_minimal=reduced.is_minimal,
         title=trace.title,
+        initial_states=states[0].locals,
+        **explanations(replayed, reduced.run, states),
     )
 
 
@@ -181,6 +194,7 @@ def _phases(
             local_states=local_states,
             cuts=describer.cuts(local_states),
             repeats=end > loop_start,
+            picture=describer.picture(local_states),
         )
 
 

@@ -20,6 +20,7 @@ from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
+from seatrial.properties.kubernetes.explanation import explain_duplicate, explain_stall, faults_in
 from seatrial.properties.kubernetes.figures import hosted
 from seatrial.properties.kubernetes.picture import picture_of
 from seatrial.properties.kubernetes.verbs import KubernetesVerbs
@@ -111,6 +112,21 @@ class KubernetesDescription(Description):
             case Events(data):
                 return say("events up to {}", data.revision)
         return None
+
+    def explain_violation(
+        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
+    ) -> str | None:
+        return explain_duplicate(run) if prop == "at-most-one" else None
+
+    def explain_stall(self, prop: str, local_states: tuple[Any, ...]) -> str | None:
+        return explain_stall(prop, local_states)
+
+    def faults(self, local_states: tuple[Any, ...]) -> Sequence[str]:
+        return [*faults_in(local_states)]
+
+    def aliases(self, identity: str) -> Sequence[str]:
+        name, _, host = identity.partition("-")
+        return (host,) if name == "kubelet" else ()
 
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         return disabled_reason(process, local, event)

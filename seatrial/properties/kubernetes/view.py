@@ -6,6 +6,7 @@ from typing import Any, NamedTuple, Self, cast
 from attrs import frozen
 
 from seatrial.core.faults import Environment
+from seatrial.core.text import say
 from seatrial.core.view import ClusterView
 from seatrial.model.kubernetes.actions.faults import Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -91,10 +92,10 @@ class KubernetesView(ClusterView):
         if self.serving:
             return None
         if not any(host.runs("apiserver") for host in self.control_planes):
-            return "no API server is up"
+            return say("no API server is up")
         if not self.etcd.has_quorum:
-            return f"etcd has no quorum: {self.etcd.health}"
-        return "no API server that is up reaches a quorum of etcd"
+            return say("etcd has no quorum: {}", self.etcd.health)
+        return say("no API server that is up reaches a quorum of etcd")
 
     @staticmethod
     def project(local: Any) -> Hashable:  # noqa: PLR0911  # one return per case

@@ -5,6 +5,7 @@ from typing import Literal, get_args
 from attrs import frozen
 
 from seatrial.core.errors import unknown_name
+from seatrial.core.text import say
 from seatrial.core.view import Label, as_member
 from seatrial.model.raft.quorum import majority
 
@@ -122,10 +123,15 @@ class EtcdView:
     def health(self) -> str:
         """A phrase such as "1 of 3 members is up"."""
         count, total = len(self.connected), len(self.members)
-        state = "up and connected" if count < sum(member.is_up for member in self.members) else "up"
-        return (
-            f"{count} of {total} member{'s' * (total > 1)} {'is' if 1 in {count, total} else 'are'} {state}"
-        )
+        if total == 1:
+            template = "{} of {} member is up"
+        elif count == sum(member.is_up for member in self.members):
+            template = "{} of {} members is up" if count == 1 else "{} of {} members are up"
+        elif count == 1:
+            template = "{} of {} members is up and connected"
+        else:
+            template = "{} of {} members are up and connected"
+        return say(template, count, total)
 
     def __repr__(self) -> str:
         leader = f"leader {self.leader.name}" if self.leader else "no leader"

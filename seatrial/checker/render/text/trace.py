@@ -66,6 +66,8 @@ def trace_lines(
         yield from wrap(stale_note, "", "  ")
     if narrative is not None and narrative.explanation:
         yield from wrap(narrative.explanation, "  ")
+    if narrative is not None and narrative.initial_faults:
+        yield from wrap(narrative.initial_faults, "  ")
     text, cites = ("", "") if prop is None else (prop.description, prop.cites)
     summary = phrases.describe_property(
         trace.property, text, cites, kind, trace.loop, reproduces=stale_note is None
@@ -104,7 +106,7 @@ def step_listing(trace: Trace, narrative: Narrative | None = None, language: str
             yield ""
             yield from wrap(say("the following steps repeat forever"), "  ↻ ", "    ")
     yield from _captions(trace, count + 1, language)
-    loop_note = phrases.describe_loop(trace.loop, count, trace.returns)
+    loop_note = phrases.describe_loop(trace.loop, count, trace.returns, narrative.cause if narrative else "")
     if loop_note is not None:
         yield ""
         yield from wrap(loop_note, "  ↻ ", "    ")
