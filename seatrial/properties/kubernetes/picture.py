@@ -4,6 +4,7 @@ From top to bottom: the workers, the load balancer, the control-plane nodes and 
 """
 
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import Any
 
 from attrs import evolve
@@ -11,12 +12,12 @@ from attrs import evolve
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire
 from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Result
+from seatrial.model.kubernetes.control_plane.requests import Create, Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
-from seatrial.model.kubernetes.store.objects import Thing
+from seatrial.model.kubernetes.store.objects import Lease, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import ComponentView, EtcdView, HostView, PodView, SandboxView
 
 CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
@@ -39,6 +40,20 @@ class _Cluster:
         others = [host for host in self.view.hosts if host not in self.workers]
         self.external = [host for host in others if [item.name for item in host.components] == ["etcd"]]
         self.control_planes = [host for host in others if host not in self.external]
+
+    @cached_property
+    def has_backup(self) -> bool:
+        """Whether there is a snapshot, or a restore has left a process ahead of etcd."""
+        revision = committed(self.store).revision
+        is_ahead = any((_revision(process) or 0) > revision for process in self.processes.values())
+        return is_ahead or self.store.snapshot is not None
+
+    @cached_property
+    def has_things(self) -> bool:
+        """Whether a generic object is stored or was requested, so that each member's data matters."""
+        requests = [item for user in self.users for item in (user.waits, *(old for old, _ in user.outcomes))]
+        is_requested = any(isinstance(item, Create) and isinstance(item.value, Thing) for item in requests)
+        return is_requested or any(map(_things, self.store.members))
 
     def picture(self) -> Picture:
         rows = (
@@ -64,15 +79,34 @@ class _Cluster:
     def _control_plane(self, host: HostView) -> Host:
         pool = self.view.balancer
         above: Wire | None = "connected" if self.workers or pool is not None else None
-        if pool is not None and host.name not in pool:
+        if above and (host.name not in pool if pool is not None else not host.is_up):
             above = "unused"
         has_peers = self.external or (host.member is not None and len(self.view.etcd.members) > 1)
         return self._host(host, above, _wire(host) if has_peers or host.is_cut_off else None)
 
     def _host(self, host: HostView, above: Wire | None = None, below: Wire | None = None) -> Host:
-        note = "" if host.node is None or host.node.is_ready else say("API: {}", Identifier("NotReady"))
         parts = (*self._components(host), *self._pods(host))
-        return Host(Identifier(host.name), parts, note, not host.is_up, above, below)
+        return Host(Identifier(host.name), parts, self._node(host), not host.is_up, above, below)
+
+    def _node(self, host: HostView) -> str:
+        """Say that a host's Node is not ready, or that it has too many pods."""
+        if host.node is None:
+            return ""
+        if not host.node.is_ready:
+            is_reachable = host.is_up and not host.is_cut_off
+            return say("API: NotReady (late heartbeat)") if is_reachable else say("API: NotReady")
+        bound = sum(pod.node == host.name for pod in self.view.pods)
+        return say("room for only {}", host.node.capacity) if bound > host.node.capacity else ""
+
+    def _destinations(self, addresses: Sequence[str]) -> str:
+        """Name the pods at some addresses. On a host that is not modelled, the API is taken at its word."""
+        names = {pod.address: pod.name for pod in self.view.pods if pod.node not in self.view}
+        names |= {sandbox.address: sandbox.pod for sandbox in self.view.sandboxes}
+        pods = (
+            Identifier(names[address]) if address in names else say("IP {} (no pod)", address)
+            for address in addresses
+        )
+        return joined(", ", pods) or say("nobody")
 
     def _components(self, host: HostView) -> Iterator[Part]:
         """Yield the components, with three or more controllers in the same state as one."""
@@ -91,22 +125,27 @@ class _Cluster:
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
         """Yield a component's routes or data, and its revision if a backup may turn that back."""
-        has_backup = self.store.snapshot is not None
-        match self.processes.get(f"{component.name}-{host.name}"):
-            case Apiserver(is_hung=True):
-                yield say("hung")
-            case Apiserver(cache=cache) if cache is not None and has_backup:
-                yield say("revision {}", cache.revision)
-            case Kubelet(memory=memory) if memory is not None and has_backup:
-                yield say("revision {}", memory.seen)
+        process = self.processes.get(f"{component.name}-{host.name}")
+        revision = process and _revision(process)
+        if isinstance(process, Apiserver) and process.is_hung:
+            yield say("hung")
+        elif revision is not None and self.has_backup:
+            yield say("revision {}", revision)
+        elif revision is not None and isinstance(process, Apiserver) and self._is_behind(revision):
+            yield say("stale cache")
         if component.name == "proxy" and component.is_up:
-            yield say("sends to {}", joined(", ", host.routes) or say("nobody"))
+            yield say("sends to {}", self._destinations(host.routes))
         if component.name == "etcd":
             member = next(member for member in self.store.members if member.id == host.name)
-            if has_backup:
+            if self.has_backup:
                 yield say("revision {}", member.data.revision)
-            if any(map(_things, self.store.members)):
-                yield say("stores {}", joined(", ", _things(member)) or say("nothing"))
+            if self.has_things:
+                yield say("data: {}", joined(", ", _things(member)) or say("empty"))
+
+    def _is_behind(self, revision: int) -> bool:
+        """Return whether a cache lacks writes, where clients choose between several API servers."""
+        has_choice = len(self.control_planes) > 1 and self.view.balancer is None
+        return has_choice and revision < committed(self.store).revision
 
     def _pods(self, host: HostView) -> Iterator[Part]:
         """Yield what really runs on a host, and the pods that only the API places there."""
@@ -129,8 +168,7 @@ class _Cluster:
         state, expected = states[str(sandbox.state)]
         others = [other for other in self.view.sandboxes if other is not sandbox]
         shares_address = any(other.address == sandbox.address for other in others)
-        is_routed = any(component.name == "proxy" for host in self.workers for component in host.components)
-        notes = [clauses(state, Identifier(sandbox.address) if is_routed or shares_address else None)]
+        notes = [clauses(state, Identifier(f"IP {sandbox.address}") if shares_address else None)]
         if pod is None:
             notes.append(say("not in the API"))
         elif pod.node != sandbox.host:
@@ -169,7 +207,11 @@ class _Cluster:
         if pods or nodes:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
         if view.endpoints:
-            yield Fact(say("Service endpoints: {}", joined(", ", view.endpoints)))
+            yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
+        if not self.workers:
+            for lease in committed(self.store).values(Lease):
+                if lease.name == "scheduler":
+                    yield Fact(say("the scheduler's lease is held by {}", lease.holder))
         if (snapshot := self.store.snapshot) is not None:
             names = joined(", ", (thing.name for thing in snapshot.values(Thing)))
             yield Fact(say("backup: {}", clauses(say("revision {}", snapshot.revision), names)))
@@ -188,7 +230,14 @@ class _Cluster:
 
 
 def _wire(host: HostView) -> Wire:
-    return "cut" if host.is_cut_off else "connected"
+    return "unused" if not host.is_up else "cut" if host.is_cut_off else "connected"
+
+
+def _revision(process: Apiserver | Kubelet) -> int | None:
+    """Return the latest revision that a process has seen, or None if it is down or has no cache."""
+    if isinstance(process, Apiserver):
+        return None if process.cache is None else process.cache.revision
+    return None if process.memory is None else process.memory.seen
 
 
 def _things(member: Member) -> list[str]:

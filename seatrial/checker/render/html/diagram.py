@@ -146,6 +146,8 @@ class DiagramRun:
     violating_step: int | None = None
     shows_idle: bool = False
     """Whether idle processes also get a lane."""
+    named: tuple[str, ...] = ()
+    """The processes that the violation names, which always get a lane."""
 
 
 def violating_step(narrative: Narrative) -> int | None:
@@ -176,7 +178,7 @@ def legend_of(diagram: Diagram) -> list[tuple[str, Text]]:
 
 
 def lanes_of(*runs: DiagramRun) -> tuple[ProcessView, ...]:
-    """Return the processes that act, send or receive in any of the runs; all if none does."""
+    """Return the processes that act, send, receive or are named in any of the runs; all if none does."""
     busy = {
         name
         for run in runs
@@ -186,6 +188,7 @@ def lanes_of(*runs: DiagramRun) -> tuple[ProcessView, ...]:
     busy |= {
         name for run in runs for flight in flights_of(run) for name in (flight.source, flight.destination)
     }
+    busy |= {name for run in runs for name in run.named}
     processes = runs[0].processes
     visible = tuple(process for process in processes if process.id in busy and not process.background)
     return visible or tuple(processes)

@@ -9,6 +9,7 @@ from seatrial.checker.render import phrases
 from seatrial.checker.render.html.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.checker.render.html.diagram import SYMBOL_WIDTHS, Diagram, DiagramRun, legend_of, violating_step
 from seatrial.checker.render.html.layout import lay_out, lay_out_beside
+from seatrial.checker.render.html.pictures import step_pictures
 from seatrial.checker.render.html.states import States
 from seatrial.checker.render.html.steps import StepView, steps_of
 from seatrial.checker.search.verdict import DEADLOCK
@@ -31,6 +32,7 @@ class Page:
         self.last = narrative.moments[-1].number
         self.steps = tuple(steps_of(narrative, narrative.moments, narrative.flights))
         self.states = States(narrative)
+        self.pictures = tuple(step_pictures(narrative))
 
     # Summary
 
@@ -96,7 +98,7 @@ class Page:
 
     @property
     def loop_description(self) -> str | None:
-        return phrases.describe_loop(self.narrative.loop, self.last, self.narrative.returns)
+        return phrases.describe_ending(self.narrative)
 
     @property
     def prevented(self) -> Iterable[str]:
@@ -113,7 +115,12 @@ class Page:
     def run(self) -> DiagramRun:
         narrative = self.narrative
         return DiagramRun(
-            narrative.processes, narrative.moments, narrative.flights, narrative.loop, self.violating_step
+            narrative.processes,
+            narrative.moments,
+            narrative.flights,
+            narrative.loop,
+            self.violating_step,
+            named=narrative.named,
         )
 
     @cached_property
@@ -207,6 +214,7 @@ class Page:
             "lanes": [
                 (indices[lane.process], self.narrative.name(lane.process)) for lane in self.diagram.lanes
             ],
+            "hosts": self.narrative.moments[0].picture is not None,
             "drawn": [*distinct],
             "states": states,
             "play": self.play,

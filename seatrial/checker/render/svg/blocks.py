@@ -38,6 +38,10 @@ class Block:
         return Block(self.width, self.height, (group,))
 
 
+Legend = Iterable[tuple[Block, str]]
+"""Samples and their meanings."""
+
+
 def _number(value: float) -> str:
     return f"{value:.1f}".removesuffix(".0")
 
@@ -127,7 +131,7 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
     return stack((beside(row, gap, centred=centred) for row in rows), row_gap)
 
 
-def draw_legend(entries: Iterable[tuple[Block, str]], width: float) -> Block:
+def draw_legend(entries: Legend, width: float) -> Block:
     """Draw samples with their meanings, in as many rows as the width requires."""
     pairs = (
         beside((sample, text(meaning, width - 60, SMALL)), 6, centred=True) for sample, meaning in entries
@@ -135,8 +139,11 @@ def draw_legend(entries: Iterable[tuple[Block, str]], width: float) -> Block:
     return flow(pairs, width, 16, 4).grouped("legend")
 
 
-def document(content: Block, title: str, language: str) -> str:
-    """Return a block as an SVG file, with a margin and an opaque background."""
+def document(content: Block, title: str, language: str, *, has_classes: bool = True) -> str:
+    """Return a block as an SVG file, with a margin and an opaque background.
+
+    Without classes, the style sheet of a page that embeds it cannot restyle it by accident.
+    """
     width, height = round(content.width + 2 * MARGIN), round(content.height + 2 * MARGIN)
     root = _element(
         "svg",
@@ -154,5 +161,8 @@ def document(content: Block, title: str, language: str) -> str:
     name.text = printable(title)
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
+    if not has_classes:
+        for element in root.iter():
+            element.attrib.pop("class", None)
     indent(root, space="")
     return tostring(root, encoding="unicode")

@@ -21,7 +21,12 @@ def excerpt(narrative: Narrative, steps: StepRange | None = None) -> DiagramRun:
     """
     count = len(narrative.steps())
     whole = DiagramRun(
-        narrative.processes, narrative.moments, narrative.flights, narrative.loop, violating_step(narrative)
+        narrative.processes,
+        narrative.moments,
+        narrative.flights,
+        narrative.loop,
+        violating_step(narrative),
+        named=narrative.named,
     )
     if steps is None:
         return whole

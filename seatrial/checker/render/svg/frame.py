@@ -1,6 +1,6 @@
 """The parts that every figure has: the heading, the notes on a step, the legend and the caption."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from seatrial.checker.render import phrases
@@ -11,6 +11,7 @@ from seatrial.checker.render.svg.blocks import (
     SMALL,
     TITLE,
     Block,
+    Legend,
     document,
     draw_legend,
     markup,
@@ -55,13 +56,21 @@ def step_notes(narrative: Narrative, moment: Moment) -> Iterator[tuple[str, str]
     if moment.number == narrative.loop != last:
         yield say("the following steps repeat forever"), "repeats bold"
     if moment.number == last and narrative.loop is not None:
-        yield phrases.describe_loop(narrative.loop, last, narrative.returns) or "", "repeats bold"
+        yield phrases.describe_ending(narrative) or "", "repeats bold"
         yield from ((note, "bad") for note in phrases.describe_prevented(narrative))
 
 
-def framed(
-    narrative: Narrative, body: Block, legend: Iterable[tuple[Block, str]], extent: str, language: str
-) -> str:
+def _reasons(narrative: Narrative) -> Iterator[str]:
+    """Yield the mutant's bug, the initial faults, and the explanation that goes with a `Picture`."""
+    if narrative.bug and narrative.reproduces:
+        yield say("The bug: {}", narrative.bug)
+    if narrative.initial_faults:
+        yield narrative.initial_faults
+    if narrative.explanation and narrative.moments[0].picture is not None:
+        yield say("Why: {}", narrative.explanation)
+
+
+def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
     """Return the SVG file of a figure. `extent` says which steps it shows."""
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
@@ -80,6 +89,9 @@ def framed(
     caption = localize(say("{}: {}", narrative.id, clauses(subject, extent)), language)
     parts = (
         stack((heading, notice)).grouped("heading"),
+        stack(text(phrases.sentence(reason, language), width) for reason in _reasons(narrative)).grouped(
+            "why"
+        ),
         body,
         draw_legend(legend, width),
         text(caption, width, SMALL, "quiet").grouped("caption"),

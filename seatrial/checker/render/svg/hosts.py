@@ -12,6 +12,7 @@ from seatrial.checker.render.svg.blocks import (
     beside,
     circle,
     cross,
+    flow,
     line,
     overlay,
     rectangle,
@@ -20,9 +21,9 @@ from seatrial.checker.render.svg.blocks import (
 )
 from seatrial.checker.render.svg.measure import text_width
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire
-from seatrial.core.text import say
+from seatrial.core.text import clauses, say
 
-MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 118, 200
+MIN_WIDTH, MIN_HOST_WIDTH, MAX_HOST_WIDTH = 370, 148, 220
 GAP, INSET, HEADER = 8, 5, 22
 WIRE = 14
 """The length of the wire from a host to the line that joins its row."""
@@ -50,9 +51,7 @@ def draw_pictures(
     return [painter.draw(rows) for painter, rows in zip(painters, heights, strict=True)]
 
 
-def picture_legend(
-    pictures: Sequence[Picture], language: str, *, has_changes: bool
-) -> Iterator[tuple[Block, str]]:
+def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple[Block, str]]:
     """Yield a sample and the meaning of each symbol in the pictures that is not labelled in place."""
     hosts = [host for picture in pictures for row in picture.rows for host in row]
     parts, first = [part for host in hosts for part in host.parts], pictures[0]
@@ -63,9 +62,9 @@ def picture_legend(
         ("absent" in shapes, rectangle(26, 14, "part absent", rx=7), first.absent),
         (any(host.is_cut_off for host in hosts), cross(10, 10, "cross"), say("cut link")),
         (
-            has_changes,
+            len({*pictures}) > 1,
             _marked(rectangle(26, 14, "part fresh")).at(0, 2),
-            say("changed since the previous panel"),
+            say("just changed"),
         ),
     )
     return ((sample, localize(meaning, language)) for is_used, sample, meaning in entries if is_used)
@@ -92,7 +91,8 @@ class _Painter:
         return overlay(stack((stack(blocks), facts), 6), Block(self.width)).grouped("picture")
 
     def _width(self, row: Sequence[Host]) -> float:
-        widest = MAX_HOST_WIDTH if any(host.parts for host in row) else self.width
+        is_wide = len(row) == 1 and (not row[0].parts or _has_columns(row[0]))
+        widest = self.width if is_wide else MAX_HOST_WIDTH
         return min(widest, (self.width + GAP) / len(row) - GAP)
 
     def _text(self, message: str, width: float, size: float = SMALL, kind: str = "") -> Block:
@@ -110,11 +110,12 @@ class _Painter:
             return self._label(host, width, is_changed=is_changed)
         header = self._header(host, width)
         note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()
-        body = stack((note, *self._parts(host, old, inner)), 3).at(INSET, header.height + 3)
+        column = (inner - GAP) / 2 if width > MAX_HOST_WIDTH else inner
+        parts = flow(self._parts(host, old, column), inner, GAP, 3, centred=False)
+        body = stack((note, parts), 3).at(INSET, header.height + 3)
         height = max(height, body.height + INSET)
         kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
-        strokes = cross(width, height - header.height, "struck").at(0, header.height)
-        box = overlay(rectangle(width, height, kind), strokes if host.is_down else Block(), header, body)
+        box = overlay(rectangle(width, height, kind), header, body)
         return (_marked(box) if is_changed else box).grouped("machine")
 
     def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
@@ -132,24 +133,26 @@ class _Painter:
         name = self._text(host.name, width - 2 * INSET, NORMAL, kind).at(INSET, 1)
         word = self._text(status, width, SMALL, kind if host.is_down else "bold bad")
         label = overlay(name, word.at(width - word.width - INSET, 3), Block(0, HEADER))
-        return overlay(rectangle(width, label.height, "banner") if host.is_down else Block(), label)
+        if not host.is_down:
+            return label
+        mark = cross(9, 9, "crossed").at(width - word.width - INSET - 15, 7)
+        return overlay(rectangle(width, label.height, "banner"), mark, label)
 
     def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
         """Draw the parts, and those that have just gone. A host that fails or returns is marked as a whole."""
-        is_comparable, names = old.is_down == host.is_down, {part.name for part in host.parts}
+        is_comparable = old.is_down == host.is_down
         for part in host.parts:
             is_changed = part not in old.parts and (is_comparable or part.shape != "program")
             yield self._part(part, width, is_changed=is_changed)
-        for part in old.parts:
-            if part.name not in names and part.shape != "program":
-                gone = evolve(part, notes=(say("gone"),), shape="absent", is_down=True, is_alarming=False)
-                yield self._part(gone, width, is_changed=True)
+        for part in _gone(old, host):
+            gone = evolve(part, notes=(say("gone"),), shape="absent", is_down=True, is_alarming=False)
+            yield self._part(gone, width, is_changed=True)
 
     def _part(self, part: Part, width: float, *, is_changed: bool) -> Block:
         is_program = part.shape == "program"
         margin = 4 if is_program else 7
         inner = width - 2 * margin
-        kind = "quiet" if part.is_down else "" if is_program else "bold"
+        kind = "" if is_program else "bold"
         name = self._text(part.name, inner, SMALL, kind)
         if part.is_down:
             name = overlay(name, line(0, 9, name.width, 9, "strike"))
@@ -162,7 +165,7 @@ class _Painter:
         if notes and name.width + GAP + notes[0].width <= inner and not part.stands_out:
             name = beside((name, notes.pop(0)), GAP)
         content = stack((name, *notes)).at(margin, 0 if is_program else 1)
-        style = f"part {part.shape}{' fresh' * is_changed}"
+        style = f"part {part.shape}{' halted' * (part.is_down and is_program)}{' fresh' * is_changed}"
         border = rectangle(width, content.height + 2, style, rx=0 if is_program else 9)
         box = Block(width, border.height, (*border.elements, *content.elements))
         return (_marked(box) if is_changed else box).grouped("component")
@@ -194,6 +197,11 @@ class _Painter:
         return (_marked(box) if is_changed else box).grouped("fact")
 
 
+def _has_columns(host: Host) -> bool:
+    """Return whether a host that is alone in its row has enough programs for two columns."""
+    return sum(part.shape == "program" for part in host.parts) > 2
+
+
 def _wire(x: float, wire: Wire) -> Block:
     if wire == "cut":
         return cross(11, 11, "cross").at(x - 5.5, (WIRE - 11) / 2).grouped("severed")
@@ -203,3 +211,29 @@ def _wire(x: float, wire: Wire) -> Block:
 def _marked(block: Block) -> Block:
     """Put the dot that marks a change on the top left corner, without changing the size."""
     return Block(block.width, block.height, (*block.elements, *circle(0, 1, 4.5, "mark").elements))
+
+
+def changes_between(previous: Picture, picture: Picture) -> Iterator[tuple[str, str]]:
+    """Yield the name of each host that has changed, and the change in words."""
+    before = {host.name: host for row in previous.rows for host in row}
+    for host in (host for row in picture.rows for host in row):
+        old = before.get(host.name, host)
+        if old.is_down != host.is_down:
+            yield host.name, say("down") if host.is_down else say("up")
+            continue
+        if old.is_cut_off != host.is_cut_off:
+            yield host.name, say("cut off") if host.is_cut_off else say("reconnected")
+        if host.note and host.note != old.note:
+            yield host.name, host.note
+        for part in host.parts:
+            if part not in old.parts:
+                status = say("down") if part.is_down else picture.star if part.stands_out else None
+                yield host.name, say("{}: {}", part.name, clauses(status, *part.notes) or say("up"))
+        for part in _gone(old, host):
+            yield host.name, say("{}: {}", part.name, say("gone"))
+
+
+def _gone(old: Host, host: Host) -> list[Part]:
+    """Return the workloads that have left a host."""
+    names = {part.name for part in host.parts}
+    return [part for part in old.parts if part.name not in names and part.shape != "program"]

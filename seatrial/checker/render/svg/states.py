@@ -8,6 +8,7 @@ from seatrial.checker.render.svg.blocks import (
     SMALL,
     Block,
     beside,
+    cross,
     flow,
     overlay,
     rectangle,
@@ -45,12 +46,16 @@ def draw_note(figure: Figure, width: float, language: str) -> Block:
 
 
 def draw_role(state: StateView, width: float, language: str) -> Block:
-    """Write the role and era of a process, or its summary if it has no figure."""
+    """Write the role and era of a process, or its summary if it has no figure. Down is white on black."""
     figure = state.figure
     if figure is None:
         return text(localize(state.summary, language), width, SMALL)
-    kind = "bold" if figure.stands_out else "quiet" if state.down else ""
-    return text(localize(clauses(figure.role, figure.era), language), width, NORMAL, kind)
+    role = localize(clauses(figure.role, figure.era), language)
+    if not state.down:
+        return text(role, width, NORMAL, "bold" if figure.stands_out else "")
+    label = text(role, width - 24, NORMAL, "bold inverse").at(20, 0)
+    mark = cross(9, 9, "crossed").at(6, 5.5)
+    return overlay(rectangle(label.width + 4, label.height + 1, "banner"), mark, label)
 
 
 def draw_state(state: StateView, width: float, language: str, role_width: float = 0) -> Block:

@@ -10,6 +10,7 @@ from seatrial.checker.render.svg.blocks import (
     NORMAL,
     TITLE,
     Block,
+    Legend,
     beside,
     document,
     draw_legend,
@@ -20,7 +21,6 @@ from seatrial.checker.render.svg.blocks import (
 )
 from seatrial.checker.render.svg.hosts import draw_pictures, picture_legend, picture_width
 from seatrial.core.picture import Picture
-from seatrial.core.text import say
 
 SLIDE = 16 / 9
 PADDING = 10
@@ -38,24 +38,37 @@ class Panel:
     kind: str = "frame"
 
 
-def picture_svg(picture: Picture, previous: Picture | None = None, language: str = ENGLISH) -> str:
+def picture_svg(
+    picture: Picture, previous: Picture | None = None, language: str = ENGLISH, *, has_legend: bool = False
+) -> str:
     """Return the picture of one state as an SVG file, with the changes since `previous` marked."""
     (block,) = draw_pictures([picture], previous, language)
+    if has_legend:
+        entries = picture_legend([picture, previous or picture], language)
+        block = stack((block, draw_legend(entries, block.width)), PADDING)
     facts = "; ".join(localize(fact.text, language) for fact in picture.facts)
-    return document(block, facts or localize(say("The state of each process"), language), language)
+    return document(block, facts, language, has_classes=False)
 
 
 def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
     """Return pictures with their captions, a legend and an optional title as an SVG file."""
     body = draw_strip([Panel(*panel) for panel in panels], language)
-    entries = picture_legend([picture for picture, _ in panels], language, has_changes=len(panels) > 1)
+    entries = picture_legend([picture for picture, _ in panels], language)
+    return titled(body, entries, title, language)
+
+
+def titled(body: Block, entries: Legend, title: str, language: str) -> str:
+    """Return panels below a title and above a legend, as an SVG file that a page can embed."""
     heading = text(localize(title, language), body.width, TITLE, "bold")
     content = stack((heading, body, draw_legend(entries, body.width)), PADDING)
-    return document(content, localize(title or panels[-1][1], language), language)
+    return document(content, localize(title, language), language, has_classes=False)
 
 
-def draw_strip(panels: Sequence[Panel], language: str) -> Block:
-    """Arrange panels in the number of columns that makes them largest on a 16:9 slide."""
+def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
+    """Arrange panels in the number of columns that makes them largest on a 16:9 slide.
+
+    The first panel marks the changes since `initial`.
+    """
     width = max(picture_width(panel.picture) for panel in panels)
     titles = [text(localize(panel.caption, language), width, NORMAL, "bold") for panel in panels]
 
@@ -63,7 +76,7 @@ def draw_strip(panels: Sequence[Panel], language: str) -> Block:
         rows = []
         for start in range(0, len(panels), columns):
             row, headings = panels[start : start + columns], titles[start : start + columns]
-            previous = panels[start - 1].picture if start else None
+            previous = panels[start - 1].picture if start else initial
             pictures = draw_pictures([panel.picture for panel in row], previous, language, width)
             top = Block(0, max(title.height for title in headings))
             cells = [

@@ -1,4 +1,7 @@
-"""Draw a trace in three columns: the steps, the space-time diagram, and the states that the steps change."""
+"""Draw a trace in three columns: the steps, the space-time diagram, and the states that the steps change.
+
+If the scenario has a picture of the whole system, the first and the last state are drawn above them.
+"""
 
 from collections.abc import Iterator
 from itertools import groupby
@@ -17,6 +20,7 @@ from seatrial.checker.render.svg.blocks import (
     SMALL,
     Block,
     beside,
+    draw_legend,
     markup,
     overlay,
     rectangle,
@@ -25,8 +29,10 @@ from seatrial.checker.render.svg.blocks import (
 )
 from seatrial.checker.render.svg.excerpt import StepRange, excerpt
 from seatrial.checker.render.svg.frame import framed, macros, step_notes, symbol
+from seatrial.checker.render.svg.hosts import changes_between, picture_legend
 from seatrial.checker.render.svg.measure import text_width
 from seatrial.checker.render.svg.states import box_legend, draw_name, draw_role, draw_state, labelled
+from seatrial.checker.render.svg.strip import Panel, draw_strip
 from seatrial.checker.trace.narrative import Moment, Narrative, StateView
 from seatrial.core.text import say
 
@@ -35,6 +41,7 @@ FIGURE = Size(lane=68, max_lane=130, row=30, gutter=20, letter=10)
 STEP_WIDTH, STATE_WIDTH = 440, 400
 """The widths at which the descriptions of steps and the states are wrapped."""
 
+LEGEND_WIDTH = 260
 PADDING = 8
 
 
@@ -82,8 +89,19 @@ class _TraceFigure:
         ]
         lanes = markup(macros().lanes(diagram), diagram.width, diagram.height).at(lanes_x, 0)
         table = overlay(*shades, lanes, *labels, Block(width))
-        body = stack((self._names(diagram).at(lanes_x, 0), table), 4)
+        body = stack((self._overview(), stack((self._names(diagram).at(lanes_x, 0), table), 4)), 2 * PADDING)
         return framed(self.narrative, body, self._legend(diagram), self._extent(), self.language)
+
+    def _overview(self) -> Block:
+        """Draw the whole system before and after the steps, or once if they do not change its picture."""
+        before, after = self.first.picture, self.last.picture
+        if before is None or after is None:
+            return Block()
+        kind = "fatal" if self.last.number == self.run.violating_step else "frame"
+        panels = [Panel(before, _state_name(self.first)), Panel(after, _state_name(self.last), kind=kind)]
+        strip = draw_strip(panels[before == after :], self.language)
+        entries = picture_legend([before, after], self.language)
+        return beside((strip, draw_legend(entries, LEGEND_WIDTH)), 2 * PADDING)
 
     def _diagram(self, heights: list[float]) -> Diagram:
         diagram, loop = lay_out(self.run, FIGURE, heights), self.run.loop
@@ -106,10 +124,7 @@ class _TraceFigure:
         """Write the number of a step, its description and the remarks on it."""
         column = text_width(str(self.last.number), NORMAL, is_bold=True) + 2 * PADDING
         is_context = moment is self.first
-        if is_context:
-            summary: str = say("After step {}", moment.number) if moment.number else say("The initial state")
-        else:
-            summary = moment.summary
+        summary = _state_name(moment) if is_context else moment.summary
         notes = [*self._origin(moment), *step_notes(self.narrative, moment)]
         lines = (
             text(localize(summary, self.language), STEP_WIDTH, NORMAL, "quiet" if is_context else ""),
@@ -134,6 +149,8 @@ class _TraceFigure:
     def _changes(self, view: StepView) -> Block:
         """Draw the states that a step changes. The first row shows all, and the last row all figures."""
         moment, rows = view.moment, list[tuple[str, Block]]()
+        if moment.picture is not None:
+            return self._picture_changes(moment)
         changes = {name: list(group) for name, group in groupby(view.changes, lambda change: change.process)}
         for state in self._states(moment):
             name, old = (
@@ -151,6 +168,17 @@ class _TraceFigure:
         return (
             labelled(rows, self.name_width) if len(self.processes) > 1 else stack(block for _, block in rows)
         )
+
+    def _picture_changes(self, moment: Moment) -> Block:
+        """Write what a step changes in the picture of the whole system."""
+        before, after = self.narrative.moments[max(moment.number - 1, 0)].picture, moment.picture
+        if moment is self.first or before is None or after is None:
+            return Block()
+        lines = (
+            *(say("{}: {}", host, change) for host, change in changes_between(before, after)),
+            *(fact.text for fact in after.facts if fact not in before.facts),
+        )
+        return stack(text(localize(line, self.language), STATE_WIDTH, SMALL) for line in lines)
 
     def _change(self, old: StateView, new: StateView, changes: list[ChangedField]) -> str:
         """Return the changed fields, or the scenario's summary if that is shorter and shows the change."""
@@ -176,6 +204,10 @@ class _TraceFigure:
         if first == last:
             return say("step {} of {}", first, count)
         return say("steps {} to {} of {}", first, last, count)
+
+
+def _state_name(moment: Moment) -> str:
+    return say("After step {}", moment.number) if moment.number else say("The initial state")
 
 
 def _shade(row: StepRow, width: float, height: float) -> Block:

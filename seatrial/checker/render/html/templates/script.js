@@ -116,7 +116,14 @@ const renderBoxes = (boxes) => boxes.map(([text, epoch, isFinal]) => withEpoch(c
     return element;
   };
   const figures = createElement("ul", { className: "figures" });
+  const pictures = query("#stage .pictures");
   const showFigures = () => {
+    const heading = steps[current].querySelector("h3");
+    if (pictures) {
+      for (const picture of pictures.children) picture.hidden = !picture.dataset.steps.split(" ").includes(String(current));
+      heading.after(pictures);
+    }
+    if (narrative.hosts) return; // the picture of the hosts shows the processes
     figures.replaceChildren(...narrative.lanes.map(([process, name]) => {
       const [, down, line, era, age, note, boxes, standsOut] = local(current, process);
       const item = createElement("li", {}, createElement("b", {}, name));
@@ -130,7 +137,7 @@ const renderBoxes = (boxes) => boxes.map(([text, epoch, isFinal]) => withEpoch(c
       item.append(textSpan(standsOut ? "role first" : "role", line), withEpoch(textSpan("era", era), age), log, textSpan("aside", note));
       return item;
     }));
-    steps[current].querySelector("h3").after(figures);
+    heading.after(figures);
   };
 
   const showState = () => {
