@@ -2,7 +2,7 @@
 
 These are the command output in console blocks, and the text between ``<!-- name -->`` and
 ``<!-- end of name -->``. ``--all`` also updates the slow parts: long commands, simulations, and the claims
-and questions pages.
+and questions pages with the traces that they name.
 """
 
 import re
@@ -16,6 +16,7 @@ ROOT = DOCS.parent
 # Document this checkout, even if another version is installed.
 sys.path[:0] = [str(ROOT), str(DOCS)]
 
+from generator.evidence import bundle
 from generator.picture import picture
 from generator.tables import SLOW_TABLES, TABLES
 from generator.transcripts import with_transcripts
@@ -27,6 +28,7 @@ from seatrial.article.questions import QUESTIONS
 from seatrial.article.render.answer import questions_page
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import claims_page
+from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE
 
 QUESTION_PAGES = {"en": DOCS / "questions.md", "zh-TW": DOCS / "questions.zh-TW.md"}
 CLAIMS_PAGES = {"en": DOCS / "article" / "claims.md", "zh-TW": DOCS / "article" / "claims.zh-TW.md"}
@@ -58,17 +60,19 @@ def counterexample() -> dict[Path, str]:
 
 
 def article_pages(evaluated: Iterable[ClaimResult] | None = None) -> dict[Path, str]:
-    """Evaluate the article's claims once, and return the page in each language."""
+    """Evaluate the article's claims once, and return the page in each language and the bundled traces."""
     evaluator = ClaimEvaluator()
     results = [evaluator.evaluate(claim) for claim in CLAIMS] if evaluated is None else list(evaluated)
-    return {page: claims_page(results, Formatter(language)) for language, page in CLAIMS_PAGES.items()}
+    pages = {page: claims_page(results, Formatter(language)) for language, page in CLAIMS_PAGES.items()}
+    return pages | bundle(CLAIM_EVIDENCE, results)
 
 
 def question_pages(answered: Iterable[AnsweredQuestion] | None = None) -> dict[Path, str]:
-    """Answer the questions once, and return the page in each language."""
+    """Answer the questions once, and return the page in each language and the bundled traces."""
     evaluator = ClaimEvaluator()
     results = [answer(question, evaluator) for question in QUESTIONS] if answered is None else list(answered)
-    return {page: questions_page(results, Formatter(language)) for language, page in QUESTION_PAGES.items()}
+    pages = {page: questions_page(results, Formatter(language)) for language, page in QUESTION_PAGES.items()}
+    return pages | bundle(QUESTION_EVIDENCE, results)
 
 
 def write(files: dict[Path, str]) -> None:

@@ -1,5 +1,6 @@
 """The documentation matches the code and the output of commands. ``make docs`` regenerates it."""
 
+import json
 import os
 import re
 import subprocess
@@ -17,8 +18,11 @@ sys.path.insert(0, str(ROOT / "docs"))
 import generate
 from generator import site
 from generator.api import CONTRACT, GROUPS
+from generator.evidence import bundle
 
 from seatrial import core
+from seatrial.checker.trace.file import load
+from seatrial.checker.trace.library import SHIPPED, is_shipped
 
 PAGES = sorted(
     page for page in ROOT.rglob("*.md") if page.relative_to(ROOT).parts[0] not in {".venv", "build"}
@@ -70,6 +74,25 @@ def test_links_lead_somewhere(page: Path) -> None:
     assert [
         path for path in linked if for_readers & {path.resolve(strict=False), *path.absolute().parents}
     ] == []
+
+
+@pytest.mark.slow
+def test_every_trace_id_opens() -> None:
+    """Each id in the documentation, its figures and the course is built in, and its trace replays."""
+    files = [*PAGES, *(ROOT / "docs").rglob("*.svg"), *SHIPPED.rglob("*.toml"), SHIPPED / "captions.json"]
+    ids = {name for file in files for name in re.findall(r"\bST-[A-Z2-7]{10}\b", file.read_text("utf-8"))}
+    assert len(ids) > 100
+    assert [] == [name for name in sorted(ids) if not is_shipped(name)]
+    assert [] == [name for name in sorted(ids) if seatrial.replay(load(Path(name))).finding is None]
+
+
+def test_a_trace_that_is_no_longer_evidence_is_retired(tmp_path: Path) -> None:
+    old, retired = tmp_path / "old.jsonl", tmp_path / "retired.jsonl"
+    old.write_text('{"id":"ST-A"}\n{"id":"ST-B"}\n', encoding="utf-8")
+    retired.write_text('{"id":"ST-B"}\n', encoding="utf-8")
+    files = bundle(old, [], retired)
+    assert "" == files[old]
+    assert ["ST-B", "ST-A"] == [json.loads(line)["id"] for line in files[retired].splitlines()]
 
 
 @pytest.mark.parametrize("sources", [None, "https://example.org/seatrial"])

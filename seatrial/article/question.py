@@ -62,6 +62,8 @@ class Question:
         sources: URLs of threads in which the question was asked.
         pages: URLs of official documentation.
         background: Like `documented`, but shown after the further details.
+        shown: The evidence whose trace illustrates the answer. By default, the first that has a trace.
+        keywords: Other words for the topic. They only help to suggest the question.
     """
 
     id: str
@@ -74,6 +76,8 @@ class Question:
     sources: tuple[str, ...] = ()
     pages: tuple[str, ...] = ()
     background: str | None = None
+    shown: Evidence | None = None
+    keywords: str = ""
 
     @property
     def evidence(self) -> tuple[Evidence, ...]:
@@ -123,8 +127,9 @@ class AnsweredQuestion:
 
     @property
     def trace(self) -> Trace | None:
-        """The first trace in the evidence, which illustrates the answer."""
-        return next((item.trace for item in self.evidence_results if item.trace is not None), None)
+        """The trace that illustrates the answer: that of `Question.shown`, or else the first."""
+        results = sorted(self.evidence_results, key=lambda item: item.evidence != self.question.shown)
+        return next((item.trace for item in results if item.trace is not None), None)
 
     @property
     def is_inconclusive(self) -> bool:

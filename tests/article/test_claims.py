@@ -209,7 +209,7 @@ def test_chinese_page_has_no_english_prose(results: dict[str, ClaimResult]) -> N
 @pytest.mark.slow
 def test_generated_pages_are_current(results: dict[str, ClaimResult]) -> None:
     pages = run_path(str(ROOT / "docs" / "generate.py"))["article_pages"](results.values())
-    assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md"]
+    assert [file.name for file in pages] == ["claims.md", "claims.zh-TW.md", "claims.jsonl", "retired.jsonl"]
     for file, page in pages.items():
         assert page == file.read_text(encoding="utf-8"), file
 

@@ -14,6 +14,7 @@ from page_languages import FUNCTION_WORDS
 
 from seatrial.article.claim import Search
 from seatrial.article.evaluation import ClaimEvaluator
+from seatrial.article.evidence import subjects
 from seatrial.article.question import AnsweredQuestion, Question, answer
 from seatrial.article.questions import QUESTIONS, find_question
 from seatrial.article.render.answer import answer_page, command_of, sentences
@@ -65,6 +66,46 @@ def test_every_search_has_its_command(answered: dict[str, AnsweredQuestion]) -> 
         for item in result.evidence_results
         if isinstance(item.evidence, Search)
     )
+
+
+SITUATIONS = {
+    "two-datacentres": subjects.PARTITION & subjects.WRITE,
+    "three-datacentres": subjects.MEMBER_DOWN & subjects.WRITE,
+    "timed-out-write": subjects.WRITE & subjects.TIMEOUT,
+    "deposed-leader": subjects.PARTITION & subjects.ELECTION & subjects.READ,
+    "two-failures": subjects.QUORUM_DOWN & subjects.WRITE,
+    "three-to-five-members": subjects.LEARNER_ADDED & subjects.PROMOTION,
+    "second-member": subjects.VOTER_ADDED & subjects.MEMBER_DOWN,
+    "dead-member": subjects.MEMBER_DOWN & subjects.REMOVAL,
+    "lost-quorum": subjects.QUORUM_DOWN,
+    "wiped-disk": subjects.CRASH & subjects.RESTART,
+    "returning-member": subjects.PARTITION & subjects.RECONNECTION,
+    "restored-snapshot": subjects.WRITE & subjects.RESTORATION,
+    "leaked-certificate": subjects.WRITE,
+    "old-cache": subjects.CACHED_READ,
+    "no-control-plane": subjects.CONTROL_PLANE_DOWN & subjects.CONTAINER_FAILURE,
+    "stateful-pod": subjects.SILENT_NODE & subjects.POD_CREATION,
+    "dead-apiserver": subjects.APISERVER_DOWN & subjects.TIMEOUT,
+    "two-component-leaders": subjects.BINDING,
+    "silent-nodes": subjects.SILENT_NODE,
+    "dead-backend": subjects.POD_END,
+    "too-many-pods": subjects.POD_CREATION,
+    "first-endpoint": subjects.MEMBER_DOWN,
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", BY_ID)
+def test_the_trace_shows_the_situation_in_the_question(name, answered):
+    result = answered[name]
+    shown = next(item for item in result.evidence_results if item.trace and item.trace is result.trace)
+    assert SITUATIONS[name].occurs(shown.case, shown.result)
+
+
+@pytest.mark.slow
+def test_the_trace_for_silent_nodes_has_no_ready_node(answered):
+    """The first trace in the evidence has Ready control-plane nodes, which the question excludes."""
+    assert answered["silent-nodes"].trace.property == "no-execute-removed"
 
 
 # Answers depend on the model
@@ -157,7 +198,12 @@ def test_chinese_pages_have_no_english_prose(answered: dict[str, AnsweredQuestio
 @pytest.mark.slow
 def test_generated_pages_are_current(answered: dict[str, AnsweredQuestion]) -> None:
     pages = run_path(str(ROOT / "docs" / "generate.py"))["question_pages"](answered.values())
-    assert [file.name for file in pages] == ["questions.md", "questions.zh-TW.md"]
+    assert [file.name for file in pages] == [
+        "questions.md",
+        "questions.zh-TW.md",
+        "questions.jsonl",
+        "retired.jsonl",
+    ]
     for file, page in pages.items():
         assert page == file.read_text(encoding="utf-8"), file
 
@@ -229,6 +275,40 @@ def test_question_lookup(run: Run) -> None:
     )
 
 
+@pytest.mark.parametrize(
+    ("query", "question", "claim"),
+    [
+        ("what happens if the only control plane dies?", "no-control-plane", "single-master-down"),
+        ("only control plane", "no-control-plane", "single-master-down"),
+        ("唯一的控制平面掛了會怎樣", "no-control-plane", "single-master-down"),
+        ("Why are four members no better than three?", "two-failures", "even-stops-at-one-loss"),
+        ("Stacked or external, two hosts dead?", "two-failures", "stacked-loses-both"),
+        ("stacked", "two-failures", "stacked-three"),
+        ("even", "two-failures", "even-stops-at-one-loss"),
+        ("偶數", "two-failures", "even-stops-at-one-loss"),
+        ("how do I back up and restore etcd", "restored-snapshot", "backup-rebuilds"),
+        ("節點故障後 Pod 為什麼沒有被取代", "stateful-pod", ""),
+    ],
+)
+def test_the_nearest_questions_are_offered_but_not_answered(run, query, question, claim):
+    result = run("ask", query)
+    assert_usage_error(result, f"`seatrial claims {claim}")
+    assert re.findall(r"`seatrial ask ([\w-]+)", result.err)[0] == question
+    formatter = english if query.isascii() else chinese
+    assert formatter(BY_ID[question].question) in result.err
+
+
+def test_a_question_selected_by_keywords_is_named(run):
+    """A diagram does not quote the question, so the reader could take it for the answer to another."""
+    result = run("ask", "deposed", "read", "--format", "mermaid")
+    assert (0, True) == (result.code, BY_ID["deposed-leader"].question in result.err)
+    assert "" == run("ask", "deposed-leader", "--format", "mermaid").err
+
+
+def test_chinese_keywords_need_no_language_option():
+    assert find_question(["第四個成員"]) is BY_ID["two-failures"]
+
+
 def test_a_page_begins_with_the_question(run: Run) -> None:
     """The question and answer precede the trace, in both languages."""
     page = run("ask", "deposed-leader", "--format", "html").out
@@ -245,8 +325,9 @@ def test_a_page_begins_with_the_question(run: Run) -> None:
 def test_answer_without_trace_rejects_html_but_allows_markdown(
     run: Run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
-    # Reuse the fixture's answer, which takes seconds to compute.
-    monkeypatch.setattr("seatrial.article.commands.ask.answer", lambda question, *_: answered[question.id])
+    whole = answered["two-failures"]
+    without_trace = evolve(whole, short=whole.short[:1])
+    monkeypatch.setattr("seatrial.article.commands.ask.answer", lambda *_: without_trace)
     file = tmp_path / "answer"
     result = run("ask", "two-failures", "--format", "html", "-o", str(file))
     assert_usage_error(result, "has no trace to show as html. Use --format text, json or markdown")

@@ -13,6 +13,7 @@ from seatrial.article.render.page import on_screen
 from seatrial.checker.cli.options import language_option, report_options
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import format_search_progress, task_progress
+from seatrial.checker.cli.streams import print_error
 from seatrial.checker.render import TRACE_FORMATS
 from seatrial.checker.render.html.bilingual import HTML_LANGUAGES
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
@@ -30,7 +31,8 @@ def ask(
 ) -> int:
     """Answer common questions about operating etcd and Kubernetes.
 
-    WORDS select a question by name, number or keywords. The answer is computed by running the models.
+    WORDS select a question by name, number or keywords, in English or Chinese. If they select none, the
+    nearest questions are offered. The answer is computed by running the models.
     Without WORDS, list the questions, or answer them all with --format markdown.
 
     Exit codes: 0 answered; 20 incomplete evidence; 130 interrupted; 2 usage error.
@@ -50,6 +52,11 @@ def ask(
         page = "\n".join([*lines, "", hint])
         return publish({"questions": entries}, lambda _: on_screen(page), form, output)
     questions = (find_question(words, formatter.language),) if words else QUESTIONS
+    if words and not (query := " ".join(words).casefold()).isdecimal() and query != questions[0].id:
+        chosen = questions[0]  # it may not be the one that was meant, and a figure does not quote it
+        print_error(
+            formatter("answering {}, the only question with these words: {}", chosen.id, chosen.question)
+        )
     evaluator = ClaimEvaluator(None if mutant is None else find_protocol(mutant))
     if mutant is not None and not any(
         evaluator.mutant_applies_to(question.evidence) for question in questions

@@ -1,30 +1,30 @@
 """Cluster operators' questions in display order, with one module per topic."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 
+from seatrial.article.claims import CLAIMS
 from seatrial.article.question import Question
 from seatrial.article.questions import cluster, members, store
+from seatrial.article.questions.nearest import STOP_WORDS, Entry, nearest
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import instances_in
-from seatrial.locale import translated
+from seatrial.core.text import say
+from seatrial.locale import LANGUAGES, spaced, translated
 
 QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster), Question)
 
-STOP_WORDS = frozenset(
-    {"a", "an", "and", "are", "at", "by", "can", "did", "do", "does", "for", "how", "i", "in", "is", "it"} | {"my", "of", "on", "or", "the", "to", "was", "what", "why", "with"}
-)
-"""Words that keyword search ignores."""
-
 
 def find_question(words: Sequence[str], language: str = "en") -> Question:
-    """Find a question by name, number or keywords in English or `language`.
+    """Find a question by name, number or keywords in English or Chinese.
 
-    Raises WrongUsage unless exactly one question matches.
+    Raises WrongUsage, which offers the nearest questions, unless exactly one question contains all the keywords.
     """
     by_id = {question.id: question for question in QUESTIONS}
     query = " ".join(words).casefold()
+    if re.search(r"[\u3400-\u9fff]", query):
+        language = "zh-TW"
     if query in by_id:
         return by_id[query]
     if query.isdecimal():
@@ -40,7 +40,39 @@ def find_question(words: Sequence[str], language: str = "en") -> Question:
         raise WrongUsage(f"{len(matches)} questions match {' and '.join(keywords)}. Choose one of {names}.")
     suggestions = get_close_matches(query, by_id, n=1, cutoff=0.8)
     hint = f"; did you mean {suggestions[0]}?" if suggestions else f": `seatrial ask` lists all {len(QUESTIONS)}"
-    raise WrongUsage(f"no question matches {query!r}{hint}")
+    offer = "" if suggestions else _offer(query, language)
+    raise WrongUsage(offer or f"no question matches {query!r}{hint}")
+
+
+def _offer(query: str, language: str) -> str:
+    """Return a message with the nearest questions and claims, or nothing if none is near."""
+    questions = {question.id: question.question for question in QUESTIONS}
+    claims = {claim.id: claim.statement for claim in CLAIMS}
+    question_entries = [
+        _entry(question.id, question.question, question.keywords, [*(line.yes for line in (*question.short, *question.more)), question.documented]) for question in QUESTIONS
+    ]
+    claim_entries = [_entry(claim.id, claim.statement, "", [claim.reason, claim.correction]) for claim in CLAIMS]
+
+    def local(text: str) -> str:
+        return translated(text, language) or text
+
+    def offered(command: str, names: Sequence[str], texts: dict[str, str]) -> str:
+        option = "" if language == "en" else f" --lang {language}"
+        return "; ".join(f"`seatrial {command} {name}{option}` ({local(texts[name])})" for name in names)
+
+    parts = []
+    if names := nearest(query, question_entries, 3):
+        parts.append(local(say("Nearest questions: {}.", offered("ask", names, questions))))
+    if names := nearest(query, claim_entries, 2):
+        parts.append(local(say("Related statements of the article: {}.", offered("claims", names, claims))))
+    return spaced(" ".join([local(say("no question matches {}.", repr(query))), *parts])) if parts else ""
+
+
+def _entry(name: str, text: str, keywords: str, details: Iterable[str | None]) -> Entry:
+    def in_all_languages(texts: Iterable[str | None]) -> str:
+        return " ".join(translated(text, language) or "" for text in texts if text for language in LANGUAGES)
+
+    return Entry(name, f"{name} {keywords} {in_all_languages([text])}", in_all_languages(details))
 
 
 def _matches(text: str, word: str) -> bool:

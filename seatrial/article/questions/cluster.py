@@ -47,6 +47,7 @@ RESTORED_SNAPSHOT = Question(
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/107457", "https://github.com/etcd-io/etcd/issues/16028"),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
+    keywords="backup recover",
 )
 
 LEAKED_CERTIFICATE = Question(
@@ -80,6 +81,7 @@ LEAKED_CERTIFICATE = Question(
         "https://kubernetes.io/docs/reference/access-authn-authz/node/",
         "https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/",
     ),
+    keywords="stolen credentials security",
 )
 
 OLD_CACHE = Question(
@@ -113,6 +115,7 @@ NO_CONTROL_PLANE = Question(
             "Running pods do not always keep running.",
             always(clusters.NO_CONTROL_PLANE, pods.silence_stops_nothing),
             always(clusters.NO_CONTROL_PLANE, liveness.failed_containers_are_restarted),
+            some_run(clusters.NO_CONTROL_PLANE, reachability.container_restarted),
             about=[subjects.CONTROL_PLANE_DOWN & subjects.CONTAINER_FAILURE],
         ),
         line(
@@ -132,6 +135,7 @@ NO_CONTROL_PLANE = Question(
         ),
     ),
     limitations="time. Certificates and tokens expire without being renewed, which sets a limit even if nothing fails.",
+    keywords="only single one",
 )
 
 STATEFUL_POD = Question(
@@ -170,6 +174,7 @@ STATEFUL_POD = Question(
         "https://github.com/kubernetes/kubernetes/issues/74689",
         "https://github.com/kubernetes/kubernetes/issues/54368",
     ),
+    keywords="worker terminating stuck",
 )
 
 DEAD_APISERVER = Question(
@@ -193,6 +198,7 @@ DEAD_APISERVER = Question(
     ),
     limitations="stale TCP connections. A client connected to the dead apiserver may wait about 15 minutes, until the operating system drops the connection.",
     sources=("https://github.com/kubernetes/kubernetes/issues/44557", "https://github.com/kubernetes/kubernetes/issues/48638"),
+    keywords="health check",
 )
 
 TWO_LEADERS = Question(
@@ -231,7 +237,10 @@ TWO_LEADERS = Question(
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/89466",),
     pages=("https://pkg.go.dev/k8s.io/client-go/tools/leaderelection",),
+    keywords="lease split-brain",
 )
+
+EVICTION_STOPS = some_run(clusters.STAGGERED_SILENCE, reachability.no_execute_removed)
 
 SILENT_NODES = Question(
     "silent-nodes",
@@ -274,7 +283,7 @@ SILENT_NODES = Question(
         line(
             "Silent nodes keep the NoSchedule taint even when they lose NoExecute, so they get no new pods.",
             "Silent nodes do not end up with only the NoSchedule taint.",
-            some_run(clusters.STAGGERED_SILENCE, reachability.no_execute_removed),
+            EVICTION_STOPS,
             always(clusters.ALL_SILENT, pods.nothing_is_untainted, tainted=1),
             always(clusters.TAINTED, components.no_pod_goes_to_a_tainted_node),
             about=[subjects.SILENT_NODE, subjects.BINDING],
@@ -303,6 +312,8 @@ SILENT_NODES = Question(
         "https://github.com/kubernetes/kubernetes/issues/111385",
         "https://github.com/kubernetes/kubernetes/issues/128528",
     ),
+    shown=EVICTION_STOPS,
+    keywords="worker notready unreachable partition taint",
 )
 
 DEAD_BACKEND = Question(
@@ -326,6 +337,7 @@ DEAD_BACKEND = Question(
         "other causes. After a pod terminates, new rules take a few seconds to reach all nodes. A connection tracked by the kernel (conntrack) may also keep using the old address."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/67875",),
+    keywords="kube-proxy endpoint traffic",
 )
 
 TOO_MANY_PODS = Question(
@@ -348,6 +360,7 @@ TOO_MANY_PODS = Question(
         ),
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/129795",),
+    keywords="deployment replicas",
 )
 
 FIRST_ENDPOINT = Question(

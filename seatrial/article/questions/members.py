@@ -84,6 +84,7 @@ THREE_TO_FIVE = Question(
     ),
     limitations="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
     tables=(GROWTH_TABLE,),
+    keywords="add grow scale learner",
 )
 
 SECOND_MEMBER = Question(
@@ -144,6 +145,7 @@ DEAD_MEMBER = Question(
         ),
     ),
     sources=("https://github.com/etcd-io/etcd/issues/10499", "https://github.com/etcd-io/etcd/issues/6103"),
+    keywords="replace remove",
 )
 
 LOST_QUORUM = Question(
@@ -175,6 +177,7 @@ LOST_QUORUM = Question(
         "(`etcdutl snapshot restore`), or start that member once with `--force-new-cluster`. An older snapshot loses more data."
     ),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
+    keywords="majority recover",
 )
 
 WIPED_DISK = Question(
@@ -209,6 +212,7 @@ WIPED_DISK = Question(
         "that remembers the member's old log."
     ),
     sources=("https://github.com/etcd-io/etcd/issues/3453",),
+    keywords="data directory",
 )
 
 RETURNING_MEMBER = Question(
@@ -230,4 +234,5 @@ RETURNING_MEMBER = Question(
     ),
     background="PreVote is the default since etcd 3.5.",
     sources=("https://github.com/etcd-io/etcd/issues/8499", "https://github.com/etcd-io/etcd/issues/14893"),
+    keywords="prevote partition election",
 )

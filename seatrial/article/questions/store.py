@@ -59,6 +59,7 @@ TWO_DATACENTRES = Question(
         ),
     ),
     pages=("https://etcd.io/docs/latest/op-guide/failures/",),
+    keywords="partition network split-brain minority",
 )
 
 THREE_DATACENTRES = Question(
@@ -108,6 +109,7 @@ THREE_DATACENTRES = Question(
     ),
     background="PreVote is the default since etcd 3.5.",
     limitations="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
+    keywords="zone region site witness",
 )
 
 TIMED_OUT_WRITE = Question(
@@ -140,6 +142,7 @@ TIMED_OUT_WRITE = Question(
         "objects with `generateName`, for which a retry creates a second object under another name, and unconditional writes such as a plain etcd put. A late retry of those "
         "can overwrite other clients' changes, so make the write conditional on the revision that you read."
     ),
+    keywords="timeout idempotent",
 )
 
 DEPOSED_LEADER = Question(
@@ -161,6 +164,7 @@ DEPOSED_LEADER = Question(
     ),
     background="Reads in etcd are linearizable by default.",
     sources=("https://github.com/etcd-io/etcd/issues/741",),
+    keywords="stale linearizable",
 )
 
 
@@ -189,9 +193,11 @@ TWO_FAILURES = Question(
             "A fourth member does not help: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             "A fourth member tolerates one more failure: {} of three may fail, and {} of four, while each write waits for {} disks instead of {}.",
             never(TOPOLOGY, reachability.pod_runs, control_planes=3, members=4, dead="db1,db2"),
+            some_run(TOPOLOGY, kubernetes.the_pod_runs, control_planes=3, members=4, dead="db1,db2"),
             arguments=lambda: (tolerated(3), tolerated(4), majority(4), majority(3)),
             about=[subjects.QUORUM_DOWN & subjects.WRITE],
         ),
     ),
     tables=(evolve(practice_table("placements"), title=PLACEMENTS),),
+    keywords="stacked external topology even odd three four five better size hosts control-plane availability",
 )

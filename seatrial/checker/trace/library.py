@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 
 from seatrial.core.encoding import Json
@@ -18,6 +19,9 @@ SHIPPED = Path(__file__).parents[2] / "traces"
 
 RETIRED = SHIPPED / "retired.jsonl"
 """Traces removed from the gallery, one per line. They are kept because their ids may have been cited."""
+
+CLAIM_EVIDENCE, QUESTION_EVIDENCE = SHIPPED / "claims.jsonl", SHIPPED / "questions.jsonl"
+"""The other traces that ``seatrial claims`` and ``seatrial ask`` name, one per line."""
 
 
 def is_trace_id(text: str) -> bool:
@@ -40,10 +44,31 @@ def find_trace(identifier: str) -> Json:
     )
 
 
+def is_shipped(identifier: str) -> bool:
+    """Return whether a trace is built in, so that its id opens anywhere."""
+    return any(content["id"] == identifier for content in _shipped())
+
+
+@cache
+def search_results() -> frozenset[tuple[str, str]]:
+    """Return the id and the property of each built-in trace that is the result of a search."""
+    files = (*SHIPPED.glob("zoo/*.json"), *SHIPPED.glob("claims/*.json"), CLAIM_EVIDENCE, QUESTION_EVIDENCE)
+    return frozenset((content["id"], content["property"]) for file in files for content in traces_in(file))
+
+
+def traces_in(file: Path) -> list[Json]:
+    """Return the JSON of the traces in a ``.json`` or ``.jsonl`` file."""
+    text = read_text(file)
+    return [*map(json.loads, text.splitlines() if file.suffix == ".jsonl" else [text])]
+
+
+def _shipped() -> Iterator[Json]:
+    for file in (*sorted(SHIPPED.glob("*/**/*.json")), CLAIM_EVIDENCE, QUESTION_EVIDENCE, RETIRED):
+        yield from traces_in(file)
+
+
 def _candidates(identifier: str) -> Iterator[Json]:
-    for file in sorted(SHIPPED.glob("*/*.json")):
-        yield json.loads(read_text(file))
-    yield from map(json.loads, read_text(RETIRED).splitlines())
+    yield from _shipped()
     for directory in (".", TRACES):
         with suppress(OSError, ValueError, RecursionError):
             yield json.loads(read_text(Path(directory, f"{identifier}.json")))
