@@ -69,7 +69,7 @@ def test_replay_and_cite(story, saved, capsys):
     assert (0, 0) == (replayed.code, cited.code)
     assert "7 steps replayed, and no safety property is violated" in " ".join(replayed.out.split())
     assert f"{TITLE} (raft, 7 steps)" in cited.out
-    assert f"seatrial replay {story.trace.id}.json" in cited.out
+    assert f"seatrial replay {saved.name}" in cited.out
 
 
 def test_jupyter_shows_a_panel_for_each_phase(story):

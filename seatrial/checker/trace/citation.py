@@ -1,15 +1,12 @@
 """Cite a trace by its id and the command that reproduces it, after verifying the whole file by replay."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from shlex import quote
-from typing import Any
 
 from attrs import frozen
 
-from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
@@ -21,14 +18,15 @@ from seatrial.checker.trace.replay import (
     replay,
     steps_as_released,
 )
+from seatrial.checker.trace.reproduction import options_of, reproducing_command, search_command
 from seatrial.checker.trace.step import Step
 from seatrial.checker.trace.trust import trust_options
-from seatrial.core.catalogue import find_mutant
 from seatrial.core.errors import WrongUsage
-from seatrial.core.modules import typed_reference
 from seatrial.core.plural import plural
 from seatrial.core.printable import printable
 from seatrial.core.scenario import Scenario
+
+__all__ = ["Citation", "command_of", "make_citation", "options_of", "reproducing_command", "search_command"]
 
 AUTHOR = "The seatrial authors"
 
@@ -67,7 +65,7 @@ def make_citation(trace: Trace, path: Path) -> Citation:
         title = f"{trace.title or 'A scripted run'} ({trace.scenario}{with_mutant}, {steps})"
     elif trace.title:
         title = f"{trace.title}: {title}"
-    command = command_of(trace, replayed.scenario)
+    command = reproducing_command(replayed, path)
     text = f"{AUTHOR} ({YEAR}). {title}. Trace {trace.id} of {_program()}; reproduce with: {command}"
     return Citation(trace.id, printable(command), printable(text), _bibtex(trace.id, title, command))
 
@@ -98,37 +96,6 @@ def command_of(trace: Trace, scenario: Scenario) -> str:
         return f"seatrial zoo {trace.mutant}"
     command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
     return command if trace.fair else f"{command} --no-fairness"
-
-
-def search_command(
-    scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, prop: str
-) -> str:
-    """Return the ``seatrial check`` command for one property of the scenario called `name`."""
-    arguments = [
-        "seatrial",
-        "check",
-        typed_reference(name),
-        *(() if mutant is None else ("--mutant", typed_reference(mutant))),
-    ]
-    arguments += ["--deadlock"] if prop == DEADLOCK else ["--property", prop]
-    return " ".join(map(quote, (*arguments, *options_of(scenario, parameters, mutant))))
-
-
-def options_of(scenario: Scenario, parameters: Mapping[str, Any], mutant: str | None = None) -> Iterator[str]:
-    """Yield command-line options for the parameters that differ from the scenario's or mutant's defaults."""
-    mutant_defaults = find_mutant(scenario, mutant)[1] if mutant is not None else {}
-    values: dict[str, Any] = {}
-    for parameter in scenario.parameters:
-        name, default = parameter.name, parameter.default_value(values)
-        value = values[name] = parameters.get(name, default)
-        if value == mutant_defaults.get(name, default):
-            continue
-        display_value = parameter.display_value(value, values)
-        text = "none" if display_value is None else str(display_value)
-        if parameter.option.startswith("--set "):
-            yield from ("--set", f"{name}={text}")
-        else:
-            yield from (parameter.option, text)
 
 
 def _program() -> str:

@@ -1,0 +1,134 @@
+"""A citation's command reproduces the cited trace, however that trace was found."""
+
+import json
+import shlex
+import sys
+from functools import partial
+from pathlib import Path
+
+import pytest
+from console import ROOT, run_in_process
+
+from seatrial import Cluster, Fuzz, replay
+from seatrial.checker.trace import reproduction
+from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def run(capsys, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    return partial(run_in_process, capsys)
+
+
+def reproduce(run, source, *options):
+    """Run the command in a trace's citation, assert that it gives that trace, and return its name."""
+    cited = run("cite", source, *options, "--format", "json")
+    assert cited.code == 0, cited.err
+    trace = replay(source).trace
+    _, verb, *arguments = shlex.split(cited.json["command"])
+    if verb == "play":
+        assert run(verb, *arguments).code == 0
+        found = json.loads(Path(arguments[-1]).read_text(encoding="utf-8"))
+    else:
+        report = run(verb, *arguments, "--format", "json").json
+        found = report if verb == "replay" else report["trace"]
+    assert (trace.id, trace.finding) == (found["id"], found["finding"])
+    return verb
+
+
+@pytest.mark.parametrize(
+    ("origin", "verb"),
+    [
+        ("check raft --mutant vote-twice", "check"),
+        ("check raft --mutant vote-twice --servers 4", "check"),
+        ("check raft --property leader-elected --servers 2", "check"),
+        ("check kubernetes-topology --members 3 --dead db2,db3", "check"),
+        ("check dining:scenario --mutant dining:LeftFirst --deadlock --seats 3", "check"),
+        ("check feast:race_for_ever --no-fairness", "check"),
+        ("check feast:race", "check"),
+        ("zoo quorum-half", "check"),
+        ("simulate raft --mutant vote-twice --servers 5 --terms 3 --seed 1", None),
+        ("zoo vote-not-persisted --by simulation", None),
+        ("check raft --mutant vote-twice --symmetry", None),
+        ("check raft --mutant vote-twice --engine reference", None),
+        ("play raft-partition --cuts 2 --run #0/0.0.0.0.0.5.6.3.0.0.7.8.3.0.0", "play"),
+    ],
+)
+def test_a_trace_from_a_command(run, origin, verb):
+    run(*origin.split(), "-o", "mine.json")
+    used = reproduce(run, "mine.json")
+    assert verb in {used, None}
+
+
+def test_a_link_overrides_the_defaults_of_play(run):
+    """Without options, ``play`` uses other parameters than ``check``."""
+    run("play", "raft", "--servers", "3", "--run", "#0/1.0.0", "-o", "mine.json")
+    assert "play" == reproduce(run, "mine.json")
+
+
+def test_a_long_search_is_cited_by_its_steps(run, monkeypatch):
+    monkeypatch.setattr(reproduction, "MAX_STATES", 5)
+    run("check", "raft", "--mutant", "vote-twice", "--servers", "4", "-o", "mine.json")
+    assert "play" == reproduce(run, "mine.json")
+
+
+def test_a_fuzzed_run(run):
+    class TestVotes(Fuzz):
+        scenario, mutant = "raft", "vote-twice"
+        parameters = {"servers": 5, "terms": 3, "in_flight": None}  # noqa: RUF012
+
+    with pytest.raises(AssertionError):
+        TestVotes().test_keeps_its_properties()
+    (file,) = Path("seatrial-traces").glob("*.json")
+    reproduce(run, file.stem)
+
+
+def test_a_script_and_a_search_that_starts_from_it(run):
+    cluster = Cluster("raft", mutant="vote-twice")
+    cluster.time_out("n2")
+    cluster.save("my story.json", title="n2 goes first")
+    assert "replay" == reproduce(run, "my story.json")
+    run("check", "raft", "--start-from", "my story.json", "-o", "rest.json")
+    assert "replay" == reproduce(run, Path("rest.json").absolute())
+
+
+def test_an_added_property(run, monkeypatch):
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    Path("cited.py").write_text(
+        "def leaderless(cluster):\n    assert not cluster.leaders\n", encoding="utf-8"
+    )
+    run("check", "raft", "--add-property", "cited.py:leaderless", "-o", "mine.json")
+    assert "replay" == reproduce(run, "mine.json", "--import", "cited.py")
+    del sys.modules["cited"]
+
+
+def test_an_audit(run):
+    run("audit", ROOT / "examples" / "cluster.json", "--traces", "found")
+    assert "replay" == reproduce(run, min(Path("found").iterdir()))
+
+
+def test_a_page_names_the_same_command(run):
+    run("play", "raft", "--servers", "3", "--run", "#0/1.0.0", "-o", "mine.json")
+    assert (
+        run("cite", "mine.json", "--format", "json").json["command"]
+        in run("show", "mine.json", "--format", "markdown").out
+    )
+
+
+def shipped(*patterns):
+    return sorted(
+        {trace["id"] for pattern in patterns for file in SHIPPED.glob(pattern) for trace in traces_in(file)}
+    )
+
+
+@pytest.mark.parametrize("identifier", shipped(CLAIM_EVIDENCE.name, QUESTION_EVIDENCE.name)[::8])
+def test_some_evidence(run, identifier):
+    assert "check" == reproduce(run, identifier)
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize("identifier", shipped("*/**/*.json", "*.jsonl"))
+def test_every_built_in_trace(run, identifier):
+    reproduce(run, identifier)
