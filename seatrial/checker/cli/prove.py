@@ -5,13 +5,21 @@ from pathlib import Path
 
 import click
 
-from seatrial.checker.cli.options import FORMATS, PROBABILITY, report_options, trace_drivers, trace_modules
+from seatrial.checker.cli.options import (
+    FORMATS,
+    PROBABILITY,
+    language_option,
+    report_options,
+    trace_drivers,
+    trace_modules,
+)
 from seatrial.checker.cli.output import publish
 from seatrial.checker.cli.screen import format_search_progress, task_progress
 from seatrial.checker.proof.induction import ObligationResult, prove_induction
 from seatrial.checker.proof.lemmas import ProofOutcome
 from seatrial.checker.proof.lemmas import prove as run_proof
 from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
+from seatrial.checker.render.language import ENGLISH
 from seatrial.checker.render.text.induction import (
     analysis_json,
     induction_json,
@@ -110,8 +118,9 @@ def _induction(name: str | None) -> Induction:
 
 @click.command("table")
 @click.argument("name")
+@language_option
 @report_options(FORMATS)
-def table_command(name: str, form: str | None, output: Path | None) -> int:
+def table_command(name: str, language: str | None, form: str | None, output: Path | None) -> int:
     """Print the fault-tolerance table NAME, proving each row with Z3.
 
     Some rows are also confirmed by a search, which can take a minute or more.
@@ -119,7 +128,7 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     table = find_table(name)
     with task_progress(len(table.rows), format_search_progress) as on_row:
         rows = list(confirm(table, on_row=on_row))
-    publish(table_json(table, rows), lambda _: render_table(table, rows), form, output)
+    publish(table_json(table, rows), lambda _: render_table(table, rows, language or ENGLISH), form, output)
     return exit_code(
         has_violation=any(len(row.mismatches) > row.undecided for row in rows),
         has_undecided=any(row.undecided for row in rows),
@@ -134,8 +143,11 @@ def table_command(name: str, form: str | None, output: Path | None) -> int:
     default="0.99",
     help="Probability that a host is up, such as 0.99 or 99/100. [default: 0.99]",
 )
+@language_option
 @report_options(FORMATS)
-def topology_command(up: Fraction, form: str | None, output: Path | None) -> int:
+def topology_command(up: Fraction, language: str | None, form: str | None, output: Path | None) -> int:
     """Compare the cost, fault tolerance and availability of cluster topologies."""
     survey = find_survey("topology")
-    return publish(survey_json(survey, up), lambda _: render_survey(survey, up), form, output)
+    return publish(
+        survey_json(survey, up), lambda _: render_survey(survey, up, language or ENGLISH), form, output
+    )

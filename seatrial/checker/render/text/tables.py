@@ -1,5 +1,6 @@
 """Render lemma proofs, verified tables and the topology comparison as text and JSON."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from math import floor
@@ -8,11 +9,13 @@ from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
+from seatrial.checker.render.language import ENGLISH, localize
 from seatrial.checker.render.text.lines import paragraph, render_rich
 from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.core.plural import plural
+from seatrial.core.text import say
 
 DIGITS = 9
 """Decimal places shown for a probability."""
@@ -67,16 +70,27 @@ def proofs_json(proofs: Iterable[Proof]) -> Json:
     }
 
 
-def render_table(table: Table, rows: Sequence[Confirmation]) -> str:
+def render_table(table: Table, rows: Sequence[Confirmation], language: str = ENGLISH) -> str:
     """Return a table with each row's verification method, followed by any mismatches."""
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False)
     for column in table.columns:
-        grid.add_column(column, justify="right")
-    grid.add_column("confirmed by")
+        grid.add_column(localize(column, language), justify="right")
+    grid.add_column(localize(say("confirmed by"), language))
     for row in rows:
-        grid.add_row(*row.row.cells, row.confirmed_by)
+        grid.add_row(*(_localize_cell(cell, language) for cell in (*row.row.cells, row.confirmed_by)))
     mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
-    return "\n".join([*paragraph(table.description, ""), "", *render_rich(grid), *mismatches])
+    return "\n".join(
+        [*paragraph(table.description, "", language=language), "", *render_rich(grid), *mismatches]
+    )
+
+
+def _localize_cell(cell: str, language: str) -> str:
+    """Translate a cell, which is a plain string because it is also part of the JSON report."""
+    if fraction := re.fullmatch(r"(\d+) of (\d+)", cell):
+        return localize(say("{part} of {whole}", part=fraction[1], whole=fraction[2]), language)
+    if sized := re.fullmatch(r"(\w+), (\d.*)", cell):
+        return f"{localize(sized[1], language)}, {sized[2]}"
+    return localize(cell, language)
 
 
 def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
@@ -100,19 +114,23 @@ def survey_json(survey: Survey, up: Fraction) -> Json:
     return {"host_availability": str(up), survey.plural: [with_fractions(row) for row in survey.rows(up)]}
 
 
-def render_survey(survey: Survey, up: Fraction) -> str:
+def render_survey(survey: Survey, up: Fraction, language: str = ENGLISH) -> str:
     """Return a comparison table as text, for hosts that are up with probability `up`."""
     rows = survey.rows(up)
     grid = Grid(box=SIMPLE_HEAD, pad_edge=False, collapse_padding=True)
     for column in rows[0]:
-        grid.add_column(column.replace("_", "\n"), justify="right", vertical="bottom", no_wrap=True)
+        heading = localize(column, language).replace("_", "\n")
+        grid.add_column(heading, justify="right", vertical="bottom", no_wrap=True)
     for row in rows:
-        grid.add_row(*(_cell(value) for value in row.values()))
-    note = (
-        f"Availability assumes that each host is up independently with probability {up}; rounded down to "
-        f"{DIGITS} digits, and exact in the JSON."
+        grid.add_row(*(_localize_cell(_cell(value), language) for value in row.values()))
+    note = say(
+        "Availability assumes that each host is up independently with probability {}; rounded down to "
+        "{} digits, and exact in the JSON.",
+        up,
+        DIGITS,
     )
-    return "\n".join([*paragraph(survey.description, ""), *paragraph(note, ""), "", *render_rich(grid)])
+    lines = (line for text in (survey.description, note) for line in paragraph(text, "", language=language))
+    return "\n".join([*lines, "", *render_rich(grid)])
 
 
 def _cell(value: str | int | Fraction) -> str:
