@@ -10,6 +10,7 @@ from attrs import Attribute, Factory, field, frozen
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
+from seatrial.core.headline import Headline
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture
@@ -102,6 +103,12 @@ class Description:
     is_verbatim = False
     """Whether the names of processes and fields, and their values, stay as they are in every language."""
 
+    is_folded = False
+    """Whether the text of a trace has only its `headlines`, unless it is verbose."""
+
+    hidden_fields: Collection[str] = ()
+    """The names of bookkeeping fields, whose changes the text of a trace omits."""
+
     cluster_view: type[ClusterView] = ClusterView
     """The form in which scripts and added properties see a state."""
 
@@ -172,6 +179,23 @@ class Description:
         Return a short clause, such as "n1 commits v1", or None for a routine change.
         """
         return None
+
+    def headlines(
+        self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any
+    ) -> Sequence[Headline] | None:
+        """Return the events of a step that a reader must see, given all local states before and after it.
+
+        A summary then tells a run by its headlines alone, in place of its steps and milestones.
+        """
+        return None
+
+    def highlights(self, run: Sequence[tuple[Any, ...]]) -> Mapping[int, str]:
+        """Return a clause for each step, by its number, that makes the point of a run. A summary keeps it."""
+        return {}
+
+    def reword(self, text: str) -> str:
+        """Return a message, a step's description or a value as it is displayed. Files keep the original."""
+        return text
 
     def cuts(self, local_states: tuple[Any, ...]) -> Sequence[Collection[str]]:
         """Return the failed links, each as its two ends or as one isolated process."""
@@ -346,6 +370,10 @@ class Scenario:
 
     def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         """Return additional lines for the report. Called after the search."""
+        return ()
+
+    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        """Return lines for a text report on what is modelled, and then on what is not checked."""
         return ()
 
     def never_received(self, system: System) -> Sequence[str]:

@@ -21,7 +21,7 @@ from seatrial.checker.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.checker.cli.output import publish
+from seatrial.checker.cli.output import publish, require_text, verbose_option
 from seatrial.checker.cli.screen import progress_line
 from seatrial.checker.cli.streams import print_error
 from seatrial.checker.render import TRACE_FORMATS
@@ -75,6 +75,7 @@ from seatrial.core.errors import WrongUsage
     help="Distribute the search over a Ray cluster. Use auto for this machine's cluster, or local:3 "
     "for three local processes.",
 )
+@verbose_option
 @language_option
 @report_options()
 def check(  # noqa: PLR0917  # click passes every option by name
@@ -102,6 +103,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     deadlock: bool,
     symmetry: bool,
     no_fairness: bool,
+    verbose: bool,
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
@@ -118,6 +120,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
       130  Interrupted.
       2    Invalid usage.
     """  # noqa: D301  # \b stops Click from rewrapping
+    require_text(form, output, verbose=verbose)
     limits = Limits(
         states=max_states,
         seconds=time_limit,
@@ -157,7 +160,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
             report = deepen(search, given, limits)
         else:
             report = search(given, limits)
-    text = partial(render_report, report, language=language or ENGLISH)
+    text = partial(render_report, report, language=language or ENGLISH, verbose=verbose)
     publish(report.as_json(), text, form, output, report.trace, language=language)
     if form in TRACE_FORMATS and output is None and report.violated_without_mutant:
         print_error(

@@ -5,6 +5,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import click
+
 from seatrial.checker.cli.errors import describe_user_error
 from seatrial.checker.cli.main import WRONG_USAGE
 from seatrial.checker.cli.screen import dump, print_result
@@ -21,6 +23,17 @@ from seatrial.core.printable import printable, printable_json
 if TYPE_CHECKING:
     from seatrial.checker.render.html.bilingual import Caption
     from seatrial.checker.trace.narrative import Narrative
+
+
+verbose_option = click.option(
+    "--verbose", is_flag=True, help="List every step and change of a trace whose text is abridged."
+)
+
+
+def require_text(form: str | None, output: Path | None, *, verbose: bool) -> None:
+    """Raise WrongUsage if ``--verbose`` is given, but no text will be printed."""
+    if verbose and form not in {None, "text"} and output is None:
+        raise WrongUsage(f"--verbose applies to text, and {form} has every step anyway; remove --verbose")
 
 
 def publish(

@@ -14,7 +14,7 @@ from seatrial.checker.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.checker.cli.output import format_of, publish
+from seatrial.checker.cli.output import format_of, publish, require_text, verbose_option
 from seatrial.checker.render import SUMMARY_FORMATS
 from seatrial.checker.render.language import ENGLISH
 from seatrial.checker.render.text.trace import render_trace
@@ -139,6 +139,7 @@ def _stale_reason(replayed: Replay) -> str:
     is_flag=True,
     help="Keep only the steps that the outcome depends on, grouped into phases. For text, markdown and svg.",
 )
+@verbose_option
 @language_option
 @report_options()
 def show(
@@ -149,6 +150,7 @@ def show(
     *,
     steps: tuple[int, int | None] | None,
     summary: bool,
+    verbose: bool,
     language: str | None,
 ) -> int:
     """Print TRACE, a file or a trace id, step by step, using the current model.
@@ -158,6 +160,9 @@ def show(
     vector clocks), pytest (a regression test). --lang applies to text, html, svg and markdown.
     """
     form = format_of(form, output)
+    require_text(form, output, verbose=verbose)
+    if summary and verbose:
+        raise WrongUsage("--verbose lists every step, and --summary only some; remove one of them")
     if summary and steps is not None:
         raise WrongUsage("--summary selects the steps itself; remove --steps or --summary")
     if steps is not None and form != "svg":
@@ -179,7 +184,9 @@ def show(
             from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415  # loads Z3
 
             narrative = with_nonconformance(narrative, replayed)
-        return render_trace(replayed.trace, replayed.scenario, narrative, language or ENGLISH)
+        return render_trace(
+            replayed.trace, replayed.scenario, narrative, language or ENGLISH, verbose=verbose
+        )
 
     return publish(
         replayed.trace.as_json(), text, form, output, replayed.trace, language=language, document=document

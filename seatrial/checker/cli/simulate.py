@@ -22,7 +22,7 @@ from seatrial.checker.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.checker.cli.output import publish
+from seatrial.checker.cli.output import publish, require_text, verbose_option
 from seatrial.checker.cli.screen import format_simulation_progress, progress_line
 from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
 
@@ -64,6 +64,7 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "calm"]
 @never_option
 @case_options
 @addition_options
+@verbose_option
 @report_options()
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
@@ -85,6 +86,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     form: str | None,
     output: Path | None,
     open_checkpoint: CheckpointOpener | None,
+    *,
+    verbose: bool,
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
@@ -97,6 +100,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.checker.render.text.simulation import render_simulation  # noqa: PLC0415
+
+    require_text(form, output, verbose=verbose)
 
     strategy = strategy or _stored_strategy() or "failures"
     late = 1 if late is None and strategy != "failures" else late
@@ -126,7 +131,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
-    publish(report.as_json(), partial(render_simulation, report), form, output, report.trace)
+    publish(report.as_json(), partial(render_simulation, report, verbose=verbose), form, output, report.trace)
     return report.exit_code
 
 

@@ -72,9 +72,6 @@ def _steps(narrative: Narrative, replayed: Replay, language: str) -> Iterator[st
     yield ""
     if not narrative.steps():
         yield localize(say("There are no steps: this occurs in the initial state."), language)
-    for text in phrases.initial_partitions(narrative):
-        yield escaped(say("{}.", text), language)
-        yield ""
     steps = map(Describer(replayed.scenario).step, replayed.trace.steps)
     for moment, step in zip(narrative.steps(), steps, strict=True):
         number = f"{moment.number}. "
@@ -97,7 +94,7 @@ def _summary(narrative: Narrative) -> Iterator[str]:
     if notice is not None:
         yield notice
     if narrative.title and narrative.property != SCRIPTED:
-        yield phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
+        yield phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     if narrative.explanation:
         yield narrative.explanation
     if narrative.initial_faults:

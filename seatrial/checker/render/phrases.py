@@ -126,19 +126,14 @@ def message_label(kind: PropertyKind | None, loop: int | None, *, reproduces: bo
     return say("Undetermined" if kind is PropertyKind.LIVENESS and loop is None else "Counterexample")
 
 
-def headline(message: str) -> str:
-    """Return a trace's message in the words for display."""
-    return message
-
-
 def trace_message(message: str, *, reproduces: bool) -> str:
     """Return a trace's message, marked as historical if it no longer reproduces."""
-    return headline(message) if reproduces else say("originally recorded: {}", Text(message))
+    return message if reproduces else say("originally recorded: {}", Text(message))
 
 
 def title(narrative: Narrative) -> str:
     """Return a trace's id, and its title or else its message."""
-    message = trace_message(narrative.message, reproduces=narrative.reproduces)
+    message = trace_message(narrative.headline or narrative.message, reproduces=narrative.reproduces)
     return say("{}: {}", narrative.id, Identifier(narrative.title) if narrative.title else message)
 
 
@@ -168,6 +163,11 @@ def describe_mutant(mutant: str, rule: str, description: str, cites: str) -> str
 def describe_length(steps: int) -> str:
     """Return a number of steps."""
     return say("{} step" if steps == 1 else "{} steps", f"{steps:,}")
+
+
+def with_steps(text: str, first: int, last: int) -> str:
+    """Append a range of step numbers."""
+    return say("{} (step {})", text, first) if first == last else say("{} (steps {}-{})", text, first, last)
 
 
 def stale_notice(narrative: Narrative) -> str | None:

@@ -20,6 +20,11 @@ def summary_text(summary: Summary, language: str = ENGLISH) -> str:
     lines = [*chain(*(wrapped(line, "") for line in _headings(summary))), *wrapped(caption(summary), "")]
     width = len(str(summary.length))
     for phase in summary.phases:
+        if summary.is_folded:
+            lines += [""] if phase is summary.phases[0] else []
+            lines += wrapped(_numbered_heading(phase), "", "    ")
+            lines += chain(*(wrapped(note, "      ") for note in _folded_notes(summary, phase)))
+            continue
         lines += ["", *wrapped(heading(phase), "", "    ")]
         for step in phase.steps:
             lines += wrapped(step.text, f"    {step.number:{width}}. ", " " * (width + 8))
@@ -38,6 +43,10 @@ def summary_markdown(summary: Summary, language: str = ENGLISH) -> str:
     inline = partial(escaped, language=language)
     lines = [f"# {inline(caption(summary))}", *chain(*(("", inline(line)) for line in _headings(summary)))]
     for phase in summary.phases:
+        if summary.is_folded:
+            items = [f"- {inline(note)}" for note in _folded_notes(summary, phase)]
+            lines += ["", f"## {inline(_numbered_heading(phase))}", *([""] if items else []), *items]
+            continue
         lines += ["", f"## {inline(heading(phase))}", ""]
         for step in phase.steps:
             # Markdown would renumber an ordered list, which has gaps here.
@@ -59,7 +68,7 @@ def _headings(summary: Summary) -> Iterator[Text]:
 
 def outcome(summary: Summary) -> Text:
     """Return the trace's message, labelled with its kind and property."""
-    name, message = Identifier(summary.property), Text(summary.message)
+    name, message = Identifier(summary.property), Text(summary.headline or summary.message)
     if summary.property == SCRIPTED:
         return Identifier(summary.title) if summary.title else Text(phrases.sentence(message))
     if not summary.reproduces:
@@ -126,6 +135,22 @@ def _loop_notes(summary: Summary) -> Iterator[Text]:
             yield say("In all of them, {}.", summary.cause)
         if summary.returns:
             yield say("Each repetition ends in the same state but for {}.", Text(summary.returns))
+
+
+def _numbered_heading(phase: Phase) -> str:
+    numbers = phase.numbers
+    return phrases.with_steps(heading(phase), numbers[0], numbers[-1]) if numbers else heading(phase)
+
+
+def _folded_notes(summary: Summary, phase: Phase) -> Iterator[str]:
+    """Yield a phase's further events and its bug, and after the last the processes that the outcome names."""
+    yield from phase.details
+    for step in phase.steps:
+        yield from _step_notes(step)
+    if phase is summary.phases[-1]:
+        for process, state in zip(summary.processes, phase.states, strict=True):
+            if process.id in summary.named:
+                yield say("in the end, {}: {}", Identifier(process.name), state.summary)
 
 
 def _step_notes(step: KeptStep) -> Iterator[str]:

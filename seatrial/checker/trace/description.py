@@ -12,6 +12,7 @@ from seatrial.checker.mutation.monitor import RuleMonitor
 from seatrial.checker.trace.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import FieldChange, Step
 from seatrial.core.encoding import contains_value, format_value
+from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
@@ -45,12 +46,23 @@ class Describer:
 
     def data(self, text: str) -> str:
         """Protect a name or a value from translation, if the scenario's description asks for that."""
-        return verbatim(text) if self._description.is_verbatim else text
+        return verbatim(text) if self._description.is_verbatim else self.reword(text)
+
+    def reword(self, text: str) -> str:
+        """Return a text of the model as it is displayed."""
+        return self._description.reword(text)
+
+    def headlines(
+        self, before: GlobalState, after: GlobalState, action: Action
+    ) -> tuple[Headline, ...] | None:
+        """Return the events of a step, or None if the scenario does not define any."""
+        headlines = self._description.headlines(before.locals, after.locals, action)
+        return None if headlines is None else tuple(headlines)
 
     def step(self, step: Step) -> Step:
         """Apply `data` to the changes and messages of a step."""
         changes = (FieldChange(*map(self.data, attrs.astuple(change))) for change in step.changes)
-        return evolve(step, changes=tuple(changes), sent=tuple(map(self.data, step.sent)))
+        return Step(self.reword(step.sentence), tuple(changes), tuple(map(self.data, step.sent)))
 
     def deviation(self, deviation: Deviation) -> Deviation:
         """Apply `data` to the arguments and results of a rule."""
@@ -80,6 +92,7 @@ class Describer:
         is_raw = summary is not None and self._description.fields(local) is None
         if summary is None:
             summary = self.data(_summary(local, fields))
+        summary = self.reword(summary)
         figure = self._description.figure(local)
         return StateView(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
 

@@ -4,13 +4,16 @@
 moment k follows step k. A `Flight` is one copy of a message, from sending to delivery or loss.
 """
 
-from collections.abc import Mapping
+import builtins
+from collections.abc import Callable, Mapping
 from typing import Literal
 
+import attrs
 from attrs import frozen
 
 from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.trace.file import Caption
+from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
@@ -123,6 +126,7 @@ class Moment:
         summary: A short summary of the step's effect.
         nonconformance: On the first step that the protocol's proof does not allow, the reason.
         picture: The scenario's drawing of the whole state, if it has one.
+        headlines: The events of the step, or None if the scenario does not define any.
     """
 
     number: int
@@ -144,6 +148,7 @@ class Moment:
     summary: str = ""
     nonconformance: str = ""
     picture: Picture | None = None
+    headlines: tuple[Headline, ...] | None = None
 
     def state(self, process: str) -> StateView:
         """Return the local state of a process."""
@@ -152,6 +157,17 @@ class Moment:
     def status_of(self, name: str) -> PropertyStatus | None:
         """Return the status of the named property, or None."""
         return next((status for status in self.statuses if status.property == name), None)
+
+
+@frozen
+class Chapter:
+    """The steps after `start` up to `end`, told in one sentence. `details` has any events that it omits."""
+
+    start: int
+    end: int
+    title: str
+    details: tuple[str, ...] = ()
+    repeats: bool = False
 
 
 @frozen
@@ -205,7 +221,9 @@ class Narrative:
         timeline: The lines of the scenario's drawing of the run, if it has one.
         reproduces: Whether the current model still shows the violation. If not, see `stale_reason`.
         undetermined: Whether a bound prevents a verdict on the liveness property.
-        command: The command that reproduces the trace.
+        find_command: Returns `command`.
+        headline: `message` in the words for display.
+        chapters: The run in a few sentences, if the scenario folds its traces.
         bug: The description of the mutant, which overrides `rule`.
     """
 
@@ -228,7 +246,7 @@ class Narrative:
     loop: int | None
     returns: str | None
     fair: bool
-    command: str
+    find_command: Callable[[], str] = attrs.field(eq=False, repr=False)
     mutant: str | None = None
     bug: str | None = None
     bug_cites: str = ""
@@ -245,6 +263,13 @@ class Narrative:
     cause: str = ""
     initial_faults: str = ""
     named: tuple[str, ...] = ()
+    headline: str = ""
+    chapters: tuple[Chapter, ...] = ()
+
+    @builtins.property
+    def command(self) -> str:
+        """The command that reproduces the trace. Finding it may run a short search."""
+        return self.find_command()
 
     def steps(self) -> tuple[Moment, ...]:
         """Return the moments that a step led to: all but the initial one."""

@@ -4,6 +4,7 @@ For a mutant, this also records the rule's deviations and runs the correct proto
 """
 
 from collections.abc import Iterator, Sequence
+from functools import cache, partial
 from typing import Any
 
 from attrs import asdict, evolve, frozen
@@ -13,13 +14,14 @@ from seatrial.checker.mutation.monitor import RuleMonitor, build_system
 from seatrial.checker.mutation.source import correct_and_mutated
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
-from seatrial.checker.trace.citation import command_of
 from seatrial.checker.trace.description import Describer, parts_of
 from seatrial.checker.trace.divergence import DescribedRun, divergence_of, prevented_in
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.flights import FlightTracker
-from seatrial.checker.trace.narrative import Moment, Narrative, PropertyStatus
+from seatrial.checker.trace.folding import fold
+from seatrial.checker.trace.narrative import Chapter, Moment, Narrative, PropertyStatus
 from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.reproduction import reproducing_command
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.encoding import contains_value
 from seatrial.core.liveness import LivenessProperty
@@ -57,6 +59,11 @@ def narrate(replayed: Replay) -> Narrative:
             mutant_fields["prevented"] = tuple(
                 prevented_in(correct, mutated, monitor, replayed.run, trace.loop)
             )
+    chapters: tuple[Chapter, ...] = ()
+    if scenario.description.is_folded and replayed.run:
+        divergence = mutant_fields.get("divergence")
+        faulty = divergence.at - 1 if divergence else None
+        chapters = chapters_of(replayed, moments[1:], faulty, trace.loop if reproduces else None)
     return Narrative(
         id=trace.id,
         scenario=trace.scenario,
@@ -81,12 +88,23 @@ def narrate(replayed: Replay) -> Narrative:
         loop=trace.loop if reproduces else None,
         returns=trace.returns,
         fair=trace.fair,
-        command=command_of(trace, scenario),
+        find_command=cache(partial(reproducing_command, replayed)),
+        chapters=chapters,
         title=trace.title,
         captions=trace.captions,
         **explanations(replayed, replayed.run, states),
         **mutant_fields,
     )
+
+
+def chapters_of(
+    replayed: Replay, steps: Sequence[Moment], faulty: int | None, loop: int | None
+) -> tuple[Chapter, ...]:
+    """Fold a run or its slice. The step at index `faulty` is always told, and so is one that ends it."""
+    key_steps = [] if faulty is None else [faulty]
+    if loop is None and replayed.trace.property != SCRIPTED:
+        key_steps.append(len(steps) - 1)
+    return fold(steps, key_steps=key_steps, loop=loop, captions=replayed.trace.captions)
 
 
 def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[GlobalState]) -> dict[str, Any]:
@@ -100,6 +118,7 @@ def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[Globa
     return {
         "explanation": explanation or cause,
         "cause": cause,
+        "headline": describer.reword(trace.finding),
         "initial_faults": describer.initial_faults(replayed.system),
         "named": describer.named_in(trace.finding, replayed.system.processes),
     }
@@ -158,9 +177,12 @@ class Narrator:
                 events = flights.record_step(number, before, state, action, message_status, effects.sends)
                 moment = evolve(
                     moment,
-                    description=str(action),
-                    summary=self.describer.delivery(
-                        action, system, before, state, [message for _, message in effects.sends]
+                    description=self.describer.reword(str(action)),
+                    headlines=self.describer.headlines(before, state, action),
+                    summary=self.describer.reword(
+                        self.describer.delivery(
+                            action, system, before, state, [message for _, message in effects.sends]
+                        )
                     ),
                     kind=action.kind,
                     actors=actors,

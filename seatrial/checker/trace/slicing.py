@@ -1,11 +1,12 @@
 """Find the steps of a trace that its outcome depends on: a dynamic slice, computed by deletion and replay.
 
 A step is dropped, together with the later steps that this disables, if the remaining run has the same
-outcome. Unlike shrinking, slicing never reorders or replaces a step, so each keeps its number. It ignores the
+outcome. Crashes, partitions and their repairs always stay, and so do the scenario's highlights.
+Unlike shrinking, slicing never reorders or replaces a step, so each keeps its number. It ignores the
 bounds, because a bound on messages in flight forces deliveries that have nothing to do with the outcome.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import pairwise
 
 from attrs import evolve, frozen
@@ -66,7 +67,8 @@ def slice_of(replayed: Replay, max_effort: int = MAX_EFFORT) -> Slice:
     system, loop = replayed.system, replayed.trace.loop
     run = replayed.run[: replayed.seen_after]
     oracle = _oracle(replayed, run)
-    slicer = _Slicer(system, run, max(len(run) - 1, 0) if loop is None else loop, oracle, max_effort)
+    fixed = max(len(run) - 1, 0) if loop is None else loop
+    slicer = _Slicer(system, run, fixed, oracle, max_effort, pinned={*_faults(replayed, run)})
     is_minimal = slicer.minimize()
     kept = tuple(run[index] for index in slicer.kept)
     # The slicer resumes from saved states, so confirm its result from the initial state.
@@ -83,6 +85,19 @@ def slice_of(replayed: Replay, max_effort: int = MAX_EFFORT) -> Slice:
     return Slice(numbers, kept, tuple(dict.fromkeys(exceeded)), is_verified=True, is_minimal=is_minimal)
 
 
+def _faults(replayed: Replay, run: Sequence[Action]) -> Iterator[int]:
+    """Yield the index of each step in which a process or a link goes down or comes back."""
+    description = replayed.scenario.description
+
+    def faults(state: GlobalState) -> object:
+        cuts = {frozenset(ends) for ends in description.cuts(state.locals)}
+        return description.faults(state.locals), cuts, [*map(description.is_down, state.locals)]
+
+    for index, (before, after) in enumerate(pairwise(map(faults, states_of(replayed.system, run)))):
+        if before != after:
+            yield index
+
+
 def take_unbounded(
     system: System, state: GlobalState, action: Action
 ) -> tuple[GlobalState, tuple[str, ...]] | None:
@@ -93,11 +108,19 @@ def take_unbounded(
 
 
 class _Slicer:
-    """Drops steps of ``run[:fixed]``. `kept` has the indexes of the best run so far."""
+    """Drops steps of ``run[:fixed]`` that are not `pinned`. `kept` has the indexes of the best run so far."""
 
     def __init__(
-        self, system: System, run: Sequence[Action], fixed: int, oracle: Oracle, max_effort: int
+        self,
+        system: System,
+        run: Sequence[Action],
+        fixed: int,
+        oracle: Oracle,
+        max_effort: int,
+        *,
+        pinned: Collection[int] = (),
     ) -> None:
+        self._pinned = pinned
         self._system, self._run, self._fixed, self._oracle = system, run, fixed, oracle
         self._max_effort, self._effort, self._last_success = max_effort, 0, 0
         self._states = states_of(system, run)
@@ -135,14 +158,17 @@ class _Slicer:
     def _try_without(self, start: int, end: int) -> bool:
         """Drop ``kept[start:end]`` and the steps that this disables, if the outcome stays the same."""
         kept, states = self.kept[:start], self._states[: start + 1]
+        staying = [index for index in self.kept[start:end] if index in self._pinned]
+        if len(staying) == len(self.kept[start:end]):
+            return False
         try:
-            for index in self.kept[end:]:
+            for index in (*staying, *self.kept[end:]):
                 self._effort += 1
                 result = take_unbounded(self._system, states[-1], self._run[index])
                 if result is not None:
                     kept.append(index)
                     states.append(result[0])
-                elif index >= self._fixed:
+                elif index >= self._fixed or index in self._pinned:
                     return False
             self._effort += start // 10  # the oracle also looks at the unchanged steps
             if not self._oracle([self._run[index] for index in kept], states):
@@ -174,8 +200,15 @@ def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
             for observation in (*safety.of_step(before, after), *safety.of_state(after))
         }
 
-    allowed = violated(states)
-    return lambda actions, states: has_outcome(actions, states) and violated(states) <= allowed
+    def highlights(states: Sequence[GlobalState]) -> set[str]:
+        return {*scenario.description.highlights([state.locals for state in states]).values()}
+
+    allowed, required = violated(states), highlights(states)
+    return lambda actions, states: (
+        has_outcome(actions, states)
+        and (not required or required <= highlights(states))
+        and violated(states) <= allowed
+    )
 
 
 def _same_message(replayed: Replay, prop: Property, original: Sequence[GlobalState]) -> Oracle:

@@ -14,8 +14,9 @@ from seatrial.checker.mutation.deviation import Deviation
 from seatrial.checker.mutation.monitor import build_system
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.description import Describer
-from seatrial.checker.trace.narrative import Moment, ProcessView, StateView
-from seatrial.checker.trace.narrator import Narrator, explanations
+from seatrial.checker.trace.folding import captioned_spans, chapter_label
+from seatrial.checker.trace.narrative import Chapter, Moment, ProcessView, StateView
+from seatrial.checker.trace.narrator import Narrator, chapters_of, explanations
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.slicing import slice_of, take_unbounded
 from seatrial.core.catalogue import find_mutant
@@ -65,6 +66,8 @@ class Phase:
         local_states: The values that `states` describes.
         cuts: Partitioned links as pairs, and isolated processes as 1-tuples.
         repeats: Whether the phase is part of a loop that repeats forever.
+        picture: The scenario's drawing of `local_states`, if it has one.
+        details: In a folded summary, the phase's events, unless `title` has them all.
     """
 
     label: str
@@ -75,6 +78,7 @@ class Phase:
     cuts: tuple[tuple[str, ...], ...] = ()
     repeats: bool = False
     picture: Picture | None = None
+    details: tuple[str, ...] = ()
 
     @property
     def numbers(self) -> tuple[int, ...]:
@@ -122,6 +126,7 @@ class Summary:
     named: tuple[str, ...] = ()
     initial_states: tuple[Local, ...] = ()
     is_folded: bool = False
+    headline: str = ""
 
 
 def summarize(replayed: Replay) -> Summary:
@@ -136,6 +141,7 @@ def summarize(replayed: Replay) -> Summary:
     trace, reduced, reproduces = replayed.trace, slice_of(replayed), replayed.finding is not None
     loop = trace.loop if reproduces else None
     states = states_of(replayed.system, reduced.run)
+    events = list(_events(replayed, reduced.numbers, reduced.run, states))
     return Summary(
         id=trace.id,
         property=trace.property,
@@ -146,7 +152,8 @@ def summarize(replayed: Replay) -> Summary:
         loop=loop,
         returns=trace.returns,
         processes=tuple(map(Describer(replayed.scenario).process, replayed.system.processes)),
-        phases=tuple(_phases(replayed, reduced.numbers, reduced.run, loop)),
+        phases=tuple(_phases(replayed, events, states, loop)),
+        is_folded=_is_folded(events),
         length=len(replayed.run),
         kept=reduced.numbers,
         omitted=tuple(sorted({*range(1, len(replayed.run) + 1)} - {*reduced.numbers})),
@@ -167,34 +174,53 @@ class _Event:
     kind: str
     milestone: str | None
     is_key: bool
+    moment: Moment
+    is_highlight: bool = False
 
     @property
     def headline(self) -> str:
         return self.milestone or self.step.text
 
 
+def _is_folded(events: Sequence[_Event]) -> bool:
+    return any(event.moment.headlines is not None for event in events)
+
+
+def _chapters(replayed: Replay, events: Sequence[_Event], loop: int | None) -> Sequence[Chapter]:
+    loop_start = len(events) if loop is None else sum(event.step.number <= loop for event in events)
+    if _is_folded(events):
+        faulty = next((index for index, event in enumerate(events) if event.step.is_faulty), None)
+        moments = [event.moment for event in events]
+        return chapters_of(replayed, moments, faulty, None if loop is None else loop_start)
+    if replayed.trace.captions:
+        spans = captioned_spans(replayed.trace.captions, len(events))
+    else:
+        spans = [(*span, "") for span in pairwise(_boundaries(events, loop_start))] or [(0, 0, "")]
+    return [
+        Chapter(
+            start, end, Identifier(caption) if caption else _title(events[start:end]), (), end > loop_start
+        )
+        for start, end, caption in spans
+    ]
+
+
 def _phases(
-    replayed: Replay, numbers: Sequence[int], run: Sequence[Action], loop: int | None
+    replayed: Replay, events: Sequence[_Event], states: Sequence[GlobalState], loop: int | None
 ) -> Iterator[Phase]:
-    describer, states = Describer(replayed.scenario), states_of(replayed.system, run)
-    events = list(_events(replayed, numbers, run, states))
-    loop_start = len(run) if loop is None else sum(number <= loop for number in numbers)
-    spans = [(*span, "") for span in pairwise(_boundaries(events, loop_start))] if run else [(0, 0, "")]
-    if captions := replayed.trace.captions:
-        starts = [*([(0, "")] if captions[0].start else []), *((item.start, item.text) for item in captions)]
-        spans = [(start, end, text) for (start, text), (end, _) in pairwise([*starts, (len(run), "")])]
-    for index, (start, end, caption) in enumerate(spans):
-        local_states = states[end].locals
-        compared = zip(replayed.system.processes, local_states, states[start].locals, strict=True)
+    describer, chapters = Describer(replayed.scenario), _chapters(replayed, events, loop)
+    for index, chapter in enumerate(chapters):
+        local_states = states[chapter.end].locals
+        compared = zip(replayed.system.processes, local_states, states[chapter.start].locals, strict=True)
         yield Phase(
-            label=chr(ord("a") + index) if len(spans) <= 26 else str(index + 1),
-            title=Identifier(caption) if caption else _title(events[start:end]),
-            steps=tuple(event.step for event in events[start:end]),
+            label=chapter_label(index, len(chapters)),
+            title=chapter.title,
+            steps=tuple(event.step for event in events[chapter.start : chapter.end]),
             states=tuple(describer.state(*local) for local in compared),
             local_states=local_states,
             cuts=describer.cuts(local_states),
-            repeats=end > loop_start,
+            repeats=chapter.repeats,
             picture=describer.picture(local_states),
+            details=chapter.details,
         )
 
 
@@ -207,16 +233,17 @@ def _events(
         system, monitor = build_system(scenario, parameters, find_mutant(scenario, replayed.trace.mutant)[0])
         faulty = _first_difference(scenario.build(parameters, None), run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
+    highlights = scenario.description.highlights([state.locals for state in states])
     repairs = {kind.name for kind in system.kinds if kind.repair}
     for index, (number, action, moment) in enumerate(zip(numbers, run, moments[1:], strict=True)):
         is_faulty = index == faulty
         step = KeptStep(
             number, moment.summary, moment.actors, is_faulty, moment.deviations if is_faulty else ()
         )
-        milestone = _milestone(replayed, states[index], states[index + 1])
+        milestone = highlights.get(index + 1) or _milestone(replayed, states[index], states[index + 1])
         is_fault = system.is_fault(action) or action.kind in repairs or _fails(moments[index], moment)
         is_key = milestone is not None or is_fault or is_faulty or index == len(run) - 1
-        yield _Event(step, action.kind, milestone, is_key)
+        yield _Event(step, action.kind, milestone, is_key, moment, index + 1 in highlights)
 
 
 def _first_difference(correct: System, run: Sequence[Action], states: Sequence[GlobalState]) -> int | None:
@@ -255,7 +282,9 @@ def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
         is_crowded = len("; ".join(headlines)) > MAX_TITLE_LENGTH
         for index in range(start + 1, end):
             last, following, shorter = events[index - 1], events[index], min(index - start, end - index)
-            if last.is_key and not following.is_key:
+            if last.is_highlight:
+                yield 5, shorter, index
+            elif last.is_key and not following.is_key:
                 yield 4 if last.step.is_faulty else 3, shorter, index
             elif last.is_key and is_crowded:
                 yield 2, shorter, index
@@ -273,13 +302,15 @@ def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
 
 
 def _title(events: Sequence[_Event]) -> str:
-    """Name a phase after its key steps, or else its last. If too many, prefer the faulty and the latest."""
+    """Name a phase after its key steps, or else its last. If too many, prefer the point and the latest."""
     if not events:
         return say("the beginning")
     keys = [event for event in events if event.is_key] or [events[-1]]
     chosen = dict[str, int]()
-    for event in sorted(keys, key=lambda event: (not event.step.is_faulty, -event.step.number)):
-        if not chosen or len("; ".join([*chosen, event.headline])) <= MAX_TITLE_LENGTH:
+    for event in sorted(
+        keys, key=lambda event: (not event.step.is_faulty, not event.is_highlight, -event.step.number)
+    ):
+        if not chosen or event.is_highlight or len("; ".join([*chosen, event.headline])) <= MAX_TITLE_LENGTH:
             chosen.setdefault(event.headline, event.step.number)
     headlines = sorted(chosen, key=chosen.__getitem__)
     return joined("; ", headlines) if len(headlines) > 1 else headlines[0]

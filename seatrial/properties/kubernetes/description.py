@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
+from seatrial.core.headline import Headline
 from seatrial.core.picture import Picture
 from seatrial.core.process import Message
 from seatrial.core.scenario import Description, Fields, Hosted
-from seatrial.core.text import clauses, joined, say
+from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.actions.faults import FAULTS, Faults
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -15,16 +16,19 @@ from seatrial.model.kubernetes.control_plane.requests import Answer, Ask, Listin
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.node.runtime import in_order
-from seatrial.model.kubernetes.store.data import Data
+from seatrial.model.kubernetes.store.data import Data, Item
+from seatrial.model.kubernetes.store.objects import Endpoints, Lease, Node, Pod, Value
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.disabled import describe_request, disabled_reason
 from seatrial.properties.kubernetes.explanation import explain_duplicate, explain_stall, faults_in
 from seatrial.properties.kubernetes.figures import hosted
+from seatrial.properties.kubernetes.headlines import headlines
 from seatrial.properties.kubernetes.picture import picture_of
 from seatrial.properties.kubernetes.verbs import KubernetesVerbs
-from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.wording import plain
 from seatrial.properties.raft.description import RaftDescription
 
 
@@ -33,6 +37,7 @@ class KubernetesDescription(Description):
 
     cluster_view = KubernetesView
     cluster_verbs = KubernetesVerbs
+    hidden_fields = ("lists",)
 
     def is_background(self, identity: str) -> bool:
         return identity == FAULTS
@@ -62,9 +67,11 @@ class KubernetesDescription(Description):
 
     def fields(self, local: Any) -> Fields | None:
         if isinstance(local, Store):
-            members = [(say("member {}", member.id), _member(member)) for member in local.members]
+            data = committed(local)
+            members = [(say("member {}", member.id), _member(member, data)) for member in local.members]
+            objects = [(say("{} {}", *item.key), _object(item.value)) for item in _items(data)]
             snapshot = () if local.snapshot is None else (("snapshot", _data(local.snapshot)),)
-            return [("leader", local.leader or "none"), ("term", local.term), *members, *snapshot]
+            return [("leader", local.leader or "none"), ("term", local.term), *members, *objects, *snapshot]
         if isinstance(local, Kubelet):
             return [
                 ("kubelet", "crashed" if local.memory is None else str(local.memory)),
@@ -113,6 +120,19 @@ class KubernetesDescription(Description):
                 return say("events up to {}", data.revision)
         return None
 
+    def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
+        requests = [item.payload.request for item in sent if isinstance(item.payload, Ask)]
+        if not (isinstance(message.payload, Listing) and requests):
+            return None
+        texts = [describe_request(item) if isinstance(item, Update) else str(item) for item in requests]
+        return say("{} asks to {}", message.destination, texts)
+
+    def headlines(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Sequence[Headline]:
+        return [*headlines(before, after, action)]
+
+    def reword(self, text: str) -> str:
+        return plain(text)
+
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
     ) -> str | None:
@@ -147,9 +167,33 @@ class OnRaftDescription(RaftDescription):
         return say("acknowledged {}; pending {}", *text)
 
 
+def _items(data: Data) -> list[Item]:
+    return [item for item in sorted(data.items, key=lambda item: item.key) if item.value is not None]
+
+
 def _data(data: Data) -> str:
-    items = (item for item in sorted(data.items, key=lambda item: item.key) if item.value is not None)
-    return say("revision {}: {}", data.revision, joined(", ", items) or "empty")
+    """Describe the objects at a revision, except for leases and healthy nodes, which say little."""
+    values = (item.value for item in _items(data) if not isinstance(item.value, Lease))
+    shown = joined(
+        ", ", (value for value in values if not isinstance(value, Node) or value.tainted or value.no_execute)
+    )
+    return say("revision {}: {}", data.revision, shown) if shown else say("revision {}", data.revision)
+
+
+def _object(value: Value | None) -> str:
+    """Describe the status of an object, without its kind and name."""
+    match value:
+        case Pod(node=node):
+            phase = "Terminating" if value.deleting else "Running" if value.address else "Pending"
+            return say("{} on {}", Identifier(phase), node) if node else Identifier(phase)
+        case Node():
+            taints = ("NoSchedule",) * value.tainted + ("NoExecute",) * value.no_execute
+            return Identifier(", ".join(("NotReady", *taints)) if taints else "Ready")
+        case Lease():
+            return say("held by {}, renewals: {}", value.holder, value.renewals)
+        case Endpoints():
+            return joined(", ", sorted(value.addresses)) or "nobody"
+    return say("stored")
 
 
 def _store(store: Store) -> str:
@@ -158,19 +202,22 @@ def _store(store: Store) -> str:
     newest = store.leading or max(store.members, key=lambda member: member.position)
     return _with_tail(
         newest,
+        _data(newest.data),
         say("led by {}", store.leader) if store.leader else "no leader",
         say("{} of {} members up", up, len(store.members)) if len(store.members) > 1 else None,
         say("{} cut off", cut) if cut else None,
     )
 
 
-def _member(member: Member) -> str:
-    return _with_tail(member, "up" if member.is_up else "down", say("term {}", member.term))
+def _member(member: Member, latest: Data) -> str:
+    """Describe a member, with its objects only if they are not the `latest`."""
+    data = say("revision {}", latest.revision) if member.data == latest else _data(member.data)
+    return _with_tail(member, data, "up" if member.is_up else "down", say("term {}", member.term))
 
 
-def _with_tail(member: Member, *details: str | None) -> str:
+def _with_tail(member: Member, data: str, *details: str | None) -> str:
     """Join `details` with a member's data and its uncommitted write, if any."""
-    text = clauses(*details, _data(member.data))
+    text = clauses(*details, data)
     return say("{}; {}", text, member.tail) if member.tail else text
 
 

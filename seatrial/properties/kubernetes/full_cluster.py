@@ -3,6 +3,8 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from attrs import field, frozen
+
 from seatrial.core.faults import ENVIRONMENT, Environment
 from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.process import Message
@@ -25,6 +27,8 @@ from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.clusters import W1, W2, W3, address, lease
 from seatrial.properties.kubernetes.description import KUBERNETES_DESCRIPTION, KubernetesDescription
 from seatrial.properties.kubernetes.parameters import DESCRIPTIONS
+from seatrial.properties.kubernetes.scope import scope
+from seatrial.properties.kubernetes.wording import with_host_names
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft.description import RAFT_DESCRIPTION
@@ -74,7 +78,25 @@ def pod_replaced_after_failover(states: tuple[ProcessState, ...]) -> PropertyRes
 
 
 class FullClusterDescription(KubernetesDescription):
-    """Describes the Raft servers and their messages as the Raft scenarios do."""
+    """Describes the Raft servers and their messages as the Raft scenarios do, but by their hosts' names.
+
+    Args:
+        prefix: The name of a host with an etcd member, without its number.
+    """
+
+    is_folded = True
+
+    def __init__(self, prefix: str = "cp") -> None:
+        self._prefix = prefix
+
+    def process(self, identity: str) -> str:
+        return with_host_names(str(identity), self._prefix)
+
+    def reword(self, text: str) -> str:
+        return with_host_names(super().reword(text), self._prefix)
+
+    def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
+        return self._for(after).delivery(message, before, after, sent)
 
     def is_background(self, identity: str) -> bool:
         return identity == ENVIRONMENT or super().is_background(identity)
@@ -101,6 +123,16 @@ class FullClusterDescription(KubernetesDescription):
 
     def _for(self, local: Any) -> Description:
         return RAFT_DESCRIPTION if isinstance(local, Server | Environment) else KUBERNETES_DESCRIPTION
+
+
+@frozen
+class FullClusterScenario(Scenario):
+    """A whole cluster. `spec` returns it for some parameter values."""
+
+    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
+
+    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        return [*scope(self.spec(parameters), self.liveness)]
 
 
 def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
@@ -144,14 +176,17 @@ def _spec(topology: Topology, values: Mapping[str, Any]) -> Spec:
 def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes: str) -> Scenario:
     """Define a whole cluster. `sizes` names the parameters whose values `topology` takes."""
 
+    def spec(values: Mapping[str, Any]) -> Spec:
+        values = scenario.with_defaults(values)
+        return _spec(topology(*(values[size] for size in sizes)), values)
+
     def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
         values = scenario.with_defaults(values)
-        spec = _spec(topology(*(values[size] for size in sizes)), values)
         return full_cluster(
-            spec, terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
+            spec(values), terms=values["terms"], batches=values["batches"], protocol=protocol or Kubernetes
         )
 
-    scenario = Scenario(
+    scenario: Scenario = FullClusterScenario(
         name=name,
         summary=summary,
         parameters=(
@@ -165,6 +200,7 @@ def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes
             OptionalParameter("user-pods", "pods that a user creates with kubectl", 0, maximum=MAX_SIZE),
         ),
         build=build,
+        spec=spec,
         properties=(
             raft_safety.election_safety,
             raft_safety.log_matching,
@@ -195,7 +231,7 @@ def _scenario(name: str, summary: str, topology: Callable[..., Topology], *sizes
         ),
         protocol=Kubernetes,
         expected="incomplete",
-        description=FullClusterDescription(),
+        description=FullClusterDescription("db" if "members" in sizes else "cp"),
         never=("turn-away", "lose-contact"),
     )
     return scenario

@@ -13,6 +13,7 @@ from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.store.objects import Role
+from seatrial.properties.kubernetes.scope import scope
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 
@@ -33,6 +34,9 @@ class ClusterScenario(Scenario):
         spec = self.spec(values)
         differs = spec.elects or not CORRECTED_ROLES.isdisjoint(spec.components)
         return evolve(self, is_corrected=differs and not spec.as_released)
+
+    def scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+        return [*scope(self.spec(self.with_defaults(parameters)), self.liveness)]
 
     def with_released_states(self) -> Scenario:
         return evolve(self, build=self._build_released) if self.is_corrected else self

@@ -18,7 +18,7 @@ from seatrial.model.raft.messages import (
 )
 from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
 from seatrial.properties.raft.deliveries import describe_delivery
-from seatrial.properties.raft.explanation import explain_violation
+from seatrial.properties.raft.explanation import explain_violation, leaders_cut_off, majorities_lost
 from seatrial.properties.raft.milestones import describe_milestone
 from seatrial.properties.raft.verbs import RaftVerbs
 from seatrial.properties.raft.view import RaftView
@@ -147,6 +147,14 @@ class RaftDescription(Description):
     def milestone(self, identity: str, before: Any, after: Any) -> str | None:
         are_servers = isinstance(before, Server) and isinstance(after, Server)
         return describe_milestone(before, after) if are_servers else None
+
+    def highlights(self, run: Sequence[tuple[Any, ...]]) -> dict[int, str]:
+        return leaders_cut_off(run) | majorities_lost(run)
+
+    def reword(self, text: str) -> str:
+        if text == "again and again, for ever, no server leads a term that a majority is in":
+            return say("leadership never settles: again and again, no leader has a majority in its term")
+        return text
 
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]

@@ -4,14 +4,16 @@ A server discards its votes on becoming leader, so they are reconstructed from t
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import combinations
+from itertools import combinations, pairwise
 from typing import Any
 
 from attrs import frozen
 
+from seatrial.core.faults import Environment
 from seatrial.core.process import Message
 from seatrial.core.text import say
 from seatrial.model.raft.messages import RequestVoteResponse
+from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Committed, Server, ServerId
 from seatrial.properties.raft.safety import election_safety, leader_completeness
 
@@ -40,6 +42,43 @@ def explain_violation(property_name: str, run: Run, actions: Sequence[Any]) -> s
     if property_name == leader_completeness.name:
         return _explain_missing_entry(elections, run)
     return None
+
+
+def majorities_lost(run: Run) -> dict[int, str]:
+    """Describe each step in which an entry reaches a majority of the logs, if it is later overwritten."""
+    logs = [[local.durable.log for local in states if isinstance(local, Server)] for states in run]
+    overwritten = {
+        (index, old)
+        for before, after in pairwise(logs)
+        for old_log, new_log in zip(before, after, strict=True)
+        if old_log is not new_log
+        for index, (old, new) in enumerate(zip(old_log, new_log, strict=False))
+        if old != new
+    }
+    steps = dict[int, str]()
+    for index, entry in sorted(overwritten, key=lambda pair: (pair[0], pair[1].term)):
+        counts = [sum(log[index : index + 1] == (entry,) for log in state) for state in logs]
+        size = len(logs[0])
+        number = next((number for number, count in enumerate(counts) if count >= majority(size)), 0)
+        if number:
+            steps[number] = say("{} is on a majority: {} of {} servers", entry.value, counts[number], size)
+    return steps
+
+
+def leaders_cut_off(run: Run) -> dict[int, str]:
+    """Describe each step that elects a leader which later loses a link, since the cut is about it."""
+    elected, steps = dict[str, tuple[int, str]](), dict[int, str]()
+    for number, (before, after) in enumerate(pairwise(run), start=1):
+        pairs = list(zip(before, after, strict=True))
+        leaders = {new.id for _, new in pairs if isinstance(new, Server) and new.leads()}
+        for old, new in pairs:
+            if isinstance(new, Server) and new.leads() and not old.leads():
+                text = say("{} wins the election of term {}", new.id, new.durable.current_term)
+                elected[new.id] = number, text
+            elif isinstance(new, Environment) and isinstance(old, Environment):
+                ends = {end for link in new.cut_links - old.cut_links for end in link}
+                steps.update(elected[name] for name in elected if name in ends and name in leaders)
+    return steps
 
 
 def elections_in(run: Run, actions: Sequence[Any]) -> Iterator[Election]:

@@ -6,6 +6,7 @@ from functools import partial
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from seatrial.checker.case import Case
 from seatrial.checker.mutation.deviation import RuleCalls
 from seatrial.checker.render.language import ENGLISH, Glossed, localize
 from seatrial.checker.render.text.lines import format_pairs, format_parameters, paragraph
@@ -27,12 +28,25 @@ MAX_RULE_LIST_WIDTH = 75
 """Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count."""
 
 
-def render_report(report: Report, narrative: "Narrative | None" = None, language: str = ENGLISH) -> str:
-    """Return a report as text. A `narrative` adds explanations to the steps of the trace."""
-    return "\n".join(_report_lines(report, narrative, language))
+def render_report(
+    report: Report, narrative: "Narrative | None" = None, language: str = ENGLISH, *, verbose: bool = False
+) -> str:
+    """Return a report as text. A `narrative` explains the trace, and `verbose` lists all of its steps."""
+    return "\n".join(_report_lines(report, narrative, language, verbose=verbose))
 
 
-def _report_lines(report: Report, narrative: "Narrative | None", language: str) -> Iterator[str]:
+def scope_lines(case: Case, language: str = ENGLISH, *, has_trace: bool) -> Iterator[str]:
+    """Say what was modelled and, unless there is a trace, what was not checked."""
+    for line in case.scenario.scope(case.parameters)[: 1 if has_trace else None]:
+        # A command is not wrapped, so that it can be copied.
+        yield from (
+            [f"    {line}"] if isinstance(line, Identifier) else paragraph(line, "  ", language=language)
+        )
+
+
+def _report_lines(
+    report: Report, narrative: "Narrative | None", language: str, *, verbose: bool
+) -> Iterator[str]:
     case, result, wrap = report.case, report.result, partial(paragraph, language=language)
     name = Identifier(case.name)
     subject = say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
@@ -41,6 +55,7 @@ def _report_lines(report: Report, narrative: "Narrative | None", language: str) 
     remarks = case.remarks()
     for line in (*filter(None, [joined("  ", answers)]), *remarks):
         yield from wrap(line, "  ")
+    yield from scope_lines(case, language, has_trace=report.trace is not None)
     if report.trace is None:
         yield from _statistics(report, language)
         yield from rule_lines(report, language)
@@ -54,7 +69,12 @@ def _report_lines(report: Report, narrative: "Narrative | None", language: str) 
         yield ""
         show_mutant = not report.violated_without_mutant
         yield from trace_lines(
-            report.trace, case.scenario, narrative, show_mutant=show_mutant, language=language
+            report.trace,
+            case.scenario,
+            narrative,
+            show_mutant=show_mutant,
+            language=language,
+            verbose=verbose,
         )
         yield f"\n{localize(say('Statistics:'), language)}"
         yield from _statistics(report, language)

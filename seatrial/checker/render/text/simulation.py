@@ -10,6 +10,7 @@ from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.render.text.lines import format_parameters, paragraph, render_rich, terminal_width
 from seatrial.checker.render.text.recovery import render_unmet
+from seatrial.checker.render.text.report import scope_lines
 from seatrial.checker.render.text.trace import render_trace
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.narrative import Narrative
@@ -17,21 +18,25 @@ from seatrial.core.encoding import Json
 from seatrial.core.text import listed
 
 
-def render_simulation(report: SimulationReport, narrative: Narrative | None = None) -> str:
+def render_simulation(
+    report: SimulationReport, narrative: Narrative | None = None, *, verbose: bool = False
+) -> str:
     """Return a simulation report as text: the verdict, then the counterexample, then statistics."""
-    return "\n".join(_lines(report, narrative))
+    return "\n".join(_lines(report, narrative, verbose=verbose))
 
 
-def _lines(report: SimulationReport, narrative: Narrative | None) -> Iterator[str]:
+def _lines(report: SimulationReport, narrative: Narrative | None, *, verbose: bool) -> Iterator[str]:
     simulation = report.simulation
     with_mutant = f" with the mutant {report.case.mutant}" if report.case.mutant else ""
     yield from paragraph(f"{report.case.name}{with_mutant}: {_verdict(report)}", "", "  ")
     for remark in report.case.remarks():
         yield from paragraph(remark, "  ")
+    yield from scope_lines(report.case, has_trace=report.trace is not None)
     if simulation.unmet is not None:
         yield f"\n{render_unmet(simulation.unmet)}\n\nStatistics:"
     if report.trace is not None:
-        yield f"\n{render_trace(report.trace, report.case.scenario, narrative)}\n\nStatistics:"
+        trace = render_trace(report.trace, report.case.scenario, narrative, verbose=verbose)
+        yield f"\n{trace}\n\nStatistics:"
     yield from paragraph(
         f"parameters: {format_parameters(report.case.scenario, report.case.parameters)}", "  "
     )

@@ -1,7 +1,7 @@
 """Render a trace as text: the violation, the steps, and where the correct protocol diverges."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from functools import partial
 from itertools import groupby
 
@@ -9,6 +9,7 @@ from attrs import evolve
 
 from seatrial.checker.render import phrases
 from seatrial.checker.render.language import ENGLISH, localize
+from seatrial.checker.render.text.chapters import chapter_lines
 from seatrial.checker.render.text.lines import paragraph
 from seatrial.checker.trace.description import Describer
 from seatrial.checker.trace.file import SCRIPTED, Trace
@@ -24,14 +25,19 @@ _MEMBER = re.compile(r"\[([^]]*)\]")
 
 
 def render_trace(
-    trace: Trace, scenario: Scenario, narrative: Narrative | None = None, language: str = ENGLISH
+    trace: Trace,
+    scenario: Scenario,
+    narrative: Narrative | None = None,
+    language: str = ENGLISH,
+    *,
+    verbose: bool = False,
 ) -> str:
     """Return a trace as text: a summary, then each step with the fields that it changed.
 
     A `narrative` adds the violations and mutated rule results at each step, and a comparison with the
-    correct protocol.
+    correct protocol. If it has chapters, they replace the steps, unless `verbose`.
     """
-    return "\n".join(trace_lines(trace, scenario, narrative, language=language))
+    return "\n".join(trace_lines(trace, scenario, narrative, language=language, verbose=verbose))
 
 
 def trace_lines(
@@ -41,6 +47,7 @@ def trace_lines(
     *,
     show_mutant: bool = True,
     language: str = ENGLISH,
+    verbose: bool = False,
 ) -> Iterator[str]:
     """Yield the lines of `render_trace`. `show_mutant` includes the description of the mutant's bug."""
     wrap = partial(paragraph, language=language)
@@ -51,7 +58,7 @@ def trace_lines(
         trace = evolve(trace, loop=None)  # the cycle no longer reproduces
     heading = phrases.message_label(kind, trace.loop, reproduces=stale_note is None)
     # A message read from a file has lost its template, which the replayed one has.
-    finding = narrative.message if narrative and narrative.message == trace.finding else trace.finding
+    finding = narrative.headline if narrative and narrative.message == trace.finding else trace.finding
     if trace.title:
         yield from wrap(Identifier(trace.title), "", "  ")
     if not (trace.title and trace.property == SCRIPTED):
@@ -64,10 +71,8 @@ def trace_lines(
         )
     if stale_note is not None:
         yield from wrap(stale_note, "", "  ")
-    if narrative is not None and narrative.explanation:
-        yield from wrap(narrative.explanation, "  ")
-    if narrative is not None and narrative.initial_faults:
-        yield from wrap(narrative.initial_faults, "  ")
+    for note in filter(None, (narrative.explanation, narrative.initial_faults) if narrative else ()):
+        yield from wrap(note, "  ")
     text, cites = ("", "") if prop is None else (prop.description, prop.cites)
     summary = phrases.describe_property(
         trace.property, text, cites, kind, trace.loop, reproduces=stale_note is None
@@ -81,15 +86,21 @@ def trace_lines(
     yield ""
     if narrative is not None and narrative.timeline:
         yield from (f"  {line}".rstrip() for line in (*narrative.timeline, ""))
+    if narrative is not None and narrative.chapters and not verbose:
+        yield from chapter_lines(narrative, language)
+        return
     steps = tuple(map(Describer(scenario).step, trace.steps))
-    yield from step_listing(evolve(trace, steps=steps), narrative, language)
+    hidden = () if verbose else scenario.description.hidden_fields
+    yield from step_listing(evolve(trace, steps=steps), narrative, language, hidden)
     if narrative is not None and narrative.divergence is not None:
         yield ""
         yield from _divergence_lines(narrative, narrative.divergence, language)
 
 
-def step_listing(trace: Trace, narrative: Narrative | None = None, language: str = ENGLISH) -> Iterator[str]:
-    """Yield the trace id, then each step with its changes."""
+def step_listing(
+    trace: Trace, narrative: Narrative | None = None, language: str = ENGLISH, hidden: Collection[str] = ()
+) -> Iterator[str]:
+    """Yield the trace id, then each step with its changes, except those of the `hidden` fields."""
     wrap, count = partial(paragraph, language=language), len(trace.steps)
     length = phrases.describe_length(count)
     yield localize(
@@ -100,7 +111,7 @@ def step_listing(trace: Trace, narrative: Narrative | None = None, language: str
         yield ""
         yield from wrap(step.sentence, f"{number:3}. ", "     ")
         notes = () if narrative is None else _annotations(narrative.moments[number])
-        for text in (*_effects(step), *notes):
+        for text in (*_effects(step, hidden), *notes):
             yield from wrap(text, "       ", "         ")
         if trace.loop == number < count:
             yield ""
@@ -138,8 +149,9 @@ def _divergence_lines(narrative: Narrative, divergence: Divergence, language: st
         yield from paragraph(phrases.sentence(continuation, language), "  ")
 
 
-def _effects(step: Step) -> Iterator[str]:
-    for process, differences in groupby(step.changes, key=lambda change: change.process):
+def _effects(step: Step, hidden: Collection[str]) -> Iterator[str]:
+    shown = (change for change in step.changes if split_field_path(change)[1] not in hidden)
+    for process, differences in groupby(shown, key=lambda change: change.process):
         yield say("{}: {}", Identifier(process), joined("; ", map(_format_change, differences)))
     for message in step.sent:
         yield say("sent: {}", message)

@@ -1,0 +1,31 @@
+"""Headlines: the events of a step that a reader must see, from which a long run is told."""
+
+from enum import IntEnum
+
+from attrs import frozen
+
+
+class Importance(IntEnum):
+    """How long a headline stays when a run has more of them than fit. Faults are `KEY`."""
+
+    MINOR = 0
+    NORMAL = 1
+    KEY = 2
+
+
+@frozen
+class Headline:
+    """One event of a step.
+
+    Args:
+        text: A short clause.
+        subject: A prefix that adjacent headlines share, as in "etcd commits: taint w1, evict p1".
+        importance: Which headlines to omit first.
+
+    Example:
+        >>> crash = Headline("w1 dies", importance=Importance.KEY)
+    """
+
+    text: str
+    subject: str = ""
+    importance: Importance = Importance.NORMAL

@@ -1,0 +1,189 @@
+"""The events of a Kubernetes step in an operator's terms, found by comparing the states before and after."""
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from seatrial.core.headline import Headline, Importance
+from seatrial.core.system import Action
+from seatrial.core.text import joined, say
+from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.control_plane.requests import Ask, Delete, Request, Result
+from seatrial.model.kubernetes.store.objects import Endpoints, Key, Lease, Node, Pod, Value
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
+from seatrial.model.kubernetes.store.state import Store
+from seatrial.model.kubernetes.user import User
+from seatrial.model.raft.state import Server
+from seatrial.model.raft.variants.new_leader import NO_OP
+from seatrial.properties.kubernetes.explanation import Locals, store_in, view_of
+from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.view_parts import HostView
+
+key, minor = (partial(Headline, importance=level) for level in (Importance.KEY, Importance.MINOR))
+
+SELF_EXPLANATORY = frozenset({"crash", "restart", "hang", "operate"})
+"""The kinds of faults and repairs whose actions describe themselves."""
+
+
+def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
+    """Yield the faults, elections, commits and changes on the workers that a step brings about."""
+    old, new = view_of(before), view_of(after)
+    if action.kind in SELF_EXPLANATORY:
+        yield key(str(action))
+    elif action.kind in {"cut", "heal"}:
+        yield from [*_links(old, new)] or [key(str(action))]
+    hosts = list(zip(old.hosts, new.hosts, strict=True))
+    for was, host in hosts:
+        if was.is_up != host.is_up:
+            yield key(say("{} returns" if host.is_up else "{} dies", host.name))
+    yield from _etcd(old, new, store_in(before))
+    yield from _writes(before, after, action)
+    for was, host in hosts:
+        yield from _worker(was, host)
+    if old.balancer != new.balancer:
+        yield Headline(say("the load balancer forwards to {}", new.balancer or say("nobody")))
+    for earlier, local in zip(before, after, strict=True):
+        if isinstance(local, User):
+            yield from _user(earlier, local)
+        elif isinstance(local, Apiserver) and local.cache not in {None, earlier.cache}:
+            assert local.cache is not None
+            yield minor(say("{} caches revision {}", local.id, local.cache.revision))
+
+
+def _links(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
+    """Describe the members that are cut off or reconnected. A client's action names it well enough."""
+    for was, member in zip(old.etcd.members, new.etcd.members, strict=True):
+        if member.is_cut_off and not was.is_cut_off:
+            yield key(say("etcd on {} is cut off from the other members", member.name))
+        elif was.is_cut_off and not member.is_cut_off:
+            yield key(say("etcd on {} is connected again", member.name))
+
+
+def _etcd(old: KubernetesView, new: KubernetesView, store: Store) -> Iterator[Headline]:
+    if old.etcd.has_quorum != new.etcd.has_quorum:
+        template = "etcd regains its quorum: {}" if new.etcd.has_quorum else "etcd loses its quorum: {}"
+        yield key(say(template, new.etcd.health))
+    for was, member in zip(old.etcd.members, new.etcd.members, strict=True):
+        if member.is_leader and not was.is_leader:
+            is_first = isinstance(store, ReplicatedStore) and store.leader is None
+            yield (minor if is_first else Headline)(say("{} becomes etcd's leader", member.name))
+
+
+def _writes(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
+    """Describe the writes that are committed for the first time, and those that are only logged."""
+    stores = store_in(before), store_in(after)
+    old, new = map(committed, stores)
+    for was, member in zip(*(store.members for store in stores), strict=True):
+        if member.tail is not None and member.tail != was.tail:
+            current = member.data.find(member.tail.key)
+            write = _write(member.tail.key, current and current.value, member.tail.value, ())
+            if write is not None:
+                yield minor(write.text, say("etcd on {} logs, but has not committed", member.id))
+    if new.revision < old.revision:
+        yield key(say("etcd falls back from revision {} to {}", old.revision, new.revision))
+        return
+    requests = _requests(before, after, action)
+    for item in sorted(new.items - old.items, key=lambda item: item.revision):
+        current = old.find(item.key)
+        write = _write(item.key, current and current.value, item.value, requests)
+        if write is not None:
+            yield Headline(write.text, say("etcd commits"), write.importance)
+
+
+def _requests(before: Locals, after: Locals, action: Action) -> list[Request]:
+    """Return the requests that a step may apply: its own, or on Raft those of the newly applied entries."""
+    old, new = store_in(before), store_in(after)
+    messages = [] if action.message is None else [action.message]
+    if isinstance(old, ReplicatedStore) and isinstance(new, ReplicatedStore):
+        applied = max(new.applied)
+        server = [local for local in after if isinstance(local, Server)][new.applied.index(applied)]
+        values = (str(entry.value) for entry in server.durable.log[max(old.applied) : applied])
+        batches = (new.batches[int(value.removeprefix("v")) - 1] for value in values if value != NO_OP)
+        messages = [message for batch in batches for message in batch]
+    return [message.payload.request for message in messages if isinstance(message.payload, Ask)]
+
+
+def _write(  # noqa: PLR0911  # one return per case
+    item_key: Key, old: Value | None, new: Value | None, requests: Sequence[Request]
+) -> Headline | None:
+    """Describe the change of an object, or return None for the renewal of a lease."""
+    kind, name = item_key
+    match old, new:
+        case Pod(), None:
+            return Headline(_removal(old, requests))
+        case _, None:
+            return Headline(say("delete {} {}", kind, name))
+        case _, Pod():
+            return _pod(old if isinstance(old, Pod) and new.uid == old.uid else None, new)
+        case Lease(), Lease() if old.holder == new.holder:
+            return None
+        case _, Lease():
+            return (minor if old is None else Headline)(say("give the lease {} to {}", name, new.holder))
+        case Node(), Node():
+            return Headline(_taints(old, new))
+        case _, Endpoints():
+            addresses = joined(", ", sorted(new.addresses)) or say("nobody")
+            return Headline(say("point the Service at {}", addresses))
+    return Headline(say("create {}" if old is None else "overwrite {}", new))
+
+
+def _removal(pod: Pod, requests: Sequence[Request]) -> str:
+    for request in requests:
+        is_deletion = isinstance(request, Delete) and request.key == pod.key and request.uid in {0, pod.uid}
+        if is_deletion and isinstance(request, Delete) and request.force:
+            return say("evict {} by force" if request.evict else "delete {} by force", pod.name)
+    return say("remove {}", pod.name)
+
+
+def _pod(old: Pod | None, new: Pod) -> Headline | None:
+    changes = [say("create {}", new.name)] if old is None else []
+    old = old or Pod(new.name)
+    if new.node != old.node:
+        changes.append(say("bind {} to {}", new.name, new.node))
+    if new.deleting and not old.deleting:
+        changes.append(say("evict {}" if new.evicted else "mark {} for deletion", new.name))
+    if changes:
+        return Headline(joined(", ", changes))
+    return minor(say("mark {} as Running", new.name)) if new.address and new.address != old.address else None
+
+
+def _taints(old: Node, new: Node) -> str:
+    if new.tainted != old.tainted:
+        return say("mark {} as unreachable" if new.tainted else "mark {} as reachable", new.name)
+    template = "add the {} taint to {}" if new.no_execute else "remove the {} taint from {}"
+    if new.no_execute != old.no_execute:
+        return say(template, "NoExecute", new.name)
+    return say("overwrite {}", new)
+
+
+def _worker(old: HostView, new: HostView) -> Iterator[Headline]:
+    earlier, current = ({(item.pod, item.address): item for item in host.sandboxes} for host in (old, new))
+    for pod, _ in (item for item in earlier if item not in current):
+        yield Headline(say("{} is gone from {}" if new.is_up else "{} is lost with {}", pod, new.name))
+    for identity, sandbox in current.items():
+        previous = earlier.get(identity)
+        if previous is None:
+            yield Headline(say("{} starts {}", new.name, sandbox.pod))
+        elif previous.state == sandbox.state:
+            continue
+        elif sandbox.state == "failed":
+            yield key(say("a container of {} fails on {}", sandbox.pod, new.name))
+        elif sandbox.state == "stopping":
+            yield Headline(say("{} begins to stop {}", new.name, sandbox.pod))
+        elif previous.state == "failed":
+            yield Headline(say("{} restarts {}", new.name, sandbox.pod))
+        elif sandbox.state == "running":
+            yield minor(say("{} runs on {}", sandbox.pod, new.name))
+    if new.is_up and old.routes != new.routes:
+        yield minor(say("kube-proxy on {} routes to {}", new.name, new.routes or say("nobody")))
+
+
+def _user(old: User, new: User) -> Iterator[Headline]:
+    if new.waits is not None and old.waits is None:
+        yield Headline(say("the user asks to {}", new.waits))
+    for request, result in new.outcomes[len(old.outcomes) :]:
+        if result is Result.UNKNOWN:
+            yield Headline(say("the user's request to {} times out", request))
+        else:
+            yield Headline(say("the user's request to {} is {}", request, result))
+    for name, _ in sorted(new.missed - old.missed):
+        yield Headline(say("the user's read misses {}", name))

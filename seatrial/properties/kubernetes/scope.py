@@ -1,0 +1,71 @@
+"""Tell the reader of a report what a Kubernetes scenario models, and what it does not check."""
+
+from collections.abc import Iterator, Sequence
+
+from seatrial.core.liveness import LivenessProperty
+from seatrial.core.text import Identifier, joined, say
+from seatrial.model.kubernetes.spec import Spec
+from seatrial.model.kubernetes.topology import Kind
+from seatrial.properties.kubernetes.liveness import the_pod_runs
+
+
+def scope(spec: Spec, liveness: Sequence[LivenessProperty]) -> Iterator[str]:
+    """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
+    faults = list(_faults(spec))
+    yield say("modelled: {}", joined("; ", (_cluster(spec), *faults)))
+    if any(prop.name == the_pod_runs.name for prop in liveness):
+        yield say("not checked: other sets of dead hosts, and failures during the run. To compare all sets:")
+        yield Identifier("seatrial table topology")
+        return
+    yield say(
+        "not checked: availability. A cluster that can no longer run a new pod still passes these checks. "
+        "To check that it can:"
+        if not any(prop.source for prop in liveness)
+        else "not checked by the built-in properties: availability. To check that a new pod can run:"
+    )
+    yield Identifier(availability_command(spec))
+
+
+def availability_command(spec: Spec) -> str:
+    """Return the command that checks the same topology with the most hosts down that `spec` allows, or one."""
+    topology = spec.topology
+    # Losing etcd members is the worst case, unless fewer failures take every API server.
+    groups = [topology.member_hosts, topology.control_hosts]
+    choices = []
+    for hosts in (groups, groups[::-1]):
+        mortal = [host for host in dict.fromkeys(hosts[0] + hosts[1]) if host in {*spec.mortal} - spec.dead]
+        choices.append(spec.dead.intersection(topology.hosts).union(mortal[: spec.budgets.deaths]))
+    dead = min(choices, key=topology.is_manageable) or {topology.hosts[0]}
+    members = f" --members {topology.members}" if topology.kind is Kind.EXTERNAL else ""
+    names = ",".join(host for host in topology.hosts if host in dead)
+    size = f"--control-planes {topology.control_planes}{members}"
+    return f"seatrial check kubernetes-topology {size} --dead {names}"
+
+
+def _cluster(spec: Spec) -> str:
+    topology, workers = spec.topology, len(spec.workers)
+    hosts = topology.control_planes
+    nodes = say("{} control-plane node" if hosts == 1 else "{} control-plane nodes", hosts)
+    if topology.kind is not Kind.EXTERNAL:
+        parts = [say("{} with stacked etcd", nodes)]
+    else:
+        members = "{} external etcd member" if topology.members == 1 else "{} external etcd members"
+        parts = [nodes, say(members, topology.members)]
+    parts += [say("a load balancer")] if spec.balancer else []
+    parts += [say("{} worker" if workers == 1 else "{} workers", workers)] if workers else []
+    return say("{}", parts)
+
+
+def _faults(spec: Spec) -> Iterator[str]:
+    if spec.dead:
+        yield say("down from the start: {}", sorted(spec.dead))
+    budgets = spec.budgets
+    if budgets.deaths and spec.mortal:
+        template = (
+            "up to {} host failure, among {}" if budgets.deaths == 1 else "up to {} host failures, among {}"
+        )
+        yield say(template, budgets.deaths, spec.mortal)
+    if budgets.cuts:
+        yield say("up to {} partition" if budgets.cuts == 1 else "up to {} partitions", budgets.cuts)
+    if spec.cut_off:
+        yield say("every worker is cut off from the control plane")
