@@ -191,10 +191,16 @@ def stacked_etcd():
 def external_etcd():
     """External etcd survives two lost control-plane nodes, but not two lost members"""
     cluster = healthy(control_planes=3, members=3)
+    other = cluster.copy()
+    other.crash("db1", "db2")
+    assert_no_quorum(other, 1, 3)
     cluster.phase("cp1 and cp2 die, and a new pod still runs")
     cluster.crash("cp1", "cp2")
     run_a_pod(cluster)
     assert all(member.is_up for member in cluster.etcd.members)
+    other = cluster.copy()
+    other.crash("cp3")
+    assert not other.serving
     cluster.phase("db1 dies, and etcd keeps its quorum")
     cluster.crash("db1")
     cluster.settle()
@@ -215,6 +221,21 @@ def two_members():
     cluster.crash("cp1")
     cluster.settle()
     assert_no_quorum(cluster, 1, 2)
+    return cluster
+
+
+@story
+def three_members():
+    """Three etcd members tolerate one failure"""
+    cluster = Cluster(f"{LESSONS}:failover", control_planes=3)
+    cluster.phase("cp3 dies, and a new pod still runs")
+    cluster.crash("cp3")
+    run_a_pod(cluster)
+    assert cluster.etcd.quorum == 2
+    cluster.phase("cp2 dies, and etcd has no quorum")
+    cluster.crash("cp2")
+    cluster.settle()
+    assert_no_quorum(cluster, 1, 3)
     return cluster
 
 

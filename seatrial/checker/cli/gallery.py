@@ -9,7 +9,7 @@ from seatrial.checker.cli.output import write_text
 from seatrial.checker.cli.screen import print_result, progress_line
 from seatrial.checker.cli.streams import print_error
 from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
-from seatrial.checker.teaching.course import load_course
+from seatrial.checker.teaching.course import load_courses
 from seatrial.checker.teaching.gallery import (
     INDEX,
     build_gallery,
@@ -59,7 +59,8 @@ def gallery(
         site = pages | build_gallery(traces, play_urls, drivers)
         site |= {
             lesson.exercise_page: exercise_html(lesson, on_progress)
-            for lesson in load_course(traces, drivers)
+            for course in load_courses(traces, drivers)
+            for lesson in course.lesson
         }
     directory.mkdir(exist_ok=True)
     for name, page in site.items():

@@ -1,4 +1,4 @@
-"""Build a static site from a directory of traces: one page per trace, an index and an optional course.
+"""Build a static site from a directory of traces: one page per trace, an index and optional courses.
 
 A trace named after its mutant is listed under the docstring of the mutant's module; other traces are grouped
 by directory. Every trace is replayed, and rejected if it no longer reproduces.
@@ -18,15 +18,16 @@ from cattrs.errors import BaseValidationError
 
 from seatrial.checker.case import make_case
 from seatrial.checker.mutation.zoo import zoo_entries
-from seatrial.checker.render.html.bilingual import Bilingual, Caption, to_bilingual
+from seatrial.checker.render.html.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
 from seatrial.checker.render.html.diagram import THUMBNAIL, Diagram
 from seatrial.checker.render.html.layout import lay_out
 from seatrial.checker.render.html.page import render, trace_html
 from seatrial.checker.render.html.view import Page
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
-from seatrial.checker.teaching.course import Lesson, load_course, match_pictures, quiz_answer
+from seatrial.checker.teaching.course import Course, Lesson, load_courses, quiz_answer
+from seatrial.checker.teaching.lesson import draw_walkthrough, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.checker.teaching.play import Goal, encode_run, play_html
-from seatrial.checker.trace.file import Trace, load
+from seatrial.checker.trace.file import SCRIPTED, Trace, load
 from seatrial.checker.trace.narrative import Narrative
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
@@ -76,10 +77,10 @@ class GalleryEntry:
 
     @property
     def description(self) -> str | Bilingual:
-        """The claim, or else the description of the mutant or scenario."""
+        """The claim, or else the title of the run, or the description of the mutant or scenario."""
         if self.claim is not None:
             return self.claim.statement
-        return self.narrative.bug or self.narrative.scenario_summary
+        return self.narrative.title or self.narrative.bug or self.narrative.scenario_summary
 
     @property
     def source(self) -> str:
@@ -94,6 +95,11 @@ class GalleryEntry:
         """Whether any log is too long for a narrow picture."""
         figures = (state.figure for state in self.narrative.moments[-1].states)
         return any(figure is not None and len(figure.boxes) > MAX_NARROW_ENTRIES for figure in figures)
+
+    @property
+    def is_script(self) -> bool:
+        """Whether it is a scripted run that violates nothing."""
+        return self.narrative.property == SCRIPTED
 
     @property
     def background(self) -> frozenset[str]:
@@ -113,7 +119,7 @@ class GalleryEntry:
 def build_gallery(
     traces: Path, play_urls: Mapping[str, str] = {}, drivers: Collection[str] = ()
 ) -> dict[str, str]:
-    """Return the gallery's pages by file name. `play_urls` maps trace ids to play page URLs.
+    """Return the gallery's pages and figures by file name. `play_urls` maps trace ids to play page URLs.
 
     Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
     """
@@ -134,12 +140,32 @@ def build_gallery(
     pages = {
         entry.page: trace_html(entry.narrative, INDEX, entry.claim, play=entry.play) for entry in entries
     }
-    lessons = load_course(traces, drivers)
-    lesson_pages = {lesson.page: lesson_html(lesson, lessons, by_path) for lesson in lessons}
-    return {INDEX: index_html(entries, lessons), **lesson_pages, **pages}
+    courses = load_courses(traces, drivers)
+    lesson_files = dict[str, str]()
+    for course in courses:
+        for lesson in course.lesson:
+            lesson_files[lesson.page] = lesson_html(lesson, course.lesson, by_path, course.title)
+            lesson_files |= _lesson_figures(lesson, by_path)
+    return {INDEX: index_html(entries, courses=courses), **lesson_files, **pages}
 
 
-def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], entries: Mapping[str, GalleryEntry]) -> str:
+def _lesson_figures(lesson: Lesson, entries: Mapping[str, GalleryEntry]) -> dict[str, str]:
+    """Return the SVG file of each walkthrough in each language, by file name."""
+    return {
+        lesson.figure_file(number, language): walkthrough_svg(
+            lesson.title, walkthrough, entries[walkthrough.trace].narrative, language
+        )
+        for number, walkthrough in enumerate(lesson.watch, start=1)
+        for language in HTML_LANGUAGES
+    }
+
+
+def lesson_html(
+    lesson: Lesson,
+    lessons: Sequence[Lesson],
+    entries: Mapping[str, GalleryEntry],
+    course_title: Bilingual | None = None,
+) -> str:
     """Render a lesson. `entries` is keyed by relative path.
 
     Raises WrongUsage if one of its traces is missing or does not match the lesson.
@@ -147,13 +173,11 @@ def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], entries: Mapping[str,
     for path in lesson.traces:
         if path not in entries:
             raise unknown_name(f"trace for the lesson {lesson.name}", path, entries)
+    for path in lesson.claims:
+        if entries[path].claim is None:
+            raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
     walkthroughs = [
-        (
-            entries[walkthrough.trace],
-            [*match_pictures(walkthrough, entries[walkthrough.trace].narrative)],
-            walkthrough.by_epoch,
-        )
-        for walkthrough in lesson.watch
+        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in lesson.watch
     ]
     quiz = entries[lesson.question.trace]
     answer, explanation = quiz_answer(lesson.question, quiz.narrative)
@@ -166,7 +190,11 @@ def lesson_html(lesson: Lesson, lessons: Sequence[Lesson], entries: Mapping[str,
         lessons=lessons,
         number=lessons.index(lesson) + 1,
         walkthroughs=walkthroughs,
+        course_title=course_title,
+        claims=[entries[path] for path in lesson.claims],
+        proofs=[(theorem, prove_theorem(theorem)) for theorem in lesson.proofs],
         quiz=quiz,
+        choices=quiz_choices(lesson, quiz.narrative),
         answer=answer,
         explanation=explanation,
     )
@@ -202,8 +230,10 @@ def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progres
     )
 
 
-def index_html(entries: Iterable[GalleryEntry], lessons: Sequence[Lesson] = ()) -> str:
-    """Render the index: mutants in catalogue order, then the other traces."""
+def index_html(
+    entries: Iterable[GalleryEntry], lessons: Sequence[Lesson] = (), *, courses: Sequence[Course] = ()
+) -> str:
+    """Render the index: courses, mutants in catalogue order, other traces. `lessons` form one more course."""
     rank = {mutant.name: number for number, mutant in enumerate(zoo_entries())}
     in_order = sorted(entries, key=lambda entry: (rank.get(entry.name, len(rank)), entry.name))
     sections: dict[str, list[GalleryEntry]] = {}
@@ -215,12 +245,12 @@ def index_html(entries: Iterable[GalleryEntry], lessons: Sequence[Lesson] = ()) 
         "gallery.html.jinja",
         to_bilingual(title),
         assets=("gallery.css", "gallery.js"),
-        lessons=lessons,
+        courses=[course for course in (Course(tuple(lessons)), *courses) if course.lesson],
         sections=sections,
         introduction=introduction,
         count=count,
         topics=[*sections],
-        properties=sorted({entry.narrative.property for entry in in_order}),
+        properties=sorted({entry.narrative.property for entry in in_order if not entry.is_script}),
         sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],
     )
 
@@ -283,7 +313,7 @@ def _load_entry(
     """Replay a trace file and return its gallery entry."""
     replayed = replay(path, driver=drivers)
     trace = replayed.trace
-    if replayed.finding is None:
+    if replayed.finding is None and trace.property != SCRIPTED:
         raise WrongUsage(
             f"{path}: {trace.id} no longer reproduces: "
             f"{describe_no_violation(trace.property, replayed.kind)}. Remove it, or "
