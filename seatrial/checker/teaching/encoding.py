@@ -6,12 +6,13 @@ from collections.abc import Callable, Mapping, Sequence
 from seatrial.checker.case import Case
 from seatrial.checker.render.html.bilingual import to_bilingual
 from seatrial.checker.teaching.lazy_table import TableDelta
+from seatrial.checker.teaching.picture_table import initial_picture
 from seatrial.checker.trace.description import Describer
 from seatrial.core.catalogue import find_mutant
 from seatrial.core.encoding import Json
 from seatrial.core.process import Local, Message, ProcessId
 from seatrial.core.property import Property
-from seatrial.core.scenario import Figure
+from seatrial.core.scenario import Description, Figure
 from seatrial.core.system import Action
 from seatrial.core.text import Text, joined, say
 
@@ -62,6 +63,8 @@ class TableEncoder:
         self._card_by_process = [self._cards[hosts[process][0]] for process in hosts]
         static = [action for actions, _ in case.system.action_table for action in actions]
         self._labels = _labels(static, self._locate_action)
+        self._has_links = type(case.scenario.description).cuts is not Description.cuts
+        self._initial_cuts = self._encode_cuts(case.system.initial_locals)
 
     def encode_model(
         self,
@@ -93,6 +96,7 @@ class TableEncoder:
                 for kind in case.system.kinds
             ],
             "passes": passes,
+            "cuts": self._initial_cuts if self._has_links else None,
             "liveness": [[texts(prop.name), texts(prop.description)] for prop in case.scenario.liveness],
             "network": [network.bag, network.capacity, network.copies],
             "bounds": [[bit, texts(name), case.parameters.get(name)] for name, bit in bounds.items()],
@@ -107,6 +111,7 @@ class TableEncoder:
                 }
                 for prop in properties
             ],
+            "hasPictures": initial_picture(case) is not None,
         } | self._encode_mutant()
 
     def _encode_mutant(self) -> dict[str, Json]:
@@ -143,19 +148,28 @@ class TableEncoder:
         return [part.host for part in hosted] or [process]
 
     def _encode_local(self, number: int, local: Local) -> Json:
-        """Encode a local state: its summary, and its figure or one figure per host."""
+        """Encode a local state: its summary, its figure or one figure per host, and its cut links."""
         process, description = self._case.system.processes[number], self._case.scenario.description
         state, figure = self._describer.state(process, local, local), description.figure(local)
         parts: Json = [
             [self._cards[part.host], part.name, self._encode_figure(part.figure), part.is_down]
             for part in description.hosted(process, local)
         ]
+        initial = self._case.system.initial_locals
+        cuts = self._encode_cuts((*initial[:number], local, *initial[number + 1 :]))
         return {
             "summary": self._texts(state.summary),
             "down": state.down,
             **({} if figure is None else self._encode_figure(figure)),
             **({"parts": parts} if parts else {}),
+            **({} if cuts == self._initial_cuts else {"cuts": cuts}),
         }
+
+    def _encode_cuts(self, local_states: tuple[Local, ...]) -> Json:
+        """Encode each cut link as the sorted indices of its ends."""
+        cuts = ([*map(ProcessId, ends)] for ends in self._describer.cuts(local_states))
+        known = (ends for ends in cuts if ends and all(end in self._numbers for end in ends))
+        return [[*sorted(self._numbers[end] for end in ends)] for ends in known]
 
     def _encode_figure(self, figure: Figure) -> dict[str, Json]:
         texts = self._texts

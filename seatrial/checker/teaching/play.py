@@ -19,6 +19,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, ProgressCallback, ignore_progress
 from seatrial.checker.teaching.encoding import StringTable, TableEncoder
 from seatrial.checker.teaching.lazy_table import LazyTable, TableDelta
+from seatrial.checker.teaching.picture_table import draw_bilingual, tabulate_pictures
 from seatrial.checker.teaching.property_table import PropertyTable, tabulate_property
 from seatrial.checker.teaching.transition_table import TransitionTable, transition_table
 from seatrial.checker.trace.replay import Replay
@@ -35,7 +36,18 @@ MAX_STATES = 6_000_000
 MAX_BYTES = 1_000_000
 """Size limit for a static page."""
 
-SCRIPTS = ("engine.js", "run.js", "format.js", "stage.js", "track.js", "flight.js", "play.js")
+SCRIPTS = (
+    "engine.js",
+    "network.js",
+    "run.js",
+    "format.js",
+    "links.js",
+    "pictures.js",
+    "stage.js",
+    "track.js",
+    "flight.js",
+    "play.js",
+)
 
 
 @frozen
@@ -67,6 +79,9 @@ def play_html(
         data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.lesson_url}
         data["texts"].append([goal.text.english, goal.text.chinese])
     page = _page(case, data, language, goal)
+    if len(page) > MAX_BYTES:  # the page can be played without its pictures
+        data["models"] = [model | {"pictures": None} for model in data["models"]]
+        page = _page(case, data, language, goal)
     if len(page) > MAX_BYTES:
         raise _too_large(case, f"the page would be {len(page) / 1e6:.1f} MB, and the limit is 1 MB")
     return page
@@ -122,6 +137,7 @@ def build_page_data(
                 table.bounds,
                 passes=table.forwards_events,
             )
+            | {"pictures": tabulate_pictures(variant, table, max_states, on_progress)}
         )
         encoded = encoder.encode_delta(_as_delta(table, property_tables), table.message_numbers)
         if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
@@ -230,10 +246,13 @@ class LivePage:
     def respond(self, request: Any) -> dict[str, Json]:
         """Expand the requested ``states`` of a ``model``, and return the data that the page lacks.
 
-        ``has`` counts the deltas and strings that the page already has. Raises LookupError, TypeError or
-        ValueError for a malformed request.
+        ``has`` counts the deltas and strings that the page already has. A request with the local states of a
+        ``picture`` gets that instead. Raises LookupError, TypeError or ValueError for a malformed request.
         """
         table = self.tables[request["model"]]
+        if "picture" in request:
+            state = table.state_of(request["picture"], ())
+            return {"picture": [*draw_bilingual(self._case.scenario.description.picture(state.locals))]}
         for locals_, messages in request["states"]:
             table.expand(table.state_of(locals_, messages))
         self._collect_deltas()

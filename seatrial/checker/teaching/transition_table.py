@@ -90,6 +90,26 @@ def transition_table(
         _is_enumerable(prop, tables, bounded_locals) for prop in properties
     ):
         return _export(tables, [*map(np.array, bounded_locals)], None)
+    found = _search(system, limits, on_progress)
+    if found is None:
+        return None
+    tables, rows = found
+    return _export(tables, [*map(np.unique, rows.T)], rows)
+
+
+def reachable_rows(table: TransitionTable, limits: Limits, on_progress: ProgressCallback) -> Array | None:
+    """Return a table's `rows`, after a search if it has none. Return None if a limit stopped the search."""
+    if table.rows is not None:
+        return table.rows
+    found = _search(table.system, limits, on_progress)
+    if found is None:
+        return None
+    tables, rows = found
+    return np.array([table.local_ids.get(local, -1) for local in tables.local_ids])[rows]
+
+
+def _search(system: System, limits: Limits, on_progress: ProgressCallback) -> tuple[Tables, Array] | None:
+    """Return a search's tables and the combinations of local states that it reached, unless it is stopped."""
     precompile(system, ())
     search = Exploration(system, (), limits, on_progress, None, False, 1)  # noqa: FBT003  # not symmetric
     search.keeps_rows = True
@@ -97,8 +117,7 @@ def transition_table(
         return None
     blocks = (block[:used] for level in search.levels for _, block, used in level.blocks())
     rows = np.concatenate([block[:, : len(system.processes)] for block in blocks])
-    rows = np.unique(rows, axis=0)
-    return _export(search.tables, [*map(np.unique, rows.T)], rows)
+    return search.tables, np.unique(rows, axis=0)
 
 
 def _is_enumerable(prop: Property, tables: Tables, bounded_locals: list[list[int]]) -> bool:

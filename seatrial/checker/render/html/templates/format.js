@@ -7,6 +7,13 @@ const createFormatter = (phrases, texts) => {
   };
   const textAt = (number) => (isChinese() && texts[number][1]) || texts[number][0];
   const processName = (model, process) => model.processes[process][0];
+  const linkName = (model, ends) => ends.map((process) => processName(model, process)).join("–");
+
+  // Returns null unless the network is partitioned.
+  const describePartition = (model, state) => {
+    const groups = new Network(model).groups(state).map((group) => `{${group.map((process) => processName(model, process)).join(", ")}}`);
+    return groups.length > 1 ? gettext("Partition: {}", groups.join(" | ")) : null;
+  };
 
   const describeAction = (model, number) => {
     const { description, message, fate } = model.actions[number];
@@ -39,5 +46,5 @@ const createFormatter = (phrases, texts) => {
   // Capitalize a sentence, unless it starts with a name such as n1.
   const capitalize = (text) => (/^[a-z]+ /.test(text) ? text[0].toUpperCase() + text.slice(1) : text);
 
-  return { gettext, textAt, processName, describeAction, describeBounds, describeDeviation, capitalize };
+  return { isChinese, gettext, textAt, processName, linkName, describePartition, describeAction, describeBounds, describeDeviation, capitalize };
 };

@@ -27,14 +27,19 @@
     deltas.forEach(([model, delta]) => models[model].applyDelta(delta));
     deltaCount += deltas.length;
   };
-  const fetchStates = async (model, states) => {
-    const body = JSON.stringify({ model: models.indexOf(model), states: states.map(({ locals, messages }) => [locals, messages]), has: [deltaCount, texts.length] });
+  const post = async (model, request) => {
+    const body = JSON.stringify({ model: models.indexOf(model), ...request });
     const answer = await fetch("", { method: "POST", body }).catch(() => null);
     if (answer === null) throw new Error(gettext("The server for this page has stopped. Run the command again."));
     if (!answer.ok) throw new Error(await answer.text());
-    receive(await answer.json());
+    return answer.json();
   };
+  const fetchStates = async (model, states) => receive(await post(model, { states: states.map(({ locals, messages }) => [locals, messages]), has: [deltaCount, texts.length] }));
   const models = packed.models.map((model) => new Model(model, document.body.dataset.live === undefined ? null : fetchStates));
+  models.filter((model) => model.hasPictures).forEach((model) => {
+    if (model.fetchStates) model.pictureOf = async ({ locals }) => (await post(model, { picture: locals })).picture;
+    else if (model.pictures) model.pictureOf = (state) => lookUpPicture(model.pictures, state);
+  });
   receive(packed);
   const runs = models.map((model, index) => new Run(model, index === 0 ? models[1] : null));
   for (const run of runs) await run.begin();
@@ -138,9 +143,10 @@
       createElement("p", {}, formatter.capitalize(describeAction(run.model, pendingAction)), " ", answer),
     ];
   };
-  const introduction = ({ bug }) => [
+  const introduction = ({ bug, hasPictures, pictureOf }) => [
     createElement("h2", {}, goal ? textAt(goal.description) : bug === undefined ? gettext("You choose every step.") : gettext("One rule is wrong. Can you show what it breaks?")),
     goal || bug === undefined ? null : createElement("p", {}, textAt(bug)),
+    !hasPictures || pictureOf ? null : createElement("p", { className: "quiet" }, gettext("This file has too many states to include their pictures. Run seatrial play without -o to see them.")),
     createElement("p", {}, gettext("Each button is an enabled action. Click a message to deliver it.")),
   ];
   const violation = ({ displayName, description, cites }, text) => [
@@ -154,7 +160,7 @@
     const sent = current.sent.map((item) => gettext("{} sends “{}”", processName(model, model.messages[item][0]), textAt(model.messages[item][2])));
     return [
       createElement("h2", {}, formatter.capitalize(describeAction(model, current.action))),
-      createElement("p", {}, [...changed, ...new Set(sent)].join("; ") || gettext("No process changes.")),
+      createElement("p", {}, [...changed, ...new Set(sent)].join("; ") || formatter.describePartition(model, current.state) || gettext("No process changes.")),
       ...fresh.map(([index, { text }]) => createElement("p", { className: "seen" }, `✓ ${textAt(model.properties[index].displayName)}: ${textAt(text)}`)),
     ];
   };
@@ -167,6 +173,7 @@
       : !current.parent ? introduction(model)
         : broken ? violation(model.properties[broken[0]], broken[1].text) : stepSummary(run, fresh);
     if (pendingAction === null && current.deviation) lines.push(createElement("p", {}, createElement("mark", {}, gettext("The mutated rule takes effect here")), " ", formatter.describeDeviation(model, current)));
+    if (!run.steps().length) lines.push(createElement("p", {}, createElement("strong", {}, gettext("No action is enabled. Undo a step or start over."))));
     if (goal && pendingAction === null && [...current.since.keys()].some(isWanted)) {
       lines.push(createElement("p", { className: "seen" }, "✓ ", gettext("You did it."), " ", createElement("a", { href: goal.back }, gettext("Back to the lesson"))));
     }

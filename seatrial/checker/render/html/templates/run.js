@@ -15,6 +15,7 @@ class Run {
     await this.model.load([state]);
     const exceeds = (parent?.exceeds ?? 0) | (step.exceeds ?? 0);
     const node = { ...step, state, parent, exceeds, depth: parent ? parent.depth + 1 : 0, next: [], since: new Map(parent?.since) };
+    node.picture = await this.model.pictureOf?.(state);
     this.model.evaluate(state, parent?.state).forEach(([property, text]) => {
       if (!node.since.has(property)) node.since.set(property, { depth: node.depth, text });
     });

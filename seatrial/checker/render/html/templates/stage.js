@@ -1,7 +1,11 @@
 // Draws a card for each process or host, with its incoming messages above it and a button per enabled action.
-const createStage = ({ gettext, textAt, processName, describeAction, describeBounds }, act) => {
+const createStage = (formatter, act) => {
+  const { gettext, textAt, processName, linkName, describePartition, describeAction, describeBounds } = formatter;
+  const { renderSide, renderRing } = createLinks(formatter);
+  const renderPicture = createPicture(formatter);
   const SHORT = { lost: "✕", duplicated: "×2" };
   let run;
+  let network;
   let hinted;
 
   const actionButton = (step, text, attributes = {}) => {
@@ -14,7 +18,14 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     button.addEventListener("click", () => act(step.action));
     return button;
   };
-  const buttonLabel = (step) => run.model.actions[step.action].label.map(textAt).join(" ").trim();
+  // The one link that a step cuts or heals, unless the step belongs to a message.
+  const linkOf = (step) => {
+    const links = Object.values(network.change(run.current.state, step)).flat();
+    const isLink = links.length === 1 && links[0].length === 2 && run.model.actions[step.action].message === undefined;
+    return isLink && network.peers(step).length ? links[0] : null;
+  };
+  const buttonDetail = (step) => (linkOf(step) ? linkName(run.model, linkOf(step)) : textAt(run.model.actions[step.action].label[1]));
+  const buttonLabel = (step) => `${textAt(run.model.actions[step.action].label[0])} ${buttonDetail(step)}`.trim();
 
   const chip = (message, steps) => {
     const { model, current } = run;
@@ -45,7 +56,7 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     });
     return createElement("p", { className: "acts" }, ...[...byKind].flatMap(([kind, all]) => {
       if (all.length === 1) return actionButton(all[0], buttonLabel(all[0]));
-      const buttons = all.map((step) => actionButton(step, textAt(run.model.actions[step.action].label[1]) || buttonLabel(step), { ariaLabel: describeAction(run.model, step.action) }));
+      const buttons = all.map((step) => actionButton(step, buttonDetail(step) || buttonLabel(step), { ariaLabel: describeAction(run.model, step.action) }));
       return createElement("span", { className: "like" }, `${textAt(kind)} `, ...buttons);
     }));
   };
@@ -55,7 +66,8 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     const head = createElement("h3", {}, name, createElement("span", { className: "role" }, textAt(figure.role)), textAt(figure.era) ? renderEpoch(figure) : null);
     if (steps.length) head.append(renderActions(steps));
     const rendered = createElement("li", { className: "part" }, head, figure.boxes.length ? renderLog(figure) : null);
-    Object.entries({ down: isDown, new: isNew, first: figure.first }).forEach(([name, is]) => rendered.classList.toggle(name, Boolean(is)));
+    const isPlain = !steps.length && !textAt(figure.era);
+    Object.entries({ down: isDown, new: isNew, first: figure.first, plain: isPlain }).forEach(([name, is]) => rendered.classList.toggle(name, Boolean(is)));
     return rendered;
   };
 
@@ -69,13 +81,12 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
     const parts = current.state.locals.flatMap((local, of) => (model.figures[local].parts ?? []).filter(([at]) => at === cardIndex).map((part) => renderComponent(part, isNew(of), matching.filter((step) => model.actions[step.action].of === of))));
     const rendered = createElement("article", { className: "process" }, createElement("h2", {}, name));
     rendered.dataset.place = cardIndex;
+    rendered.classList.toggle("down", network.isDown(current.state, cardIndex));
     if (parts.length) {
       rendered.classList.add("host");
-      rendered.classList.toggle("down", parts.every((part) => part.classList.contains("down")));
       rendered.append(createElement("ul", { className: "parts" }, ...parts));
     } else {
       rendered.classList.toggle("first", Boolean(figure.first));
-      rendered.classList.toggle("down", figure.down);
       rendered.classList.toggle("new", Boolean(isNew(process)));
       if (figure.role === undefined) rendered.append(createElement("p", { className: "summary" }, textAt(figure.summary)));
       else {
@@ -90,7 +101,9 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
   return (shown, hint) => {
     [run, hinted] = [shown, hint];
     const { model, current } = run;
-    const steps = run.steps();
+    network = new Network(model);
+    const linkSteps = run.steps().filter(linkOf);
+    const steps = run.steps().filter((step) => !linkOf(step));
     const messages = [...new Set(current.state.messages)];
     const cards = model.cards.map((_, cardIndex) => cardIndex).filter((cardIndex) => !model.cards[cardIndex][1]);
     const rendered = cards.map((cardIndex) => {
@@ -98,13 +111,30 @@ const createStage = ({ gettext, textAt, processName, describeAction, describeBou
       return createElement("div", { className: "place" }, createElement("ul", { className: "inbox" }, ...matching.map((item) => chip(item, steps))), card(cardIndex, steps));
     });
     const others = steps.filter((step) => model.actions[step.action].at < 0 && model.actions[step.action].message === undefined);
-    const network = renderActions(others);
-    network.classList.add("network");
     const stage = document.querySelector("#stage");
     const isHosted = current.state.locals.some((local) => model.figures[local].parts);
-    stage.className = cards.length === 3 && !isHosted ? "three" : "many";
+    const links = network.links(current.state);
+    const picture = renderPicture(run);
+    const isTriangle = cards.length === 3 && !isHosted && !picture;
+    const hasSides = isTriangle && links.length === 3;
+    const sides = hasSides ? links.map((link, side) => {
+      const buttons = linkSteps.filter((step) => String(linkOf(step)) === String(link)).map((step) => actionButton(step, buttonLabel(step)));
+      return renderSide(network, current.state, link, side, buttons);
+    }) : [];
+    const partition = describePartition(model, current.state);
+    const shared = createElement(
+      "div",
+      { className: "network" },
+      links.length && !hasSides ? renderRing(network, current.state) : null,
+      createElement("div", {}, partition && createElement("p", { className: "partition" }, partition), renderActions([...others, ...(hasSides ? [] : linkSteps)])),
+    );
+    stage.className = isTriangle ? "three" : picture ? "many pictured" : "many";
     stage.style.setProperty("--columns", cards.length > 5 ? 4 : cards.length);
-    stage.replaceChildren(...rendered, network);
+    const controls = [...rendered, ...sides, shared];
+    const scrollTop = stage.querySelector(".moves")?.scrollTop;
+    stage.replaceChildren(...(picture ? [picture, createElement("div", { className: "moves" }, ...controls)] : controls));
+    stage.querySelector(".moves")?.scrollTo(0, scrollTop);
+    stage.querySelector(".hint")?.scrollIntoView({ block: "nearest" });
     stage.querySelectorAll("button").forEach((button, cardIndex) => { button.dataset.key = "123456789abcdefghijklmnopqrstuvwxyz"[cardIndex] ?? ""; });
   };
 };

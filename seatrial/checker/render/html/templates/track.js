@@ -1,25 +1,41 @@
 // Draws the run as a horizontal space-time diagram. Lengths are in rem, so that it scales with the text.
-const createTimeline = ({ gettext, describeAction }, jump) => {
+const createTimeline = ({ gettext, textAt, describeAction }, jump) => {
   const COLUMN = 3;
   const HEAD = 1.9;
-  const shape = (tag, attributes, ...children) => {
-    const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
-    Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, value));
-    element.append(...children);
-    return element;
-  };
-  const line = (className, x1, y1, x2, y2) => shape("line", { class: className, x1, y1, x2, y2 });
+  const line = (className, x1, y1, x2, y2) => createShape("line", { class: className, x1, y1, x2, y2 });
 
   const renderDiagram = (model, path, now) => {
     const lanes = model.cards.map((_, card) => card).filter((card) => !model.cards[card][1]);
-    const gap = Math.min(1.3, 7 / lanes.length);
+    const gap = Math.max(0.9, Math.min(1.3, 7 / lanes.length));
     const [width, height] = [path.length * COLUMN, HEAD + gap * lanes.length - 0.4];
     const x = (at) => (at + 0.5) * COLUMN;
     const y = (card) => HEAD + gap * lanes.indexOf(card);
     const endpoints = (message) => model.messages[message].slice(0, 2).map((process) => model.processes[process][2]);
     const isDrawn = (ends) => ends.every((card) => lanes.includes(card));
     const sentAt = (message, before) => path.findLastIndex((item, at) => at < before && item.sent?.includes(message));
-    const parts = lanes.map((card) => line("lane", 0, y(card), width, y(card)));
+    const network = new Network(model);
+    const heights = (cut) => cut.map((process) => model.processes[process][2]).filter((card) => lanes.includes(card)).map(y);
+    // A state lasts from its step to the next. A band joins the ends of a cut link, and a lane is dotted while down.
+    const parts = path.flatMap(({ state }, at) => {
+      const [from, to] = [at ? x(at) : 0, Math.min(x(at + 1), width)];
+      const bands = network.cuts(state).map(heights).filter((ends) => ends.length).map((ends) => {
+        const top = Math.min(...ends) - 0.25;
+        return createShape("rect", { class: "band", x: from, y: top, width: to - from, height: Math.max(...ends) + 0.25 - top });
+      });
+      return [...bands, ...lanes.map((card) => line(network.isDown(state, card) ? "lane stopped" : "lane", from, y(card), to, y(card)))];
+    });
+    // A process on several hosts changes only on those whose component differs.
+    const changedCards = ({ parent, state }, process) => {
+      const [old, now] = [parent.state, state].map(({ locals }) => model.figures[locals[process]].parts ?? []);
+      if (now.length < 2) return [model.processes[process][2]];
+      return now.filter((part, at) => JSON.stringify(part) !== JSON.stringify(old[at])).map(([card]) => card);
+    };
+    const renderLinkChange = (cut, at, isCut) => {
+      const ends = heights(cut);
+      if (!ends.length) return [];
+      const marks = ends.map((end) => (isCut ? createCross(x(at), end, 0.3) : createShape("circle", { class: "mended", cx: x(at), cy: end, r: 0.3 })));
+      return [line(isCut ? "severed" : "mended", x(at), ends[0], x(at), ends.at(-1)), ...marks];
+    };
     path.forEach((item, at) => {
       if (!item.parent) return;
       const { message, fate, at: card } = model.actions[item.action];
@@ -30,10 +46,13 @@ const createTimeline = ({ gettext, describeAction }, jump) => {
         const part = fate === "lost" ? 0.6 : 1;
         parts.push(line(`flight ${fate}`, x(start), from, x(start) + (x(at) - x(start)) * part, from + (to - from) * part));
       }
-      const changed = item.state.locals.flatMap((_, process) => (model.hasChanged(process, item) ? [model.processes[process][2]] : []));
-      const actor = message === undefined ? card : fate === "lost" ? null : ends[1];
+      const changed = item.state.locals.flatMap((_, process) => (model.hasChanged(process, item) ? changedCards(item, process) : []));
+      const { cut, healed } = network.change(item.parent.state, item.state);
+      parts.push(...cut.flatMap((link) => renderLinkChange(link, at, true)), ...healed.flatMap((link) => renderLinkChange(link, at, false)));
+      const actor = fate === "lost" || cut.length || healed.length ? null : message === undefined ? card : ends[1];
+      const crashes = (lane) => network.isDown(item.state, lane) && !network.isDown(item.parent.state, lane);
       lanes.filter((lane) => lane === actor || changed.includes(lane))
-        .forEach((lane) => parts.push(shape("circle", { class: item.deviation ? "wrong" : "dot", cx: x(at), cy: y(lane), r: 0.28 })));
+        .forEach((lane) => parts.push(crashes(lane) ? createCross(x(at), y(lane), 0.35) : createShape("circle", { class: item.deviation ? "wrong" : "dot", cx: x(at), cy: y(lane), r: 0.28 })));
     });
     [...new Set(path[now].state.messages)].forEach((message) => {
       const ends = endpoints(message);
@@ -45,8 +64,9 @@ const createTimeline = ({ gettext, describeAction }, jump) => {
       name.style.top = `${y(card)}rem`;
       return name;
     }));
+    names.style.height = `${height}rem`;
     names.style.minWidth = `${Math.max(...lanes.map((card) => model.cards[card][0].length)) * 0.56 + 1.2}rem`;
-    return { height, names, picture: shape("svg", { viewBox: `0 0 ${width} ${height}`, width: `${width}rem`, height: `${height}rem`, "aria-hidden": "true" }, ...parts) };
+    return { height, names, picture: createShape("svg", { viewBox: `0 0 ${width} ${height}`, width: `${width}rem`, height: `${height}rem`, "aria-hidden": "true" }, ...parts) };
   };
 
   return ({ model, current }, path) => {
@@ -55,6 +75,9 @@ const createTimeline = ({ gettext, describeAction }, jump) => {
       const text = item.parent ? describeAction(model, item.action) : gettext("The initial state");
       const isBad = [...item.since].some(([card, { depth }]) => depth === item.depth && !model.properties[card].witness);
       const button = createElement("button", { type: "button", className: isBad ? "bad" : "", title: text, ariaLabel: `${item.depth}. ${text}` }, `${item.depth}`);
+      if (item.parent && Object.values(new Network(model).change(item.parent.state, item.state)).flat().length) {
+        button.replaceChildren(createElement("b", {}, textAt(model.actions[item.action].label[0])));
+      }
       button.style.height = `${height}rem`;
       if (item === current) button.setAttribute("aria-current", "step");
       button.addEventListener("click", () => jump(item));
