@@ -233,6 +233,7 @@ def test_course_has_thirteen_complete_lessons() -> None:
         assert answers.count("right") == 1 < len(answers), lesson.name
         missing = {link["href"] for link in page.all("a") if link["href"][0] != "#"} - {
             lesson.exercise_page,
+            *(link["href"] for link in page.all("a") if "download" in link),  # see test_course.py
             *site,
         }
         assert {link for link in missing if link.partition("#")[0] not in site} == set()

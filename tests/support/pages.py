@@ -35,7 +35,7 @@ def page_of(name: str) -> str:
 
 @cache
 def site() -> dict[str, str]:
-    """Build a gallery from the course and a sample of other traces. Callers belong in xdist group "gallery".
+    """Return the pages of the Raft course and a sample of other traces. Use xdist group "gallery".
 
     The sample covers every kind of page; rendering all committed traces would take 10 s.
     """
@@ -45,7 +45,8 @@ def site() -> dict[str, str]:
         for name in {CAPTIONS, COURSE, *course_traces, *EXTRA_GALLERY_TRACES, *all_traces[::9]}:
             (Path(directory) / name).parent.mkdir(exist_ok=True)
             copy(TRACES / name, Path(directory) / name)
-        return build_gallery(Path(directory))
+        files = build_gallery(Path(directory))
+    return {name: page for name, page in files.items() if name.endswith(".html")}
 
 
 def long_narrative(steps: int) -> Narrative:
