@@ -252,7 +252,7 @@ def _etcd(etcd: EtcdView) -> Fact:
     up, total = sum(member.is_up for member in etcd.members), len(etcd.members)
     health = clauses(
         say("{} of {} up", up, total),
-        say("{} cut off", up - len(etcd.connected)) if len(etcd.connected) < up else None,
+        say("{} of them cut off", up - len(etcd.connected)) if len(etcd.connected) < up else None,
         say("quorum {}", etcd.quorum),
     )
     if not etcd.has_quorum:

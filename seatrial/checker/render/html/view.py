@@ -62,6 +62,11 @@ class Page:
         """Whether the trace is a scripted run that violates nothing."""
         return self.narrative.property == SCRIPTED
 
+    @property
+    def is_contrast(self) -> bool:
+        """Whether the trace supports a true claim by violating another statement."""
+        return self.claim is not None and self.claim.colour == "true" and self.violating_step is not None
+
     def captions(self, number: int) -> list[str]:
         """Return the caption of the phase that a step is in, if any."""
         return [caption.text for caption in self.narrative.captions if caption.start < number][-1:]
@@ -69,7 +74,7 @@ class Page:
     @property
     def message(self) -> str:
         """The violation message, or the recorded one if the trace no longer reproduces."""
-        return phrases.trace_message(self.narrative.message, reproduces=self.narrative.reproduces)
+        return phrases.trace_message(self.narrative.headline, reproduces=self.narrative.reproduces)
 
     def sentence(self, text: str) -> Bilingual:
         return bilingual_sentence(text, self.names)

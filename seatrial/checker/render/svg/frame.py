@@ -73,7 +73,7 @@ def _reasons(narrative: Narrative) -> Iterator[str]:
 def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
     """Return the SVG file of a figure. `extent` says which steps it shows."""
     width = max(body.width, MIN_WIDTH)
-    message = phrases.trace_message(narrative.message, reproduces=narrative.reproduces)
+    message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     if narrative.reproduces and narrative.property != SCRIPTED:
         message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
     heading = text(phrases.sentence(message, language), width, TITLE, "bold")

@@ -139,7 +139,7 @@ class _Painter:
         return overlay(rectangle(width, label.height, "banner"), mark, label)
 
     def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
-        """Draw the parts, and those that have just gone. A host that fails or returns is marked as a whole."""
+        """Draw the parts, and those that have just gone. A failure is marked on the host as a whole."""
         is_comparable = old.is_down == host.is_down
         for part in host.parts:
             is_changed = part not in old.parts and (is_comparable or part.shape != "program")

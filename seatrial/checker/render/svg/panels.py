@@ -20,7 +20,7 @@ from seatrial.checker.render.svg.frame import MIN_WIDTH, framed, symbol, violati
 from seatrial.checker.render.svg.hosts import picture_legend, picture_width
 from seatrial.checker.render.svg.links import draw_network, network_legend, networks_of
 from seatrial.checker.render.svg.states import box_legend, draw_boxes, draw_name, draw_note, draw_role
-from seatrial.checker.render.svg.strip import Panel, draw_strip, strip_svg, titled
+from seatrial.checker.render.svg.strip import Panel, draw_strip, titled
 from seatrial.checker.trace.narrative import Moment, Narrative, StateView
 from seatrial.checker.trace.summary import Phase, Summary
 from seatrial.core.text import say
@@ -47,16 +47,30 @@ def summary_svg(summary: Summary, narrative: Narrative, language: str = ENGLISH)
 
 
 def moments_svg(
-    narrative: Narrative, moments: Sequence[tuple[Moment, str]], title: str = "", language: str = ENGLISH
+    narrative: Narrative,
+    moments: Sequence[tuple[Moment, str]],
+    title: str = "",
+    language: str = ENGLISH,
+    *,
+    labels: Sequence[str] = (),
+    note: str = "",
 ) -> str:
-    """Return chosen states of a trace, each with a caption, as an SVG file."""
-    phases = tuple(
-        Phase(chr(ord("a") + index), caption, (), moment.states, (), moment.cuts, picture=moment.picture)
-        for index, (moment, caption) in enumerate(moments)
-    )
-    if pictures := [(phase.picture, heading(phase)) for phase in phases if phase.picture]:
-        return strip_svg(pictures, title, language)
-    return titled(*_processes(narrative, phases, None, language), title, language)
+    """Return chosen states of a trace, each with a caption, as an SVG file.
+
+    `labels` precede the captions instead of "(a)", "(b)" and so on. `note` is written below the panels.
+    """
+    labels = labels or [f"({chr(ord('a') + index)})" for index in range(len(moments))]
+    phases = [
+        Phase("", f"{label} {localize(caption, language)}", (), at.states, (), at.cuts, picture=at.picture)
+        for label, (at, caption) in zip(labels, moments, strict=True)
+    ]
+    if pictures := [Panel(phase.picture, phase.title) for phase in phases if phase.picture]:
+        panels = draw_strip(pictures, language)
+        legend: Legend = picture_legend([panel.picture for panel in pictures], language)
+    else:
+        panels, legend = _processes(narrative, phases, None, language)
+    body = stack((panels, text(note, panels.width, SMALL, "quiet")), PADDING)
+    return titled(body, legend, title, language)
 
 
 def _pictures(
@@ -141,7 +155,7 @@ def _rules(heights: Sequence[float], width: float) -> Block:
 
 
 def _title(phase: Phase, width: float, language: str) -> Block:
-    return text(localize(heading(phase), language), width, NORMAL, "bold")
+    return text(localize(heading(phase) if phase.label else phase.title, language), width, NORMAL, "bold")
 
 
 def _state(state: StateView, width: float, language: str) -> Block:
