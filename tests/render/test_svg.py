@@ -103,6 +103,7 @@ def awkward_narrative() -> Narrative:
     return evolve(
         narrative,
         message=AWKWARD,
+        headline=AWKWARD,
         scenario=AWKWARD,
         processes=tuple(evolve(process, name=f"{process.id}{AWKWARD}") for process in narrative.processes),
         flights=tuple(evolve(flight, text=AWKWARD) for flight in narrative.flights),

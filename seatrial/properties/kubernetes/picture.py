@@ -12,13 +12,20 @@ from attrs import evolve
 from seatrial.core.picture import Fact, Host, Part, Picture, Wire
 from seatrial.core.text import Identifier, clauses, joined, say
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
-from seatrial.model.kubernetes.control_plane.requests import Create, Result
+from seatrial.model.kubernetes.control_plane.requests import Result
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.objects import Lease, Thing
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.view import KubernetesView, committed
-from seatrial.properties.kubernetes.view_parts import ComponentView, EtcdView, HostView, PodView, SandboxView
+from seatrial.properties.kubernetes.view import KubernetesView, committed, host_of
+from seatrial.properties.kubernetes.view_parts import (
+    ComponentView,
+    EtcdView,
+    HostView,
+    NodeView,
+    PodView,
+    SandboxView,
+)
 
 CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
 
@@ -35,7 +42,9 @@ class _Cluster:
         self.view = KubernetesView.of((), [KubernetesView.project(local) for local in local_states])
         self.store = next(local for local in local_states if isinstance(local, Store))
         self.users = [local for local in local_states if isinstance(local, User)]
-        self.processes = {local.id: local for local in local_states if isinstance(local, Apiserver | Kubelet)}
+        self.processes = {
+            str(local.id): local for local in local_states if isinstance(local, Apiserver | Kubelet)
+        }
         self.workers = [host for host in self.view.workers if host not in self.view.control_planes]
         others = [host for host in self.view.hosts if host not in self.workers]
         self.external = [host for host in others if [item.name for item in host.components] == ["etcd"]]
@@ -50,14 +59,30 @@ class _Cluster:
 
     @cached_property
     def has_things(self) -> bool:
-        """Whether a generic object is stored or was requested, so that each member's data matters."""
-        requests = [item for user in self.users for item in (user.waits, *(old for old, _ in user.outcomes))]
-        is_requested = any(isinstance(item, Create) and isinstance(item.value, Thing) for item in requests)
-        return is_requested or any(map(_things, self.store.members))
+        """Whether each member's data matters: it has generic objects, or the user has no pods to work on."""
+        view = self.view
+        is_store_only = bool(self.users) and not (view.nodes or view.pods) and view.balancer is None
+        return is_store_only or any(map(_things, self.store.members))
+
+    @cached_property
+    def silent(self) -> list[NodeView]:
+        """The nodes with a lease that no modelled kubelet renews."""
+        leases = {lease.name for lease in committed(self.store).values(Lease)}
+        return [node for node in self.view.nodes if node.name in leases and node.name not in self.view]
+
+    @cached_property
+    def pod_at(self) -> dict[str | None, str]:
+        """The name of the pod at each address. For a host that is not modelled, the API supplies it."""
+        names = {pod.address: pod.name for pod in self.view.pods if pod.node not in self.view}
+        return names | {sandbox.address: sandbox.pod for sandbox in self.view.sandboxes}
 
     def picture(self) -> Picture:
         rows = (
-            [self._host(host, below=_wire(host)) for host in self.workers],
+            [
+                *self._intruders(),
+                *(self._host(host, below=_wire(host)) for host in self.workers),
+                *map(self._silent, self.silent),
+            ],
             [*self._balancer()],
             [*map(self._control_plane, self.control_planes)],
             [self._host(host, above=_wire(host)) for host in self.external],
@@ -70,6 +95,23 @@ class _Cluster:
             absent=say("a pod that is only in the API"),
         )
 
+    def _intruders(self) -> Iterator[Host]:
+        """Yield the host of each client that has a kubelet's certificate, but is not the modelled kubelet."""
+        for user in self.users:
+            if name := host_of(user.id):
+                kubelet = Part(Identifier("kubelet"), (say("compromised"),), is_alarming=True)
+                yield Host(Identifier(name), (kubelet,), below="connected")
+
+    def _silent(self, node: NodeView) -> Host:
+        kubelet = Part(Identifier("kubelet"), (say("sends no heartbeat"),), is_alarming=True)
+        pods = (
+            Part(Identifier(pod.name), (say("API: {}", Identifier(pod.phase)),), "absent")
+            for pod in self.view.pods
+            if pod.node == node.name
+        )
+        note = "" if node.is_ready else say("API: NotReady")
+        return Host(Identifier(node.name), (kubelet, *pods), note, below="unused")
+
     def _balancer(self) -> Iterator[Host]:
         if (pool := self.view.balancer) is not None:
             note = say("forwards to {}", joined(", ", pool) or say("nobody"))
@@ -78,7 +120,7 @@ class _Cluster:
 
     def _control_plane(self, host: HostView) -> Host:
         pool = self.view.balancer
-        above: Wire | None = "connected" if self.workers or pool is not None else None
+        above: Wire | None = "connected" if self.workers or self.silent or pool is not None else None
         if above and (host.name not in pool if pool is not None else not host.is_up):
             above = "unused"
         has_peers = self.external or (host.member is not None and len(self.view.etcd.members) > 1)
@@ -99,9 +141,8 @@ class _Cluster:
         return say("room for only {}", host.node.capacity) if bound > host.node.capacity else ""
 
     def _destinations(self, addresses: Sequence[str]) -> str:
-        """Name the pods at some addresses. On a host that is not modelled, the API is taken at its word."""
-        names = {pod.address: pod.name for pod in self.view.pods if pod.node not in self.view}
-        names |= {sandbox.address: sandbox.pod for sandbox in self.view.sandboxes}
+        """Name the pods at some addresses."""
+        names = self.pod_at
         pods = (
             Identifier(names[address]) if address in names else say("IP {} (no pod)", address)
             for address in addresses
@@ -114,9 +155,14 @@ class _Cluster:
         are_alike = len(controllers) > 2 and len({(item.is_up, item.is_leader) for item in controllers}) == 1
         for item in host.components:
             name = "kube-proxy" if item.name == "proxy" else item.name
-            notes = tuple(self._notes(host, item)) if host.is_up else ()
+            notes = tuple(self._notes(host, item)) if host.is_up or item.name == "etcd" else ()
+            is_misrouted = item.name == "proxy" and not {*host.routes} <= self.pod_at.keys()
             part = Part(
-                Identifier(name), notes, is_down=not item.is_up, stands_out=item.is_leader and item.is_up
+                Identifier(name),
+                notes,
+                is_down=not item.is_up,
+                stands_out=item.is_leader and item.is_up,
+                is_alarming=is_misrouted,
             )
             if not are_alike or item not in controllers:
                 yield part
@@ -192,6 +238,7 @@ class _Cluster:
     def _objects(self) -> Iterator[Fact]:
         """Yield the API objects that belong to no host in the picture."""
         view, hosts = self.view, {host.name for host in self.view.hosts}
+        hosts |= {node.name for node in self.silent}
         pods = [
             say("{} {} on {}", pod.name, Identifier(pod.phase), pod.node)
             if pod.node
@@ -219,11 +266,12 @@ class _Cluster:
     def _requests(self) -> Iterator[Fact]:
         """Yield the user's latest request, and the acknowledged objects that a read omitted."""
         for user in self.users:
+            client = Identifier(user.id if host_of(user.id) else "kubectl")
             if user.waits is not None:
-                yield Fact(say("kubectl: {}", say("{}: {}", user.waits, say("no answer yet"))))
+                yield Fact(say("{}: {}", client, say("{}: {}", user.waits, say("no answer yet"))))
             elif user.outcomes:
                 request, result = user.outcomes[-1]
-                text = say("kubectl: {}", say("{}: {}", request, result))
+                text = say("{}: {}", client, say("{}: {}", request, result))
                 yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED)
             if missed := sorted({name for name, _ in user.missed}):
                 yield Fact(say("kubectl: a later read omits {}", missed), is_alarming=True)

@@ -8,7 +8,11 @@ const withEpoch = (element, epoch) => {
   element.dataset.epoch = epoch % 6;
   return element;
 };
-const renderBoxes = (boxes) => boxes.map(([text, epoch, isFinal]) => withEpoch(createElement("span", { className: isFinal ? "box final" : "box" }, text), epoch));
+const renderBoxes = (boxes) => boxes.map(([text, epoch, isFinal]) => {
+  const box = withEpoch(createElement("span", { className: isFinal ? "box final" : "box" }, text), epoch);
+  if (epoch) box.dataset.number = epoch; // so that it does not depend on colour
+  return box;
+});
 
 (() => {
   "use strict";
