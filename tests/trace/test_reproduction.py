@@ -104,6 +104,17 @@ def test_an_added_property(run, monkeypatch):
     del sys.modules["cited"]
 
 
+def test_a_witness_before_the_last_step(run):
+    """``play`` would report the last step's finding instead."""
+    assert "replay" == reproduce(run, "ST-TKWXIYTSDQ")
+
+
+def test_a_title_on_the_steps_of_a_built_in_trace(run):
+    titled = {**json.loads(run("show", "ST-2PAWDJDPDQ", "--format", "json").out), "title": "Two leaders"}
+    Path("mine.json").write_text(json.dumps(titled), encoding="utf-8")
+    assert "seatrial replay mine.json" == run("cite", "mine.json", "--format", "json").json["command"]
+
+
 def test_an_audit(run):
     run("audit", ROOT / "examples" / "cluster.json", "--traces", "found")
     assert "replay" == reproduce(run, min(Path("found").iterdir()))

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import (
@@ -20,7 +20,6 @@ from seatrial.checker.trace.replay import (
 )
 from seatrial.checker.trace.reproduction import options_of, reproducing_command, search_command
 from seatrial.checker.trace.step import Step
-from seatrial.checker.trace.trust import trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.plural import plural
 from seatrial.core.printable import printable
@@ -82,20 +81,8 @@ def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Seque
 
 
 def command_of(trace: Trace, scenario: Scenario) -> str:
-    """Return the command that finds the shortest counterexample for a trace's property.
-
-    A script, or a longer trace from a random walk, can only be replayed from its file. For a built-in mutant
-    too deep for exhaustive search, ``seatrial zoo`` reproduces the trace.
-    """
-    if special := scenario.reproduce_command():
-        return special
-    if trace.property == SCRIPTED or trace.captions or trace.title or trace.property_source:
-        options = trust_options(trace.scenario, trace.mutant, trace.property_source)
-        return f"seatrial replay {trace.id}.json{options}"
-    if any(test.mutant.name == trace.mutant and test.late is not None for test in scenario.mutation_tests):
-        return f"seatrial zoo {trace.mutant}"
-    command = search_command(scenario, trace.scenario, trace.parameters, trace.mutant, trace.property)
-    return command if trace.fair else f"{command} --no-fairness"
+    """Return the command that reproduces a trace of a scenario."""
+    return reproducing_command(evolve(replay(trace), scenario=scenario))
 
 
 def _program() -> str:

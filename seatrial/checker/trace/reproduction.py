@@ -14,7 +14,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
-from seatrial.checker.trace.library import is_shipped, search_results
+from seatrial.checker.trace.library import find_trace, is_shipped, search_results
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import trust_options
 from seatrial.core.catalogue import find_mutant
@@ -45,8 +45,10 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
 
 def _file_argument(trace: Trace, path: Path | None) -> str:
     """Name a trace for ``seatrial replay``, without the directories that only its author has."""
-    if is_shipped(trace.id):
-        return trace.id
+    if is_shipped(trace.id):  # the id covers neither the property nor the title
+        shipped = find_trace(trace.id)
+        if (shipped["property"], shipped.get("title")) == (trace.property, trace.title):
+            return trace.id
     if path is None:
         return f"{trace.id}.json"
     if path.is_absolute():
@@ -88,7 +90,7 @@ def _is_found_by_search(trace: Trace) -> bool:
 
 
 def _as_link(trace: Trace, scenario: Scenario) -> str | None:
-    """Return the ``play --run`` command that takes the trace's steps, if that reports the same property."""
+    """Return the ``play --run`` command that takes the trace's steps, if that reports the same finding."""
     case = make_case(trace.scenario, trace.parameters, trace.mutant)
     if not trace.actions or trace.id != trace_id(case.name, case.parameters, case.mutant, trace.actions):
         return None
@@ -106,7 +108,8 @@ def _as_link(trace: Trace, scenario: Scenario) -> str | None:
         indices.append(step[0])
     inspector = Inspector(case.checked)
     results = (*inspector.of_step(before, state), *inspector.of_state(state))
-    if not results or max(results, key=lambda result: result.is_violation).prop.name != trace.property:
+    reported = max(results, key=lambda result: result.is_violation, default=None)
+    if reported is None or (reported.prop.name, reported.message) != (trace.property, trace.finding):
         return None
     from numpy import base_repr  # noqa: PLC0415  # slow to import
 
