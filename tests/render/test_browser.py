@@ -359,6 +359,17 @@ def test_figure_8_fits_on_one_screen(browser: Any, directory: Path, size: tuple[
     assert tab.errors == []
 
 
+def test_picture_of_the_hosts_follows_the_step(tab: Tab) -> None:
+    page = tab.open(CLUSTER)
+    picture = page.locator(".step.now .pictures svg:visible")
+    assert 1 == picture.text_content().count("db-0")
+    page.keyboard.press("End")
+    assert "API: on w2" in picture.text_content()
+    page.click("[data-speak=zh-Hant]")
+    assert "位於 w2" in picture.text_content()
+    assert tab.errors == []
+
+
 def test_violation_is_hidden_until_last_step(tab: Tab) -> None:
     page, message = tab.open(PLAIN), "n1 and n3 were both elected in term 1."
     assert "A server ignores that it has already voted in this term." == page.locator("h1").inner_text()

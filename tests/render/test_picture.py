@@ -2,6 +2,7 @@
 
 import re
 from functools import cache
+from random import Random
 from xml.dom.minidom import Element
 
 import pytest
@@ -19,6 +20,7 @@ from seatrial.checker.render.svg.trace import trace_svg
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.narrator import narrate
 from seatrial.checker.trace.replay import Replay, replay
+from seatrial.core.catalogue import scenarios
 from seatrial.core.picture import Fact, Host, Part, Picture
 
 KUBERNETES_ZOO = [
@@ -127,6 +129,21 @@ def test_every_bundled_state_has_its_hosts_and_faults() -> None:
             assert named <= {*drawn}, name
             assert faults.dead == {host.name for host in drawn.values() if host.is_down}, name
             assert all(drawn[client.partition("-")[2]].is_cut_off for client in faults.cut), name
+
+
+@pytest.mark.slow
+def test_every_scenario_is_drawn_along_a_random_walk() -> None:
+    clusters = [item for item in scenarios() if re.match("kubernetes(?!-on-raft)", item.name)]
+    assert len(clusters) > 25
+    for scenario in clusters:
+        system, random = scenario.build(scenario.complete({}), None), Random(1)
+        states = [system.initial()]
+        while len(states) < 15 and (steps := [after for _, after, _ in system.actions(states[-1])]):
+            states.append(random.choice(steps))
+        *_, before, after = (scenario.description.picture(state.locals) for state in (states[0], *states))
+        svg = picture_svg(after, before)
+        assert all(f">{host.name}<" in svg for row in after.rows for host in row), scenario.name
+        assert re.search(r"\d of \d up", svg), scenario.name
 
 
 @pytest.mark.slow

@@ -60,6 +60,11 @@ def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple
         (any(part.stands_out for part in parts), text(STAR, 20, SMALL), first.star),
         ("workload" in shapes, rectangle(26, 14, "part workload", rx=7), first.workload),
         ("absent" in shapes, rectangle(26, 14, "part absent", rx=7), first.absent),
+        (
+            any("unused" in {host.above, host.below} for host in hosts),
+            line(0, 1, 26, 1, "idle"),
+            say("unused link"),
+        ),
         (any(host.is_cut_off for host in hosts), cross(10, 10, "cross"), say("cut link")),
         (
             len({*pictures}) > 1,
@@ -177,8 +182,10 @@ class _Painter:
         ends = [x for x, _ in (*down, *up)]
         if not ends:
             return Block(0, GAP if lower else 0)
+        used = [x for x, wire in (*down, *up) if wire != "unused"]
         return overlay(
-            line(min(ends), WIRE, max(ends), WIRE, "wire"),
+            line(min(ends), WIRE, max(ends), WIRE, "idle"),
+            line(min(used), WIRE, max(used), WIRE, "wire") if used else Block(),
             *(_wire(x, wire) for x, wire in down),
             *(_wire(x, wire).at(0, WIRE) for x, wire in up),
             Block(0, 2 * WIRE if lower else WIRE),
@@ -205,7 +212,7 @@ def _has_columns(host: Host) -> bool:
 def _wire(x: float, wire: Wire) -> Block:
     if wire == "cut":
         return cross(11, 11, "cross").at(x - 5.5, (WIRE - 11) / 2).grouped("severed")
-    return line(x, 0, x, WIRE, "wire") if wire == "connected" else Block()
+    return line(x, 0, x, WIRE, "wire" if wire == "connected" else "idle")
 
 
 def _marked(block: Block) -> Block:

@@ -24,7 +24,7 @@ from seatrial.core.picture import Picture
 
 SLIDE = 16 / 9
 PADDING = 10
-FRAME_HEIGHT = 130
+FRAME_HEIGHT = 220
 """The usual height of the heading, the legend and the caption around the panels."""
 
 

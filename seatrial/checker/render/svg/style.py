@@ -51,6 +51,7 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "fresh": {"fill": FRESH, "stroke": INK, "stroke-width": "2"},
     "mark": {"fill": INK, "stroke": PAPER, "stroke-width": "1"},
     "wire": _stroke(INK, 1.4),
+    "idle": _stroke(QUIET, 1.2, "2 3"),
     "linked": _stroke(INK, 2),
     "parted": _stroke(BAD, 1, "2 3"),
     "crashed": {"fill": DEAD, "fill-opacity": "0.6"},
